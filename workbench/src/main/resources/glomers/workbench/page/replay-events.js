@@ -2,6 +2,7 @@
 // an order in which one can have led to the next: a message is sent before it arrives, and what a node sends comes right after what made it send.
 
 import { Flow, KIND } from "glomers/replay-flow";
+import { Gains } from "glomers/replay-gains";
 
 export { KIND };
 
@@ -40,7 +41,7 @@ export class Events {
     this.count = 0;
     yield* this.#merge(messages);
     const gains = new Gains(this);
-    yield* gains.find();
+    yield* gains.find(STEP);
     this.#place(gains);
     yield;
   }
@@ -138,78 +139,4 @@ function chosenMessages(run, value) {
     return [];
   }
   return value === null ? m.inOrder : m.of(value).slice().sort((a, b) => m.sent(a) - m.sent(b) || m.id(a) - m.id(b) || a - b);
-}
-
-/** Which event gave which node which value: the first one at the time since when the node had it that carried the value to it. And which crash took it. */
-class Gains {
-  constructor(events) {
-    this.events = events;
-    this.event = [];
-    this.node = [];
-    this.value = [];
-    this.sign = [];
-    /** Whether an event broadcasts a value for the first time. */
-    this.isNew = new Uint8Array(events.count);
-  }
-
-  *find() {
-    const { events } = this;
-    const { run, value } = events;
-    const values = value === null ? run.values.columns.value : run.values.has(value) ? [value] : [];
-    const wanted = new Set(values);
-    const left = run.nodes.map(() => new Set(values));
-    const again = run.nodes.map((node, n) => this.#afterCrashes(n, values));
-    const broadcast = new Set();
-    const gain = (k, node, gained) => {
-      const time = events.time[k];
-      if ((run.values.had(node, gained) === time && left[node].delete(gained)) || again[node].get(gained)?.delete(time)) {
-        this.#add(k, node, gained);
-      }
-    };
-    for (let k = 0; k < events.count; k++) {
-      const ref = events.ref[k];
-      if (events.kind[k] === KIND.ARRIVE && run.messages.isDelivered(ref)) {
-        run.messages.eachValue(ref, (carried) => gain(k, run.messages.dest(ref), carried));
-      } else if (events.kind[k] === KIND.INVOKE && !run.operations.isRead(ref)) {
-        const said = run.operations.value(ref);
-        this.isNew[k] = wanted.has(said) && !broadcast.has(said) ? 1 : 0;
-        broadcast.add(said);
-        gain(k, run.operations.node(ref), said);
-      }
-      if (k % STEP === STEP - 1) {
-        yield;
-      }
-    }
-    // Whatever no event explains comes with the next event.
-    left.forEach((missing, node) => missing.forEach((gained) => this.#addAt(run.values.had(node, gained), node, gained)));
-    again.forEach((ofNode, node) => ofNode.forEach((times, gained) => times.forEach((time) => this.#addAt(time, node, gained))));
-  }
-
-  /** Since when a node had each value again after a crash. What the crashes took is added here. */
-  #afterCrashes(node, values) {
-    const { run } = this.events;
-    const again = new Map();
-    if (run.faults.some(({ down }) => down.includes(node))) {
-      for (const value of values) {
-        const held = run.values.held(node, value);
-        again.set(value, new Set(held.slice(1).map(([from]) => from)));
-        held.forEach(([, until]) => this.#addAt(until, node, value, -1));
-      }
-    }
-    return again;
-  }
-
-  #addAt(time, node, value, sign) {
-    const { events } = this;
-    if (time < Infinity && events.count > 0) {
-      this.#add(Math.min(events.from(time), events.count - 1), node, value, sign);
-    }
-  }
-
-  #add(event, node, value, sign = 1) {
-    this.event.push(event);
-    this.node.push(node);
-    this.value.push(value);
-    this.sign.push(sign);
-  }
 }
