@@ -3,13 +3,18 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.scenario.Challenge;
+import java.io.BufferedReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +132,33 @@ class LearnCommandTest {
     assertThat(climb.get("valid?").asBoolean()).isTrue();
     assertThat(climb.get("passed").asInt()).isEqualTo(8);
     assertThat(climb.get("steps").get(6).get("status").asString()).isEqualTo("skipped");
+  }
+
+  @Tag("slow")
+  @Test
+  void the_key_skips_a_step_besides_those_that_flags_skip() throws Exception {
+    Files.writeString(program.resolve("Mine.java"), SHOWS_TWICE);
+    String[] words = {
+      "learn", "my 3a", "--challenge", "3b", "--skip", "concurrent", "--skip", "storm"
+    };
+    Process learn =
+        CommandLineRun.process(directory, Map.of(), List.of(), words)
+            .redirectErrorStream(true)
+            .start();
+    try (BufferedReader screen = learn.inputReader();
+        PrintStream keys = new PrintStream(learn.getOutputStream(), true, StandardCharsets.UTF_8)) {
+      assertThat(untilKeys(screen)).contains("fails   shows each value once");
+      keys.println("s");
+      assertThat(untilKeys(screen)).contains("6 of 9 steps, 3 skipped, ", "All other steps pass.");
+      keys.println("q");
+      assertThat(learn.waitFor()).isZero();
+    } finally {
+      learn.destroyForcibly().waitFor();
+    }
+  }
+
+  private static String untilKeys(BufferedReader screen) {
+    return String.join("\n", screen.lines().takeWhile(line -> !line.startsWith("keys: ")).toList());
   }
 
   /** Who accepts duplicates still wants no lost value. */

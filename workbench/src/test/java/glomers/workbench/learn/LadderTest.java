@@ -75,6 +75,11 @@ class LadderTest {
         .containsExactly("lines");
   }
 
+  @Test
+  void the_step_about_long_lines_asks_for_more_than_the_challenge() {
+    assertThat(Ladder.optional()).contains("lines");
+  }
+
   @ParameterizedTest
   @EnumSource(mode = Mode.EXCLUDE, names = "NONE")
   void a_ladder_runs_two_hundred_seeds_or_more(Challenge challenge) {
