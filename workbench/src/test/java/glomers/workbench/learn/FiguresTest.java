@@ -2,8 +2,13 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.journal.Journal;
+import glomers.workbench.loop.EventLoop;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +43,33 @@ class FiguresTest {
   }
 
   @Test
+  @Tag("slow")
+  void a_simulation_that_meets_the_targets_has_figures() throws Exception {
+    Subject subject = Subjects.simulated("mine", () -> new MistakenNode("none"));
+    assertPassesWithFigures(
+        new Climb(LADDER, new CounterexampleFiles(directory))
+            .run(subject, Climb.Listener.NONE)
+            .get(0));
+  }
+
+  @Test
+  @Tag("slow")
+  void a_run_for_processes_that_meets_the_targets_has_figures() throws Exception {
+    Subject subject = new AsProcess("none");
+    try (SideBySide runs =
+        new SideBySide(
+            LADDER, subject, directory.resolve("runs"), Optional.empty(), new FixedLoad(false))) {
+      assertPassesWithFigures(runs.report(TARGETS, new CounterexampleFiles(directory)));
+    }
+  }
+
+  private static void assertPassesWithFigures(StepReport report) {
+    String text = String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(report));
+    assertThat(report.passed()).as(text).isTrue();
+    assertThat(text).containsPattern(FIGURES);
+  }
+
+  @Test
   void a_challenge_without_targets_has_none() {
     assertThat(
             Figures.of(
@@ -57,5 +89,36 @@ class FiguresTest {
             .get(0);
     assertThat(((StepResult.Failed) last.result()).failure().came())
         .containsPattern("\\nIt took " + FIGURES + "\\.");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_run_for_processes_that_fails_has_figures() throws Exception {
+    Subject subject = new AsProcess("waits a second before it sends");
+    try (SideBySide runs =
+        new SideBySide(
+            LADDER, subject, directory.resolve("runs"), Optional.empty(), new FixedLoad(false))) {
+      StepReport report = runs.report(TARGETS, new CounterexampleFiles(directory));
+      assertThat(((StepResult.Failed) report.result()).failure().came()).containsPattern(FIGURES);
+    }
+  }
+
+  /** A simulated program in the place of an executable. */
+  private record AsProcess(String mistake) implements Subject {
+    @Override
+    public SystemUnderTest program() {
+      return SystemUnderTest.executable("node", Path.of("node"), List.of());
+    }
+
+    @Override
+    public EventLoop loop() {
+      return EventLoop.virtual();
+    }
+
+    @Override
+    public Outcome run(Scenario scenario, Journal journal, EventLoop loop) {
+      return Simulation.run(
+          scenario, () -> new MistakenNode(mistake), List.of(), operation -> {}, journal);
+    }
   }
 }
