@@ -16,6 +16,7 @@ import glomers.workbench.scenario.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +64,34 @@ class FaultyProgramsTest {
       throws Exception {
     Timeouts timeouts = SILENT.contains(fault) ? PATIENCE : LONG_TIMEOUTS;
     assertNamed(run(javaCommand(fault), timeouts), kind, words);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"no-newline, no-init-ok", "no-newline-later, no-answer"})
+  void no_load_explains_a_line_without_a_newline(String fault, String kind) throws Exception {
+    Outcome outcome =
+        SILENT.contains(fault)
+            ? run(List.of("sh", "-c", "printf {}; while read -r line; do :; done"), PATIENCE)
+            : run(javaCommand(fault));
+    assertThat(outcome.findings())
+        .filteredOn(finding -> finding.kind().equals(kind))
+        .isNotEmpty()
+        .noneMatch(finding -> finding.has(FindingKind.Trait.DEPENDS_ON_TIME));
+  }
+
+  @Tag("slow")
+  @Test
+  void a_process_that_a_launcher_leaves_running_has_its_finding() throws Exception {
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", "tail -f /dev/null & exec \"$@\"", "launcher"));
+    command.addAll(javaCommand("none"));
+    assertThat(run(command).findings())
+        .filteredOn(finding -> finding.is(FindingKind.LEFT_RUNNING))
+        .singleElement()
+        .extracting(Finding::message)
+        .asString()
+        .contains("tail -f /dev/null, which it had started");
   }
 
   static List<Fault> faults() {
