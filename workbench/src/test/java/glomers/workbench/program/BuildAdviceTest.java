@@ -60,6 +60,15 @@ class BuildAdviceTest {
     assertThat(advice(project.program("copy", 1))).isEmpty();
   }
 
+  /** The sanitizer needs a standard library that is built with it. */
+  @Test
+  void no_command_builds_rust_for_races() throws Exception {
+    project.file("Cargo.toml", 1, "");
+    project.file("src/main.rs", 1, "fn main() {}\n");
+    assertThat(new BuildAdvice(project.program("target/debug/node", 1), directory).races())
+        .isEmpty();
+  }
+
   @Test
   void npm_is_named_only_if_it_has_a_script_for_it() throws Exception {
     project.file("src/main.ts", 1, "");
