@@ -6,16 +6,14 @@ import glomers.workbench.program.Language;
 import glomers.workbench.program.Language.Frame;
 import glomers.workbench.program.Language.Trait;
 import glomers.workbench.program.Languages;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import glomers.workbench.program.ProgramFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,10 +27,11 @@ final class ThreadDump {
   private static final String JVM = "java";
 
   /** What the linker of Go writes into each program. */
-  private static final byte[] GO_BUILD =
-      "\u00ff Go buildinf:".getBytes(StandardCharsets.ISO_8859_1);
+  private static final String GO_BUILD = "\u00ff Go buildinf:";
 
-  private static final int MOST_FILE_BYTES = 64 << 20;
+  /** By file and time of its last change: reading it for each node would stall the event loop. */
+  private static final Map<Map.Entry<Path, Long>, Boolean> IS_GO = new ConcurrentHashMap<>();
+
   private static final int MOST_THREADS = 3;
   private static final int MOST_CALLERS = 3;
 
@@ -58,12 +57,9 @@ final class ThreadDump {
   }
 
   private static boolean isGo(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      String bytes = new String(in.readNBytes(MOST_FILE_BYTES), StandardCharsets.ISO_8859_1);
-      return bytes.contains(new String(GO_BUILD, StandardCharsets.ISO_8859_1));
-    } catch (IOException e) {
-      return false;
-    }
+    return IS_GO.computeIfAbsent(
+        Map.entry(file, file.toFile().lastModified()),
+        version -> ProgramFile.contains(file, GO_BUILD));
   }
 
   /**

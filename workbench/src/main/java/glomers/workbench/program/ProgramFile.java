@@ -3,7 +3,6 @@ package glomers.workbench.program;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -69,9 +68,23 @@ public final class ProgramFile {
 
   /** Whether a compiled program contains ThreadSanitizer, as those of {@code go build -race} do. */
   public static boolean reportsRaces(Path program) {
-    try (Stream<String> lines = Files.lines(program, StandardCharsets.ISO_8859_1)) {
-      return lines.anyMatch(line -> line.contains("__tsan_"));
-    } catch (IOException | UncheckedIOException e) {
+    return contains(program, "__tsan_");
+  }
+
+  /**
+   * Whether a file has some bytes, written as ISO 8859-1. It is read in pieces, because an
+   * interpreter can have 100 MB, and many runs may ask at once.
+   */
+  public static boolean contains(Path program, String bytes) {
+    try (InputStream in = Files.newInputStream(program)) {
+      byte[] piece = new byte[1 << 16];
+      String text = "";
+      for (int count; !text.contains(bytes) && (count = in.read(piece)) > 0; ) {
+        String overlap = text.substring(Math.max(0, text.length() - bytes.length()));
+        text = overlap + new String(piece, 0, count, StandardCharsets.ISO_8859_1);
+      }
+      return text.contains(bytes);
+    } catch (IOException e) {
       return false;
     }
   }

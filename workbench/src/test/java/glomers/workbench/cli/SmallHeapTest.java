@@ -2,11 +2,16 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -52,6 +57,20 @@ class SmallHeapTest {
         .contains("  unexpected-value\n", "  n0 showed 16777215, which nobody had broadcast")
         .contains("forgotten-value");
     assertThat(run.status()).isEqualTo(1);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX) // macOS refuses to run a file that was changed after it was signed
+  void a_stuck_node_with_an_interpreter_of_100_mb_is_named() throws Exception {
+    Path shell =
+        Files.copy(Path.of("/bin/sh"), directory.resolve("sh"), StandardCopyOption.COPY_ATTRIBUTES);
+    try (RandomAccessFile file = new RandomAccessFile(shell.toFile(), "rw")) {
+      file.setLength(100 << 20);
+    }
+    CommandLineRun run =
+        test(
+            "after_topology() { exec %s -c 'while read -r line; do :; done'; }%n".formatted(shell));
+    assertThat(run.out()).contains("no-answer     n0 answered 0 of ");
   }
 
   @Test
