@@ -163,12 +163,14 @@ record RealRun(Scenario scenario, Optional<String> until, Set<Trait> traits) {
      * @param against what speaks against the program
      */
     Optional<String> doubt(Optional<Finding> against) {
+      if (against.isPresent() && !against.get().has(FindingKind.Trait.DEPENDS_ON_TIME)) {
+        return Optional.empty();
+      }
       return StepJudge.doubt(ran.outcome())
           .or(
               () ->
                   against
-                      .filter(
-                          finding -> isInDoubt && finding.has(FindingKind.Trait.DEPENDS_ON_TIME))
+                      .filter(finding -> isInDoubt)
                       .map(finding -> TOO_BUSY + finding.message()));
     }
   }

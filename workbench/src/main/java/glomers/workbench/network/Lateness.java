@@ -15,7 +15,7 @@ public final class Lateness {
   private long count;
   private int mostMillis;
 
-  void add(long nanos) {
+  public void add(long nanos) {
     count++;
     if (nanos > 0) {
       long millis = TimeUnit.NANOSECONDS.toMillis(nanos - 1) + 1;

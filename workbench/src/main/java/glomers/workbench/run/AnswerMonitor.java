@@ -224,13 +224,24 @@ final class AnswerMonitor implements Answers, Watcher {
    * @param lastWords describes the last output of a node
    */
   void report(long began, UnaryOperator<String> lastWords) {
+    String inFlight =
+        " Messages arrived up to %d ms late, so it may not have got the request."
+            .formatted(delayMillis.getAsLong());
     nodes.forEach(
         (name, node) -> {
           if (node.hasMissed()) {
             String text = node.text(name, seconds(), began);
-            listener.add(name, FindingKind.NO_ANSWER, text + lastWords.apply(name));
+            listener.add(
+                name,
+                FindingKind.NO_ANSWER,
+                text + (mayBeInFlight() ? inFlight : lastWords.apply(name)));
           }
         });
+  }
+
+  /** Whether messages were so late that a request may not have arrived before its timeout. */
+  boolean mayBeInFlight() {
+    return TimeUnit.MILLISECONDS.toNanos(delayMillis.getAsLong()) > timeoutNanos;
   }
 
   private boolean counts(Packet request, long sent) {

@@ -61,10 +61,20 @@ final class PostMortem {
     if (cases.isEmpty()) {
       whenDone.run();
     } else {
-      for (long after = 0; after < IDLE_CHECK_NANOS; after += LOOK_NANOS) {
-        loop.after(after, () -> cases.values().forEach(SilentNode::look));
-      }
-      loop.after(IDLE_CHECK_NANOS, () -> endInputs(whenDone));
+      loop.after(0, () -> look(IDLE_CHECK_NANOS / LOOK_NANOS, whenDone));
+    }
+  }
+
+  /**
+   * Each look schedules the next. Otherwise, after a stall of the workbench, all would be overdue,
+   * and STDIN would be closed before a reply is handled that the node wrote long ago.
+   */
+  private void look(long times, Runnable whenDone) {
+    if (times == 0) {
+      endInputs(whenDone);
+    } else {
+      cases.values().forEach(SilentNode::look);
+      loop.after(LOOK_NANOS, () -> look(times - 1, whenDone));
     }
   }
 
@@ -111,6 +121,7 @@ final class PostMortem {
   boolean isDone(String node) {
     return cases.containsKey(node)
         ? (cases.get(node).wasAsleep() || cases.get(node).wasAsked())
+            && waiting.wasReached(node)
             && !hasAnswered(node)
             && waiting.words(node).isEmpty()
         : cluster.process(node).filter(NodeProcess::hasUnfinishedLine).isPresent();

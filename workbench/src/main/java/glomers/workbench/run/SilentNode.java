@@ -217,7 +217,7 @@ final class SilentNode {
         ? " It" + WAITED
         : " If it flushes STDOUT after each message, it"
             + WAITED
-            + " Otherwise its replies were in a buffer."
+            + " Otherwise its replies were in a buffer. In that case:"
             + advice;
   }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 final class WaitingNodes implements Watcher {
   private final Set<String> nodes;
   private final Set<String> heard = new HashSet<>(); // nodes that have sent anything
+  private final Set<String> reached = new HashSet<>(); // nodes that have got anything
   private final Map<String, Packet> asked = new LinkedHashMap<>(); // by node: its last message
 
   WaitingNodes(Set<String> nodes) {
@@ -33,6 +34,7 @@ final class WaitingNodes implements Watcher {
 
   @Override
   public void delivering(Packet packet, long now) {
+    reached.add(packet.dest());
     Packet request = asked.get(packet.dest());
     if (request != null
         && packet.inReplyTo().equals(request.msgId())
@@ -44,6 +46,11 @@ final class WaitingNodes implements Watcher {
   /** Whether a node has sent anything, so that it once ran. */
   boolean hasSent(String node) {
     return heard.contains(node);
+  }
+
+  /** Whether a node has got anything: if the workbench stalls, even init may not arrive in time. */
+  boolean wasReached(String node) {
+    return reached.contains(node);
   }
 
   /** A node that was started again gets requests from now on. It knows of none before. */

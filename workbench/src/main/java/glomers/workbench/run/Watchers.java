@@ -117,7 +117,8 @@ final class Watchers implements Cluster.Listener {
   }
 
   private void addAboutAnswer(String node, FindingKind kind, String message) {
-    boolean isNever = kind == FindingKind.NO_ANSWER && postMortem.isDone(node);
+    boolean isNever =
+        kind == FindingKind.NO_ANSWER && postMortem.isDone(node) && !answers.mayBeInFlight();
     findings.add(node, isNever ? FindingKind.NEVER_ANSWER : kind, message);
   }
 

@@ -2,6 +2,7 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.common.node.NodeProgram;
 import glomers.workbench.correct.LibraryNode;
 import glomers.workbench.correct.Scripts;
 import glomers.workbench.finding.Finding;
@@ -9,17 +10,21 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.lines.LineProcess;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.network.Lateness;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.run.Timeouts;
+import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +59,18 @@ class RealRunTest {
         .isEqualTo("node-died");
   }
 
+  @Test
+  void late_deliveries_leave_the_targets_undecided_but_excuse_no_wrong_value() throws Exception {
+    Lateness late = new Lateness();
+    late.add(Scenario.seconds(1));
+    Subject slow =
+        new Observed(() -> new MistakenNode("waits a second before it sends"), List.of(), late);
+    RealRun.Ended ended = RealRun.of(Scenarios.targets(Challenge.C3D, 0)).start(slow, own("3d"));
+    assertThat(ended.doubt(Optional.empty())).isPresent();
+    Finding wrong = new Finding(FindingKind.UNEXPECTED_VALUE, "n0 showed 424242");
+    assertThat(ended.doubt(Optional.of(wrong))).isEmpty();
+  }
+
   /** A reader of lines, one of bytes, and a program of Java. */
   @Test
   @Tag("slow")
@@ -83,16 +100,22 @@ class RealRunTest {
   void answers_before_a_crash_do_not_show_that_the_machine_was_idle_when_a_node_started_late()
       throws Exception {
     RealRun run = RealRun.of(CrashScenarios.restart(0));
-    assertThat(run.start(new Restarted(List.of()), own("in time")).isPrompt()).isTrue();
+    assertThat(run.start(restarted(List.of()), own("in time")).isPrompt()).isTrue();
     Finding late = new Finding(FindingKind.NO_INIT_OK, "n0 did not answer init");
-    assertThat(run.start(new Restarted(List.of(late)), own("late")).isPrompt()).isFalse();
+    assertThat(run.start(restarted(List.of(late)), own("late")).isPrompt()).isFalse();
   }
 
   /** A program that answers at once, and what is found when it starts again. */
-  private record Restarted(List<Finding> findings) implements Subject {
+  private static Subject restarted(List<Finding> findings) {
+    return new Observed(() -> new CrashingNode("none"), findings, new Lateness());
+  }
+
+  /** A simulated program, with what only a run in real time could show. */
+  private record Observed(Supplier<NodeProgram> nodes, List<Finding> findings, Lateness lateness)
+      implements Subject {
     @Override
     public SystemUnderTest program() {
-      return Subjects.simulated("restarted", () -> new CrashingNode("none")).program();
+      return Subjects.simulated("observed", nodes).program();
     }
 
     @Override
@@ -102,7 +125,7 @@ class RealRunTest {
 
     @Override
     public Outcome run(Scenario scenario, Journal journal, EventLoop loop) {
-      Outcome run = Simulation.run(scenario, () -> new CrashingNode("none"));
+      Outcome run = Simulation.run(scenario, nodes);
       return new Outcome(
           run.scenario(),
           run.history(),
@@ -110,7 +133,7 @@ class RealRunTest {
           run.stats(),
           run.availability(),
           run.net(),
-          run.lateness(),
+          lateness,
           run.injectedFaults(),
           run.quiescence(),
           findings,

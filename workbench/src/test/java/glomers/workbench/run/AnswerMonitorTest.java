@@ -40,6 +40,18 @@ class AnswerMonitorTest {
   }
 
   @Test
+  void a_node_whose_request_may_still_be_in_flight_is_not_said_to_ignore_it() {
+    watch.missing(read(1), BEGAN);
+    delayMillis = 9000;
+    watch.report(BEGAN, node -> " It reads, and does not answer.");
+    assertThat(listener)
+        .singleElement()
+        .asString()
+        .endsWith(
+            "0.000 s. Messages arrived up to 9000 ms late, so it may not have got the request.");
+  }
+
+  @Test
   void a_node_that_answers_a_later_request_is_not_silent_but_its_log_may_say_why_it_failed() {
     watch.missing(read(1), BEGAN);
     watch.inTime(read(2), BEGAN);

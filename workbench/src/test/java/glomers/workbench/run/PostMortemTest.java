@@ -17,17 +17,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PostMortemTest {
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private final EventLoop loop = EventLoop.virtual();
+  private EventLoop loop = EventLoop.virtual();
   private final Map<String, FakeProcess> processes = new HashMap<>();
   private final List<String> listener = new ArrayList<>();
   private final List<String> texts = new ArrayList<>();
   private final WaitingNodes waiting = new WaitingNodes(Set.of("n0", "n1", "n2"));
-  private final PostMortem postMortem = postMortem("last words");
+  private PostMortem postMortem = postMortem("last words");
   private long ended;
 
   @Test
@@ -40,6 +41,22 @@ class PostMortemTest {
   }
 
   @Test
+  @Tag("slow")
+  void a_reply_that_waits_for_a_stalled_workbench_was_not_held_back() throws Exception {
+    loop = EventLoop.realTime();
+    postMortem = postMortem("");
+    process("n0");
+    postMortem.examine(List.of("n0"), loop::stop);
+    loop.post(
+        () -> postMortem.sent("n0", Packet.of(Message.reply("n0", "c0", 1, new Body.InitOk()))));
+    EventLoop stall = EventLoop.realTime();
+    stall.after(PostMortem.IDLE_CHECK_NANOS, stall::stop);
+    stall.run();
+    loop.run();
+    assertThat(postMortem.words("n0")).isEqualTo(" It answered later: it is slow.");
+  }
+
+  @Test
   void if_the_source_does_not_tell_both_causes_are_named() throws Exception {
     process("n0").whenInputEnds = () -> answerAndEnd("n0");
     examine("n0");
@@ -47,7 +64,8 @@ class PostMortemTest {
     assertThat(texts.get(0))
         .contains("n0 wrote 1 reply only when its STDIN was closed, and the first was n0 -> c0 {")
         .contains("If it flushes STDOUT after each message, it had read the requests, and waited: ")
-        .contains("Otherwise its replies were in a buffer. Flush STDOUT after each message.\n");
+        .contains(
+            "Otherwise its replies were in a buffer. In that case: Flush STDOUT after each message.\n");
     process("n1").whenInputEnds = () -> answerAndEnd("n1");
     process("n1").language = Language.of(Path.of("node.js"));
     examine("n1");
@@ -172,6 +190,7 @@ class PostMortemTest {
     process("n0").isRunnable = true;
     examine("n0");
     assertThat(postMortem.words("n0")).startsWith(" Perhaps it has only just started: ");
+    reach("n0");
     assertThat(postMortem.isDone("n0")).isFalse();
   }
 
@@ -208,6 +227,8 @@ class PostMortemTest {
         .startsWith(" It waits for more input, so it reads, and does not answer.");
     assertThat(postMortem.words("n1"))
         .startsWith(" Perhaps a loop in it never ends. It was busy until then.");
+    assertThat(postMortem.isDone("n1")).as("init may still be in flight").isFalse();
+    reach("n1");
     assertThat(postMortem.isDone("n1")).isTrue();
   }
 
@@ -258,6 +279,7 @@ class PostMortemTest {
     process("n3").whenInputEnds = () -> answerAndEnd("n3");
     process("n4").unfinished = true;
     examine("n0", "n1", "n2", "n3", "n4");
+    processes.keySet().forEach(this::reach);
     assertThat(Stream.of("n0", "n1", "n2", "n3", "n4").filter(postMortem::isDone))
         .containsExactly("n0", "n4");
   }
@@ -341,6 +363,10 @@ class PostMortemTest {
 
   private FakeProcess process(String node) {
     return processes.computeIfAbsent(node, name -> new FakeProcess());
+  }
+
+  private void reach(String node) {
+    waiting.delivering(Packet.of(Message.request("c0", node, 1, new Body.Read())), 0);
   }
 
   private void examine(String... nodes) throws InterruptedException {
