@@ -5,7 +5,7 @@ mistake = sys.argv[1]
 lock = threading.Lock()
 me, peers, values = None, [], []
 lacking, asked = set(), {}  # a peer and a value; the same by msg_id
-last_id = 0 if mistake == "numbers its requests from 1" else time.time_ns()
+last_id = 0 if mistake.endswith("from 1") else time.time_ns()
 path = os.path.join(os.environ["GLOMERS_DISK"], "values")
 if os.path.exists(path) and mistake != "stores nothing":
     values = [int(line) for line in open(path) if line.endswith("\n")]
@@ -18,10 +18,12 @@ def send(dest, body):
 
 def offer(peer, value):
     global last_id
-    last_id += 1
+    ids = [msg_id for msg_id in asked if asked[msg_id] == (peer, value) and "keeps ids" in mistake]
+    last_id += not ids
+    msg_id = ids[0] if ids else last_id
     lacking.add((peer, value))
-    asked[last_id] = (peer, value)
-    send(peer, {"type": "broadcast", "message": value, "msg_id": last_id})
+    asked[msg_id] = (peer, value)
+    send(peer, {"type": "broadcast", "message": value, "msg_id": msg_id})
 
 
 def retry():
@@ -42,6 +44,9 @@ def handle(request):
     if body["type"] == "init":
         me = body["node_id"]
         peers = [node for node in body["node_ids"] if node != me]
+    elif body["type"] == "topology" and "keeps ids" in mistake:
+        for value in values[:1]:  # takes one id, as a batch does
+            offer(peers[0], value)
     elif body["type"] == "topology" and mistake != "sends nothing again":
         for value in values:
             for peer in peers:

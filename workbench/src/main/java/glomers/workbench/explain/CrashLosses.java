@@ -76,6 +76,10 @@ final class CrashLosses {
     List<Fact> facts = new ArrayList<>();
     byCrash.forEach(
         (crash, crashed) -> {
+          lastTo(crashed)
+              .filter(last -> isCutShort(last, crash))
+              .map(Fact.Sent::new)
+              .forEach(facts::add);
           facts.add(Fact.of(sentence(crash, crashed)));
           crashed.stream().flatMap(node -> unsynced(crash, node).stream()).forEach(facts::add);
           List<String> others = all.stream().filter(node -> !crashed.contains(node)).toList();
@@ -131,11 +135,21 @@ final class CrashLosses {
         .formatted(names(nodes), seconds(crash.begin()), where, whose, crash.name());
   }
 
+  private Stream<Transmission> lastTo(List<String> nodes) {
+    return nodes.stream().flatMap(node -> dissemination.lastTo(node).stream());
+  }
+
+  /** Whether a node got a message at the moment of a crash: first, since it was down afterwards. */
+  private static boolean isCutShort(Transmission message, InjectedFault crash) {
+    return message.isDelivered()
+        && message.arrived() == crash.begin()
+        && crash.begin() < crash.end().orElse(Long.MAX_VALUE);
+  }
+
   private List<Fact> sentAgain(InjectedFault crash, List<String> nodes, boolean isPlain) {
     List<Transmission> again =
-        nodes.stream()
-            .flatMap(node -> dissemination.lastTo(node).stream())
-            .filter(last -> last.sent() >= crash.begin())
+        lastTo(nodes)
+            .filter(last -> last.sent() >= crash.begin() && !isCutShort(last, crash))
             .toList();
     return again.isEmpty()
         ? isPlain ? List.of() : List.of(new Fact.NotSentAgain(nodes, question.byThen()))

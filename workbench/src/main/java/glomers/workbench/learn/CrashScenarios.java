@@ -64,15 +64,16 @@ final class CrashScenarios {
   }
 
   /**
-   * A node crashes soon after it got a value, or in the middle of the handler. In the second half
-   * of the runs, another node sends it the value.
+   * A node crashes soon after it got a value, or in the middle of the handler. From the second
+   * third of the runs on, another node sends it the value: first the only other node, so that no
+   * relay makes up for a loss.
    */
   static Scenario atOnce(long seed) {
     long output = seed % (OUTPUTS + 1);
     long crash = output == 0 ? 1 : 0;
     String asked = seed > OUTPUTS ? "n1" : "n0";
     return scenario(
-        seed > OUTPUTS ? 3 : 2,
+        seed < 2 * (OUTPUTS + 1) ? 2 : 3,
         List.of(broadcast(0, asked, 0), broadcast(PAUSE, "n1", 1)), // one must succeed
         List.of(crash(CrashKind.CRASH, crash, List.of("n0"), (int) output)));
   }
@@ -82,9 +83,10 @@ final class CrashScenarios {
    * before the crash, and n1's new messages are lost for a while.
    */
   static Scenario oldReplies(long seed) {
+    long values = 3 - seed % 3; // processes get seed 0: several ids, even if one batch resends all
     List<ScheduledOperation> operations = new ArrayList<>();
-    LongStream.rangeClosed(0, seed).forEach(old -> operations.add(broadcast(1 + old, "n1", old)));
-    operations.add(broadcast(70, "n1", seed + 1));
+    LongStream.range(0, values).forEach(old -> operations.add(broadcast(1 + old, "n1", old)));
+    operations.add(broadcast(70, "n1", values));
     return scenario(
         2,
         operations,

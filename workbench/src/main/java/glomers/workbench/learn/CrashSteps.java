@@ -13,7 +13,7 @@ final class CrashSteps {
           step("restart", "has its values again after a crash", 4, CrashScenarios::restart),
           step("received", "keeps what other nodes sent it, too", 4, CrashScenarios::received),
           step("resend", "sends again what others may lack", 3, CrashScenarios::oneByOne),
-          step("safe", "acknowledges only what a crash can't take", 12, CrashScenarios::atOnce),
+          step("safe", "acknowledges only what a crash can't take", 18, CrashScenarios::atOnce),
           step("replies", "ignores replies from before a crash", 3, CrashScenarios::oldReplies),
           step("blackout", "survives a crash of all nodes at once", 10, CrashScenarios::blackout));
 

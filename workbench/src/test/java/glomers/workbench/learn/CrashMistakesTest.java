@@ -53,6 +53,13 @@ class CrashMistakesTest {
   }
 
   @Test
+  void a_message_whose_handler_crashed_is_told_before_the_crash() throws Exception {
+    StepReport last = last(LADDER, "replies to nodes before it syncs");
+    assertThat(String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(last)))
+        .containsSubsequence("n1 sent it to n0", "n0 crashed", "Nobody sent it to n0 again.");
+  }
+
+  @Test
   void a_program_with_a_disk_and_no_mistake_passes_every_step() throws Exception {
     Ladder all = Ladder.to(Challenge.CRASH);
     StepReport last = last(all, "none");

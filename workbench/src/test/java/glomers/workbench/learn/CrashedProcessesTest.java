@@ -30,6 +30,7 @@ class CrashedProcessesTest {
           leaves values in a buffer   | restart | came back without it.
           sends nothing again         | resend  | n1 crashed at 2.
           numbers its requests from 1 | replies | another request with the same msg_id
+          keeps ids, counted from 1   | replies | another request with the same msg_id
           """)
   void a_process_with_a_mistake_fails_at_its_step(String mistake, String step, String words)
       throws Exception {

@@ -113,7 +113,8 @@ final class CrashingNode implements SampleProgram {
 
   private void take(long value, boolean fromClient, Runnable reply) {
     boolean repliesFirst =
-        is("replies before it syncs", "replies before it tells anybody, and asks its peers");
+        is("replies before it syncs", "replies before it tells anybody, and asks its peers")
+            || (is("replies to nodes before it syncs") && !fromClient);
     if (repliesFirst) {
       reply.run();
     }
