@@ -36,13 +36,14 @@ public final class VerdictText {
 
   /**
    * The rows that tell programs apart: what came through, after how long, and for how many
-   * messages; and why a value was lost, or else the findings.
+   * messages; the findings, unless a value was lost; and why a node lacked a value at the end.
    */
   public static String brief(Outcome outcome, List<Explanation> explanations) {
     List<Row> rows =
         ResultRows.of(outcome).stream().filter(row -> BRIEF.contains(row.name())).toList();
     boolean lost = !outcome.workload().lost().isEmpty();
-    return block(rows, lost ? List.of() : findings(outcome), explanations, lost ? 1 : 0);
+    List<Explanation> lacking = explanations.stream().filter(Explanation::isLost).toList();
+    return block(rows, lost ? List.of() : findings(outcome), lacking, 1);
   }
 
   /**

@@ -29,6 +29,27 @@ class BriefFlagTest {
   }
 
   @Test
+  void brief_results_say_why_a_node_lacks_a_value_that_is_not_lost() throws Exception {
+    CommandLineRun run =
+        CommandLineRun.of(
+            directory,
+            "simulate",
+            "relay",
+            "--nemesis",
+            "crash",
+            "--time-limit",
+            "20",
+            "--rate",
+            "10",
+            "--topology",
+            "total",
+            "--seed",
+            "3",
+            "--brief");
+    assertThat(run.out()).contains(", 0 lost, ", "value 0 missing?", "came back without it.");
+  }
+
+  @Test
   void a_brief_verdict_that_is_not_valid_has_its_reason() throws Exception {
     CommandLineRun run = simulate("--brief", "--rate", "0.1", "--time-limit", "1", "--seed", "3");
     assertThat(run.out()).contains("nothing-stable no client broadcast a value");
