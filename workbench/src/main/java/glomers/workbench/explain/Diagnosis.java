@@ -189,6 +189,12 @@ final class Diagnosis {
     List<String> holders =
         outcome.scenario().nodeIds().stream().filter(dissemination::had).toList();
     suspects.addAll(holders);
+    Optional<Transmission> empty = dissemination.omittedZero().lastTo(untried);
+    if (empty.isPresent()) {
+      say(OmittedZero.SENTENCE);
+      facts.add(new Fact.Sent(empty.get()));
+      return;
+    }
     say(
         "Nobody sent it to %s%s: it got no further than %s."
             .formatted(names(untried), question.byThen(), names(holders)));
@@ -209,8 +215,11 @@ final class Diagnosis {
               .formatted(more, more == 1 ? "link" : "links", question.byThen()));
     }
     if (links.isEmpty() && reported.isEmpty()) {
-      String who = holders.size() == 1 ? holders.get(0) : "These";
-      say(who + " sent it to no other node" + question.byThen() + ".");
+      String unsent =
+          holders.size() == 1
+              ? holders.get(0) + " sent it to no other node"
+              : "These nodes sent it to none of the others";
+      say(unsent + question.byThen() + ".");
     }
     holders.stream()
         .flatMap(holder -> dissemination.silentLinks(holder).stream())

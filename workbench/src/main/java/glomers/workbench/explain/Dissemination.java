@@ -37,6 +37,8 @@ final class Dissemination {
   private final Map<String, Map<String, Transmission>> lastLost =
       new LinkedHashMap<>(); // by sender and receiver
 
+  private final OmittedZero omittedZero = new OmittedZero();
+
   private Dissemination(Question question, Possession possession, boolean mayHaveCopies) {
     this.question = question;
     this.possession = possession;
@@ -60,12 +62,23 @@ final class Dissemination {
       Transmission message = messages.message();
       for (Dissemination own : disseminations) {
         own.noteLink(message);
+        if (own.question.value() == 0 && own.couldHaveIt(message)) {
+          own.omittedZero.add(message, messages.values());
+        }
         if (messages.carries(own.question.value())) {
           own.add(message);
         }
       }
     }
     return disseminations;
+  }
+
+  private boolean couldHaveIt(Transmission message) {
+    return hadAt(message.src()) <= message.sent() && message.sent() < question.before();
+  }
+
+  OmittedZero omittedZero() {
+    return omittedZero;
   }
 
   Question question() {

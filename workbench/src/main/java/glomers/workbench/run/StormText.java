@@ -4,6 +4,8 @@ import glomers.workbench.message.Packet;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Describes message storms, and what could end them.
@@ -23,8 +25,8 @@ record StormText(boolean realTime) {
     }
     return String.format(
         Locale.ROOT,
-        "%s sends %s the same message again and again, at least %d times in %.1f s, and got it"
-            + " itself only %d times in that time: %s. So it does not just pass it on. Between"
+        "%s sends %s the same message again and again, at least %d times in %.1f s, though it"
+            + " received it only %d times: %s. Between"
             + " two attempts, a node must wait, for example 500 ms",
         most.src,
         most.dest,
@@ -69,10 +71,17 @@ record StormText(boolean realTime) {
             Locale.ROOT,
             "the same message goes round and round: the links %s carried it at least %d times"
                 + " each in %.1f s: %s. A node must not pass on a value that it already had",
-            String.join(" -> ", loop),
+            links(loop),
             body.leastSent(loop),
             seconds,
             body.text);
+  }
+
+  /** Each link alone: the records do not show that one message took them in a row. */
+  private static String links(List<String> loop) {
+    return IntStream.range(1, loop.size())
+        .mapToObj(i -> loop.get(i - 1) + " -> " + loop.get(i))
+        .collect(Collectors.joining(", "));
   }
 
   /**

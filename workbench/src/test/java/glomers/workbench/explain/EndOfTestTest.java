@@ -57,7 +57,7 @@ class EndOfTestTest {
             "At the end, n0 showed it, and n2 did not; n1 did not answer its last read; no client"
                 + " read from n3.",
             "Nobody sent it to n2: it got no further than n0, n1, n3.",
-            "These sent it to no other node.");
+            "These nodes sent it to none of the others.");
   }
 
   @Test

@@ -45,6 +45,24 @@ class StuckValueTest {
                 + " 5.002 s.");
   }
 
+  @Test
+  void a_message_without_a_value_may_stand_for_0_and_for_no_other_value() throws Exception {
+    for (long value : new long[] {0, 7}) {
+      HandMade test =
+          HandMade.nodes(2)
+              .broadcast(value, "n0", 1000, 1001)
+              .underWay("n0", "n1", 1001, "{\"type\":\"broadcast\",\"msg_id\":1}")
+              .end()
+              .read("n0", 9000, value)
+              .read("n1", 9000);
+      assertThat(String.join("\n", test.why(value, directory)))
+          .matches(
+              value == 0
+                  ? "No message .* omitempty.*\nn0 sent it to n1 at 1.001 s.*"
+                  : "Nobody sent it to n1.*\nn0 sent it to no other node.");
+    }
+  }
+
   /** The read comes between the hops: the last message is in flight, and was not the cause. */
   @Test
   void a_late_value_that_had_just_crossed_the_cut_is_reported_with_what_delayed_it_before()
@@ -209,7 +227,7 @@ class StuckValueTest {
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "At the end, n0, n1 showed it, and n2, n3 did not.",
             "Nobody sent it to n2, n3: it got no further than n0, n1.",
-            "These sent it to no other node.");
+            "These nodes sent it to none of the others.");
   }
 
   @Test
@@ -269,7 +287,7 @@ class StuckValueTest {
     assertThat(test.why(7, directory))
         .containsExactly(
             "Nobody sent it to n2 by then: it got no further than n0, n1.",
-            "These sent it to no other node by then.",
+            "These nodes sent it to none of the others by then.",
             "n1 was paused from 0.900 s to 6.000 s (pause 1).",
             "It finally reached n2: n0 -> n1 at 1.101 s, n1 -> n2 at 6.100 s.");
   }
@@ -333,7 +351,7 @@ class StuckValueTest {
             "n1 was asked to broadcast it again at 2.000 s, and did not reply in time.",
             "n2 still did not show it in the read at 3.000 s.",
             "Nobody sent it to n2 by then: it got no further than n0, n1.",
-            "These sent it to no other node by then.",
+            "These nodes sent it to none of the others by then.",
             "n2 got it at 4.000 s, from n1.");
   }
 }

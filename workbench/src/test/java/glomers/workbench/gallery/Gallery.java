@@ -31,7 +31,7 @@ public final class Gallery {
         Exhibit.of(
                 EchoesToSender::new,
                 "storm",
-                "round and round: the links n0 -> n1 -> n0 carried it")
+                "round and round: the links n0 -> n1, n1 -> n0 carried it")
             .fails(slow(5), "2 nodes: 0 s n0 0, 0 s n1 1; latency 50 ms", "not-quiet")
             .fails(healthy(5), "2 nodes: 0 s n0 0", "message-storm"),
         Exhibit.of(ForwardsToItself::new, "storm", "the links n0 -> n0 carried it")

@@ -45,7 +45,7 @@ class MessageStormDetectorTest {
     }
     assertThat(storm.orElseThrow())
         .containsPattern(
-            "the links n0 -> n1 -> n0 carried it at least \\d+ times each in 0\\.1 s: ")
+            "the links n0 -> n1, n1 -> n0 carried it at least \\d+ times each in 0\\.1 s: ")
         .contains("{\"type\":\"broadcast\",\"message\":3}");
   }
 
@@ -62,7 +62,7 @@ class MessageStormDetectorTest {
         send(ring.get(node + 1), ring.get(node), 4 + i); // each message on the way back differs
       }
     }
-    assertThat(storm.orElseThrow()).containsPattern("n1 -> n2 -> n3 -> n0 -> n1|n0 -> n1 -> n2");
+    assertThat(storm.orElseThrow()).containsPattern("n1 -> n2, n2 -> n3, n3 -> n0, n0 -> n1");
     assertThat(storm.orElseThrow()).doesNotContain("n9");
   }
 
@@ -81,7 +81,7 @@ class MessageStormDetectorTest {
     }
     assertThat(storm.orElseThrow())
         .startsWith("n0 sends n1 the same message again and again, at least ")
-        .contains(" and got it itself only 0 times in that time: ")
+        .contains(" though it received it only 0 times: ")
         .doesNotContain("round");
   }
 
@@ -196,7 +196,7 @@ class MessageStormDetectorTest {
       assertThat(storm.isPresent()).isEqualTo(strict);
     }
     assertThat(storm.orElseThrow())
-        .contains("at least 201 times in 0.4 s, and got it itself only 0");
+        .contains("at least 201 times in 0.4 s, though it received it only 0");
   }
 
   @Test
