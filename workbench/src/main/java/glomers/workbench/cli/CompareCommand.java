@@ -14,6 +14,7 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
 import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ final class CompareCommand implements Callable<Integer> {
       Paint paint = Paint.stdout();
       System.out.print(
           paint.table(ComparisonTable.of(runs.stream().map(ComparedRun::row).toList())));
-      bins.forEach(bin -> BuiltFile.remark(bin).ifPresent(System.out::println));
+      bins.forEach(bin -> BuiltFile.remark(bin).map(Lines::wrapped).ifPresent(System.out::println));
       page.ifPresent(file -> System.out.println("The page is " + file));
       System.out.println(summary);
       System.out.println(stopped ? paint.stopped() : paint.lastLine(summary.verdict()));

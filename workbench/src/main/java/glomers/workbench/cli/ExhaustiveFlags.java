@@ -141,7 +141,7 @@ final class ExhaustiveFlags {
     long begin = System.nanoTime();
     try {
       String title = system.name() + ": " + ExplorationText.bound(exploration.bound());
-      store.say(Lines.wrapped(title, 0));
+      store.say(Lines.wrapped(title));
       try (ProgressLine line =
           ProgressLine.of(
               system.name() + " exhaustively",

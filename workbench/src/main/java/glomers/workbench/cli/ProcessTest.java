@@ -16,6 +16,7 @@ import glomers.workbench.run.TestRun;
 import glomers.workbench.run.Timeouts;
 import glomers.workbench.run.WarmUp;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -51,7 +52,7 @@ record ProcessTest(StoredRun stored, Speed speed) {
     StopSignal.Running running = stop.running(loop::stop);
     try {
       Store store = Store.create(flags.store(), system.name());
-      flags.say(StoredRun.title(system, scenario));
+      flags.say(Lines.wrapped(StoredRun.title(system, scenario)));
       Speed.Meter meter = new Speed.Meter();
       Recording recording =
           Recording.of(

@@ -4,6 +4,8 @@ import glomers.workbench.finding.Phrases;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.races.Race;
 import glomers.workbench.report.Results;
+import glomers.workbench.text.Line;
+import glomers.workbench.text.Lines;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +68,10 @@ final class RacesFlag {
       System.out.println(Results.json(results));
     } else if (found.isEmpty()) {
       System.out.println(
-          name
-              + ": no state is shared between threads without a lock, and no order of calls breaks"
-              + " the program");
+          Lines.wrapped(
+              name
+                  + ": no state is shared between threads without a lock, and no order of calls breaks"
+                  + " the program"));
     } else {
       print(name, found);
     }
@@ -80,7 +83,7 @@ final class RacesFlag {
       System.out.println(name + ": " + Phrases.count(found.races().size(), "race"));
     }
     for (Race race : found.races()) {
-      System.out.println("  " + race.text());
+      System.out.println(new Line("  ", race.text()).wrapped());
       race.source().forEach(line -> System.out.println("    " + line));
     }
     found
@@ -89,7 +92,7 @@ final class RacesFlag {
             broken -> {
               System.out.println(name + ": this order of calls breaks it");
               broken.table().forEach(line -> System.out.println("  " + line));
-              System.out.println("  " + broken.wrong().text());
+              System.out.println(new Line("  ", broken.wrong().text()).wrapped());
             });
   }
 }

@@ -11,6 +11,7 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.run.Sweep;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
+import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -36,8 +37,9 @@ record SeedSweep(
     boolean stopped = false;
     StopSignal.Running running = stop.running(Thread.currentThread()::interrupt);
     store.say(
-        StoredRun.settings(system, scenario)
-            + (", seeds " + seeds.first() + " to " + seeds.last()));
+        Lines.wrapped(
+            StoredRun.settings(system, scenario)
+                + (", seeds " + seeds.first() + " to " + seeds.last())));
     try (ProgressLine line =
         ProgressLine.of(
             system.name(),

@@ -82,7 +82,8 @@ final class ShrinkFlag {
     String title = StoredRun.title(system, smallest);
     String command = RepeatCommand.of("simulate", system, directory.shrunk());
     Pictures.write(small, Optional.empty(), title, directory.shrunkPicture());
-    FailureNarrative.of(shrunk.get(), small.explanations()).forEach(store::say);
+    FailureNarrative.of(shrunk.get(), small.explanations())
+        .forEach(line -> store.say(line.wrapped()));
     if (store.wantsPage()) {
       Map<String, Object> results = Results.of(small.outcome(), small.explanations(), command);
       Path page = directory.shrunkReport();

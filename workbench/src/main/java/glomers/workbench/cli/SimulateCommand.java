@@ -10,6 +10,7 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
 import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -115,7 +116,7 @@ final class SimulateCommand implements Callable<Integer> {
             : RepeatCommand.of("simulate", system, scenario);
     try {
       Store directory = StoredRun.directory(system, store);
-      store.say(StoredRun.title(system, scenario));
+      store.say(Lines.wrapped(StoredRun.title(system, scenario)));
       StoredRun ran =
           StoredRun.simulate(
               system, node, scenario, command, directory, store, picture, glomers.stop());

@@ -226,7 +226,7 @@ final class ProcessNode implements Network.Endpoint, Cluster.NodeProcess {
             ? ""
             : " Its STDOUT ends in a line without a newline: "
                 + unfinished
-                + "\n  Every message ends with a newline.";
+                + "\nEvery message ends with a newline.";
     return hint + process.lastWords();
   }
 

@@ -67,7 +67,7 @@ final class ClimbPage {
     Map<String, Object> data = data(reports);
     StepReport last = reports.get(reports.size() - 1);
     data.put("task", Task.of(last.step(), source.file()));
-    source.file().ifPresent(file -> data.put("edit", file.toString()));
+    source.fileToEdit(last).ifPresent(file -> data.put("edit", file.toString()));
     if (last.result() instanceof StepResult.Failed failed) {
       data.put("source", SourceExcerpt.of(failed.failure(), source.sources()));
     }

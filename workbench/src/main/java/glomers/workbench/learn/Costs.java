@@ -9,6 +9,7 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.text.Columns;
+import glomers.workbench.text.Lines;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +30,7 @@ record Costs(List<Program> programs, Optional<String> problem) {
   private static final int LATENCY_MILLIS = 100;
 
   private static final String SETTINGS =
-      "Costs without faults, when each message takes %d ms (--seed 0). Times run from a value's acknowledgement to the last read without it, so they can be slightly shorter than one message takes:"
+      "Costs without faults, when each message takes %d ms (--seed 0). Times run from a value's acknowledgement to the last read without it, and are 0 ms if no read missed it:"
           .formatted(LATENCY_MILLIS);
 
   private static final String NOT_KNOWN =
@@ -124,9 +125,9 @@ record Costs(List<Program> programs, Optional<String> problem) {
   /** The table as lines of text. */
   List<String> lines() {
     if (problem.isPresent()) {
-      return List.of(NOT_KNOWN + problem.get());
+      return List.of(Lines.wrapped(NOT_KNOWN + problem.get()));
     }
-    List<String> lines = new ArrayList<>(List.of(SETTINGS));
+    List<String> lines = new ArrayList<>(List.of(Lines.wrapped(SETTINGS)));
     Columns.ofFigures(table().rows()).forEach(row -> lines.add("  " + row));
     return lines;
   }

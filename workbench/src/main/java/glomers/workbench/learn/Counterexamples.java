@@ -15,6 +15,7 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.shrink.Failure;
 import glomers.workbench.shrink.Shrinker;
 import glomers.workbench.shrink.Shrinker.Shrunk;
+import glomers.workbench.text.Line;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,12 +53,12 @@ record Counterexamples(Subject subject, CounterexampleFiles files) {
     Scenario smallest = shrunk.map(Shrunk::scenario).orElseGet(outcome::scenario);
     Ran small = files.run(subject, smallest);
     String command = subject.command(files.write(smallest));
-    List<String> lines =
+    List<Line> lines =
         smallest.nodeCount() == 1 && smallest.schedule().operations().isPresent()
-            ? small.transcript()
+            ? Line.exact(small.transcript())
             : shrunk.isPresent()
                 ? FailureNarrative.of(shrunk.get(), small.recording().explanations())
-                : List.of(settings(smallest));
+                : List.of(Line.of(settings(smallest)));
     Finding found = judge.against(small.outcome()).orElse(against);
     String due = StepFailure.due(found.what(), subject);
     String came = Came.of(found, small.outcome(), subject) + figures(outcome);
@@ -66,7 +67,9 @@ record Counterexamples(Subject subject, CounterexampleFiles files) {
         Came.cause(found.what(), small.outcome()),
         due,
         came,
-        lines.stream().filter(line -> !line.contains(found.message())).toList(), // said already
+        lines.stream()
+            .filter(line -> !line.text().contains(found.message()))
+            .toList(), // said already
         outcome.scenario().seed(),
         command,
         page(small, command, due, came));
@@ -106,9 +109,9 @@ record Counterexamples(Subject subject, CounterexampleFiles files) {
   private StepFailure ofRun(Ran ran, Finding against, String command, List<String> notes)
       throws IOException {
     Outcome outcome = ran.outcome();
-    List<String> lines = new ArrayList<>();
-    lines.add(settings(outcome.scenario()));
-    lines.addAll(notes);
+    List<Line> lines = new ArrayList<>();
+    lines.add(Line.of(settings(outcome.scenario())));
+    notes.forEach(note -> lines.add(Line.of(note)));
     List<Explanation> lost =
         !outcome.completed() || against.is(FindingKind.DATA_RACE)
             ? List.of()
@@ -118,11 +121,13 @@ record Counterexamples(Subject subject, CounterexampleFiles files) {
                 .toList();
     lost.forEach(
         explanation -> {
-          lines.add("why was value %d %s?".formatted(explanation.value(), explanation.outcome()));
-          explanation.why().forEach(line -> lines.add("  " + line));
+          lines.add(
+              Line.of(
+                  "why was value %d %s?".formatted(explanation.value(), explanation.outcome())));
+          explanation.why().forEach(line -> lines.add(new Line("  ", line)));
         });
     if (lost.isEmpty() && !against.is(FindingKind.DATA_RACE)) {
-      lines.addAll(ran.transcript());
+      lines.addAll(Line.exact(ran.transcript()));
     }
     String due = StepFailure.due(against.what(), subject);
     String came = Came.of(against, outcome, subject) + figures(outcome);

@@ -57,8 +57,8 @@ final class ExpiredRpcs implements NodeLog {
           Optional.ofNullable(expired.get(node + " " + reply.group(1)))
               .map(
                   millis ->
-                      "The timeout of the RPC decides: %s waits %d ms for a reply, and ignores any later one."
-                          .formatted(node, millis));
+                      "The timeout of the RPC decides: the sender waits %d ms for a reply, and ignores any later one."
+                          .formatted(millis));
     }
   }
 

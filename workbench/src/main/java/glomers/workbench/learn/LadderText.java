@@ -1,7 +1,7 @@
 package glomers.workbench.learn;
 
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.text.Lines;
+import glomers.workbench.text.Line;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +15,7 @@ import picocli.CommandLine.Help.Ansi.Style;
 public final class LadderText {
   private static final int BAR_WIDTH = 30;
   private static final int SENTENCE_WIDTH = 52;
+  private static final int MOST_LATER = 3;
   private static final String INDENT = " ".repeat(10);
   private static final String LABEL = "%-9s "; // as wide as the longest
 
@@ -60,6 +61,11 @@ public final class LadderText {
         .formatted(name, ladder.steps().size(), ladder.challenge().id());
   }
 
+  /** Shows on a terminal why no step has begun, until the next line replaces it. */
+  String building() {
+    return ansi.enabled() ? paint("building", Style.faint) + "\r" : "";
+  }
+
   /** Shows on a terminal which step is tried, until its result takes the line. */
   String begins(Step step) {
     return ansi.enabled() ? line(paint("trying", Style.faint), step.sentence(), "") + "\r" : "";
@@ -72,7 +78,7 @@ public final class LadderText {
    */
   List<String> task(Step step, Optional<Path> file) {
     List<String> lines = new ArrayList<>(List.of(""));
-    paragraph(lines, Task.of(step, file));
+    add(lines, Line.of(Task.of(step, file)));
     lines.add("");
     file.ifPresent(path -> lines.add(INDENT + LABEL.formatted("edit") + path));
     return lines;
@@ -85,11 +91,14 @@ public final class LadderText {
     return line(mark(report.result()), report.step().sentence(), time).stripTrailing();
   }
 
-  /** The lines of the steps that were not reached. */
+  /** The steps that were not reached. On a terminal, many would push the failure off the screen. */
   public List<String> rest(List<StepReport> reports) {
-    return ladder.steps().stream()
-        .skip(reports.size())
-        .map(step -> line(paint("later ", Style.faint), step.sentence(), "").stripTrailing())
+    List<String> rest = ladder.steps().stream().skip(reports.size()).map(Step::sentence).toList();
+    if (ansi.enabled() && rest.size() > MOST_LATER) {
+      rest = List.of(rest.get(0), "and " + (rest.size() - 1) + " more steps");
+    }
+    return rest.stream()
+        .map(sentence -> line(paint("later ", Style.faint), sentence, "").stripTrailing())
         .toList();
   }
 
@@ -116,11 +125,11 @@ public final class LadderText {
         .ifPresent(
             sentence -> {
               lines.add("");
-              paragraph(lines, sentence);
+              add(lines, Line.of(sentence));
             });
-    if (!failure.counterexample().isEmpty()) {
+    if (!failure.lines().isEmpty()) {
       lines.add("");
-      failure.counterexample().forEach(line -> lines.add(INDENT + line));
+      failure.lines().forEach(line -> add(lines, line));
     }
     lines.addAll(List.of("", INDENT + "to repeat it:", INDENT + failure.command()));
     failure.page().ifPresent(page -> lines.add(INDENT + LABEL.formatted("page") + page));
@@ -168,14 +177,11 @@ public final class LadderText {
   }
 
   private static void named(List<String> lines, String label, String text) {
-    String first = INDENT + LABEL.formatted(label);
-    String more = "\n" + " ".repeat(first.length());
-    lines.addAll(
-        (first + Lines.wrapped(text, first.length()).replace("\n", more)).lines().toList());
+    add(lines, new Line(LABEL.formatted(label), text));
   }
 
-  private static void paragraph(List<String> lines, String text) {
-    Lines.wrapped(text, INDENT.length()).lines().forEach(line -> lines.add(INDENT + line));
+  private static void add(List<String> lines, Line line) {
+    line.indented(INDENT).wrapped().lines().forEach(lines::add);
   }
 
   private String paint(String text, IStyle... styles) {

@@ -1,5 +1,7 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.text.Line;
+import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -75,7 +77,9 @@ public final class Loop {
           running = begin(Optional.of(watch.newestMillis()));
           announced = false;
         } else if (isEdited && announced) {
-          out.println(climb.source().remark().orElse("The steps run again once it is built."));
+          out.println(
+              Lines.wrapped(
+                  climb.source().remark().orElse("The steps run again once it is built.")));
         }
         if (running.isDone() && !announced) {
           announced = true;
@@ -129,7 +133,7 @@ public final class Loop {
           try {
             climb.clear();
             if (saved.isEmpty()) {
-              out.println(watched);
+              out.println(Lines.wrapped(watched));
             }
             last = Optional.empty();
             last =
@@ -192,14 +196,16 @@ public final class Loop {
     Hints hints = Hints.of(failing.get(), climb.source());
     int all = hints.texts().size();
     int next = climb.progress().shown(hints) % all; // after the last, the first again
-    out.printf("hint %d of %d: %s%n", next + 1, all, hints.texts().get(next));
+    String label = "hint %d of %d: ".formatted(next + 1, all);
+    out.println(new Line(label, hints.texts().get(next)).wrapped());
     climb.progress().hinted(hints);
   }
 
   private void page() {
     out.println(
-        "The result of each save is on this page: " + climb.page().toAbsolutePath().toUri());
-    failing().map(Loop::pageOf).ifPresent(out::println);
+        Lines.wrapped(
+            "The result of each save is on this page: " + climb.page().toAbsolutePath().toUri()));
+    failing().map(Loop::pageOf).map(Lines::wrapped).ifPresent(out::println);
   }
 
   private static String pageOf(StepReport failing) {
@@ -229,12 +235,14 @@ public final class Loop {
   }
 
   private String keysLine() {
-    return "keys: h hint, p page, "
-        + (climb.solution().isPresent() ? "d diff with our solution, " : "")
-        + (isGreen() && climb.next().hasKey() ? "n " + climb.next().words() + ", " : "")
-        + (optional().isPresent() ? "s skip this step, " : "")
-        + "r again, q quit"
-        + (immediate ? "" : "; then Enter");
+    String offered =
+        "h hint, p page, "
+            + (climb.solution().isPresent() ? "d diff with our solution, " : "")
+            + (isGreen() && climb.next().hasKey() ? "n " + climb.next().words() + ", " : "")
+            + (optional().isPresent() ? "s skip this step, " : "")
+            + "r again, q quit"
+            + (immediate ? "" : "; then Enter");
+    return new Line("keys: ", offered).wrapped();
   }
 
   private static Thread thread(Runnable task) {

@@ -4,6 +4,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.races.Race;
 import glomers.workbench.races.Sharing;
+import glomers.workbench.text.Line;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,16 +36,16 @@ record MistakeCheck(Mistake mistake) implements Check {
   }
 
   private static StepFailure race(Race race, Subject subject) {
-    List<String> lines = new ArrayList<>(race.source());
+    List<Line> lines = new ArrayList<>(Line.exact(race.source()));
     EnumSet.range(race.sharing(), Sharing.TIMERS).stream()
         .flatMap(sharing -> subject.interleaving(sharing).stream())
         .findFirst()
         .filter(order -> order.places().stream().anyMatch(race::hasLine))
         .ifPresent(
             order -> {
-              lines.add("");
-              lines.add("This order of calls breaks it: " + order.wrong().text());
-              lines.addAll(order.table());
+              lines.add(Line.of(""));
+              lines.add(Line.of("This order of calls breaks it: " + order.wrong().text()));
+              lines.addAll(Line.exact(order.table()));
             });
     return failure(FindingKind.RACE, race.text(), lines, subject);
   }
@@ -73,7 +74,7 @@ record MistakeCheck(Mistake mistake) implements Check {
             : FindingKind.UNLOCKED,
         kind.due(),
         found.wrong().text(),
-        found.table(),
+        Line.exact(found.table()),
         subject);
   }
 
@@ -89,7 +90,7 @@ record MistakeCheck(Mistake mistake) implements Check {
   }
 
   private static StepFailure failure(
-      FindingKind kind, String came, List<String> lines, Subject subject) {
+      FindingKind kind, String came, List<Line> lines, Subject subject) {
     return StepFailure.withoutSeed(kind, kind.due(), came, lines, subject);
   }
 

@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -85,8 +86,8 @@ public final class PrintedClimb implements Climb.Listener {
     text.rest(reports).forEach(out::println);
     long millis = System.currentTimeMillis() - since;
     out.printf(Locale.ROOT, "%s, %.2f s%s%n", text.bar(reports), millis / 1e3, event);
-    source.remark().ifPresent(out::println);
-    int best = progress.best();
+    source.remark().map(Lines::wrapped).ifPresent(out::println);
+    int best = Math.min(progress.best(), ladder.steps().size()); // it may be of a later challenge
     progress.climbed(done);
     Optional<Costs> costs = Optional.empty();
     if (isTop(reports)) {
@@ -109,6 +110,8 @@ public final class PrintedClimb implements Climb.Listener {
   }
 
   private Attempt attempt() throws IOException, InterruptedException {
+    out.print(text.building());
+    out.flush();
     Attempt attempt = source.attempt();
     if (Thread.interrupted()) {
       throw new InterruptedException("the program was saved again");
@@ -122,7 +125,7 @@ public final class PrintedClimb implements Climb.Listener {
     out.printf(
         Locale.ROOT,
         "The run that failed before %s (%.2f s). All steps:%n",
-        fails ? "still fails" : "did not fail this time",
+        fails ? "fails this time, too" : "did not fail this time",
         seconds);
   }
 
@@ -141,7 +144,7 @@ public final class PrintedClimb implements Climb.Listener {
         page.climbing(done);
       }
     } else {
-      text.task(report.step(), source.file()).forEach(out::println);
+      text.task(report.step(), source.fileToEdit(report)).forEach(out::println);
     }
     text.explanation(report).forEach(out::println);
     if (report.result() instanceof StepResult.Failed) {
@@ -156,7 +159,7 @@ public final class PrintedClimb implements Climb.Listener {
     lines.add(
         "All %s pass. Attempts so far: %d."
             .formatted(isSkipping ? "other steps" : "steps", progress.saves()));
-    source.raceAdvice().ifPresent(lines::add);
+    source.raceAdvice().map(Lines::wrapped).ifPresent(lines::add);
     costs.ifPresent(table -> lines.addAll(table.lines()));
     if (!next.commands().isEmpty()) {
       lines.add("What comes next:");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Where the program comes from that climbs. Not thread-safe. */
 public interface Source {
@@ -26,6 +27,18 @@ public interface Source {
   /** The file to edit; empty if that is not known. */
   default Optional<Path> file() {
     return Optional.empty();
+  }
+
+  /** The first file whose lines the failure of a step names, or else {@link #file}. */
+  default Optional<Path> fileToEdit(StepReport report) throws IOException {
+    if (!(report.result() instanceof StepResult.Failed failed)) {
+      return file();
+    }
+    List<Path> files = Stream.concat(file().stream(), sources().stream()).toList();
+    return SourceExcerpt.fileNames(failed.failure()).stream()
+        .flatMap(name -> files.stream().filter(file -> file.endsWith(name)))
+        .findFirst()
+        .or(this::file);
   }
 
   /** What is said beside each verdict, such as that the program may be an old one. */

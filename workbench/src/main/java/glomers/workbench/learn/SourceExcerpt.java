@@ -62,6 +62,13 @@ record SourceExcerpt(String file, List<Line> lines) {
     return excerpts;
   }
 
+  /** The names of the files whose lines a failure blames, in that order. */
+  static Set<String> fileNames(StepFailure failure) {
+    Map<String, Set<Integer>> places = new LinkedHashMap<>();
+    find(failure.came(), places);
+    return places.keySet();
+  }
+
   private static void find(String text, Map<String, Set<Integer>> places) {
     String file = "";
     Matcher place = PLACE.matcher(text);

@@ -65,13 +65,16 @@ public record Step(
     return new Step(id, challenge, sentence, other, kinds, extra);
   }
 
-  /** Says that Maelstrom would pass a program that fails in this way, and why; empty if not. */
+  /**
+   * Says why Maelstrom would not notice this failure; empty if it could. The later steps have not
+   * been tried, so the program may still fail its challenge.
+   */
   Optional<String> whyMaelstromPasses(FindingKind kind) {
     return extra
         .filter(more -> !AT_THE_START.contains(kind) && !more.butNot.contains(kind))
         .map(
             more ->
-                "Maelstrom would pass this program in challenge %s, because %s."
+                "If the other steps pass, Maelstrom would pass this program in challenge %s, because %s."
                     .formatted(challenge.id(), more.because));
   }
 }

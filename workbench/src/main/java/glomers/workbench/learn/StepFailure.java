@@ -4,6 +4,7 @@ import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.text.Line;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param cause the kind of mistake that probably explains it: an exception, if there was one
  * @param due what was due
  * @param came what came instead
- * @param counterexample the smallest failing run that was found, in a few lines
+ * @param lines the smallest failing run that was found, in a few lines
  * @param seed the seed of the run that failed
  * @param command the command that repeats it
  * @param page a page that shows the counterexample, if there is one
@@ -24,12 +25,17 @@ public record StepFailure(
     FindingKind cause,
     String due,
     String came,
-    List<String> counterexample,
+    List<Line> lines,
     long seed,
     String command,
     Optional<Path> page) {
   public StepFailure {
-    counterexample = List.copyOf(counterexample);
+    lines = List.copyOf(lines);
+  }
+
+  /** Its lines, each of them whole. */
+  public List<String> counterexample() {
+    return lines.stream().map(Line::whole).toList();
   }
 
   /** What was due; for a program that is simulated, times are said to be virtual. */
@@ -41,7 +47,7 @@ public record StepFailure(
 
   /** A failure on real threads or in the code, which no seed repeats and no page shows. */
   static StepFailure withoutSeed(
-      FindingKind kind, String due, String came, List<String> lines, Subject subject) {
+      FindingKind kind, String due, String came, List<Line> lines, Subject subject) {
     return new StepFailure(
         kind, kind, due, came, lines, 0, subject.climbCommand(), Optional.empty());
   }
@@ -77,7 +83,7 @@ public record StepFailure(
         cause,
         due(kind, subject),
         came,
-        lines,
+        Line.exact(lines),
         scenario.seed(),
         subject.command(scenario),
         Optional.empty());

@@ -128,7 +128,8 @@ final class StepHints {
               List.of(
                   "Imagine a crash between any two lines of the handler. After which line may the"
                       + " reply be sent?",
-                  "A node that sends you a value takes your reply for a promise, too.")),
+                  "A node that sends you a value takes your reply for a promise, too. A node that"
+                      + " gets a value from you may never send it back.")),
           Map.entry(
               "replies",
               List.of(

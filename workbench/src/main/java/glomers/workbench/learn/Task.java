@@ -27,7 +27,7 @@ final class Task {
                   + " answer each read with a complete list."),
           Map.entry(
               "challenge-3a",
-              "This is the challenge itself: one node, and ten requests a second for 20 s. The last"
+              "This is the challenge itself: one node, and ten requests a second. The last"
                   + " read must show every value that was acknowledged."),
           Map.entry(
               "peers",
@@ -47,7 +47,7 @@ final class Task {
                   + " sending at some point."),
           Map.entry(
               "challenge-3b",
-              "This is the challenge itself: five nodes, and ten requests a second for 20 s. At the"
+              "This is the challenge itself: five nodes, and ten requests a second. At the"
                   + " end, every node must show every value that was acknowledged."),
           Map.entry(
               "partition",
@@ -93,7 +93,8 @@ final class Task {
           Map.entry(
               "safe",
               "A crash can come at any moment, even in the middle of a handler. Acknowledge a value"
-                  + " only when a crash can no longer take it: first make it safe, then reply."),
+                  + " only when a crash can no longer take it: first make it safe, then reply."
+                  + " With a disk, sync before you pass a value on, too."),
           Map.entry(
               "replies",
               "A reply can take so long that the node that asked has crashed since. It must not"

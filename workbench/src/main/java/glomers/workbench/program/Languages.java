@@ -157,7 +157,7 @@ public final class Languages {
                   ELSEWHERE,
                   "Error: Cannot find module '/.*|.*\\bENOENT: no such file or directory, .*"
                       + " '(?!/).+'.*"),
-              entry(OWN_DIRECTORY, "__dirname, or import.meta.dirname"),
+              entry(OWN_DIRECTORY, "__dirname, or import.meta.dirname in an ES module"),
               entry(ERROR, "(?i)[\\w.$]*(Error|Exception|Rejection)\\b.*"),
               entry(TRACE, "\\s+at .+"),
               entry(LIBRARY, ".*(\\bat |\\()node:.*")));

@@ -6,7 +6,7 @@ import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Recovery;
 import glomers.workbench.scenario.Scenario;
-import glomers.workbench.text.Lines;
+import glomers.workbench.text.Line;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,8 +59,7 @@ public final class ComparisonTable {
       table.append(line(row));
       String why = why(row);
       if (!why.isEmpty()) {
-        String lines = Lines.wrapped(cut(why), INDENT.length()).replace("\n", "\n" + INDENT);
-        table.append(INDENT).append(lines).append("\n");
+        table.append(new Line(INDENT, cut(why)).wrapped()).append("\n");
       }
     }
     return table.append("\n").toString();

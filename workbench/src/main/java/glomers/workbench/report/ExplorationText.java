@@ -5,7 +5,7 @@ import static glomers.workbench.finding.Phrases.count;
 import glomers.workbench.explore.Bound;
 import glomers.workbench.explore.ExplorationResult;
 import glomers.workbench.explore.ExplorationResult.Counterexample;
-import glomers.workbench.text.Lines;
+import glomers.workbench.text.Line;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -101,14 +101,11 @@ public final class ExplorationText {
     int number = 0;
     for (String step : example.steps()) {
       number++;
-      lines.add(String.format("    %2d. %s", number, indented(step)));
+      lines.add(new Line(String.format("    %2d. ", number), step).wrapped());
     }
     if (!example.end().isEmpty()) {
-      lines.add(INDENT + indented("At the end, " + String.join(", ", example.end()) + "."));
+      lines.add(
+          new Line(INDENT, "At the end, " + String.join(", ", example.end()) + ".").wrapped());
     }
-  }
-
-  private static String indented(String text) {
-    return Lines.wrapped(text, INDENT.length()).replace("\n", "\n" + INDENT);
   }
 }

@@ -11,7 +11,7 @@ import glomers.workbench.network.InjectedFault;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.shrink.Shrinker.Shrunk;
-import glomers.workbench.text.Lines;
+import glomers.workbench.text.Line;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class FailureNarrative {
   private static final int MOST_EVENTS = 12;
 
   private final Outcome outcome;
-  private final List<String> lines = new ArrayList<>();
+  private final List<Line> lines = new ArrayList<>();
 
   private FailureNarrative(Outcome outcome) {
     this.outcome = outcome;
@@ -38,7 +38,7 @@ public final class FailureNarrative {
    *
    * @param explanations those of the smallest scenario
    */
-  public static List<String> of(Shrunk shrunk, List<Explanation> explanations) {
+  public static List<Line> of(Shrunk shrunk, List<Explanation> explanations) {
     FailureNarrative narrative = new FailureNarrative(shrunk.outcome());
     narrative.title(shrunk);
     narrative.events();
@@ -70,7 +70,7 @@ public final class FailureNarrative {
                 count(scenario.schedule().invocations().size() - broadcasts, "read"),
                 count(scenario.schedule().scheduledFaults().size(), "fault"),
                 ScenarioText.latencyIfAny(scenario));
-    lines.add(Lines.wrapped(title, 0));
+    lines.add(Line.of(title));
     scenario.faults().stream()
         .filter(kind -> !shrunk.faults().contains(kind))
         .map(
@@ -164,8 +164,8 @@ public final class FailureNarrative {
     lines.add(line(finding.kind(), finding.message()));
   }
 
-  private static String line(String name, String text) {
-    return new Row(name, text).toString();
+  private static Line line(String name, String text) {
+    return new Row(name, text).line();
   }
 
   private record Event(long time, String text) {}

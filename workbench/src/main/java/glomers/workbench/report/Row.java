@@ -1,6 +1,6 @@
 package glomers.workbench.report;
 
-import glomers.workbench.text.Lines;
+import glomers.workbench.text.Line;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
  */
 public record Row(String name, String text) {
   private static final int WIDTH = 13;
-  private static final String INDENT = "\n" + " ".repeat(WIDTH + 3);
 
   /** The row with the command that repeats a run, as it can be pasted into a shell. */
   public static String repeating(String command) {
@@ -31,10 +30,14 @@ public record Row(String name, String text) {
 
   @Override
   public String toString() {
+    return line().wrapped();
+  }
+
+  Line line() {
     String column =
         name.length() > WIDTH + 1
             ? name + "\n" + " ".repeat(WIDTH + 2)
             : String.format(Locale.ROOT, "%-" + WIDTH + "s", name);
-    return "  " + column + " " + Lines.wrapped(text, WIDTH + 4).replace("\n", INDENT);
+    return new Line("  " + column + " ", text);
   }
 }

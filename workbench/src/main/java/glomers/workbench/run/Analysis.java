@@ -61,7 +61,7 @@ record Analysis(Scenario scenario, Findings findings) {
     Packet packet = repeated.get(0);
     return repeated.stream().anyMatch(one -> one.msgId().isPresent() || one.hasOddMsgId())
         ? "Each value adds to that: once a value is acknowledged, stop sending it"
-        : "They have no msg_id, so %s need not answer, and %s may never learn that they arrived"
+        : "They have no msg_id, so %s need not answer. Perhaps %s never learns that they arrived, or passes on values that it already had"
             .formatted(packet.dest(), packet.src());
   }
 

@@ -11,18 +11,27 @@ public final class Lines {
   /** The launcher knows it; 0 if there is no terminal. */
   private static final int WIDTH = Integer.getInteger("glomers.columns", 0);
 
-  /** Words, and what must stay on one line: JSON, lists and code. */
+  /** An object ends where words follow it. */
+  private static final String JSON = "\\{.*?\\}(?=[.,;:)]*(?:$| [\\w(]))|\\{.*\\}";
+
+  /** Words, and what must stay on one line: quoted commands, JSON, lists and code. */
   private static final Pattern PIECE =
-      Pattern.compile("[^\\s{\\[`]*(?:\\{.*\\}|\\[[^\\]]*\\]|`[^`]*`)\\S*|\\S+");
+      Pattern.compile(
+          "(?:(?:--\\S+ )?'[^']*'|[^\\s{\\[`]*(?:" + JSON + "|\\[[^\\]]*\\]|`[^`]*`))\\S*|\\S+");
 
   private Lines() {}
+
+  /** Breaks a text that begins at the left edge. */
+  public static String wrapped(String text) {
+    return wrapped(text, 0);
+  }
 
   /**
    * Breaks a text. Lines that begin with a blank are quotations, and stay as they are.
    *
    * @param indent how many columns stand before each line
    */
-  public static String wrapped(String text, int indent) {
+  static String wrapped(String text, int indent) {
     return wrapped(text, indent, WIDTH);
   }
 

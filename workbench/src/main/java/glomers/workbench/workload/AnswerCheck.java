@@ -64,7 +64,7 @@ public final class AnswerCheck {
         ? new Violation(
             FindingKind.MESSAGES_LEFT_OUT,
             "left out messages in a read_ok before its first value, as Go does with omitempty."
-                + " Maelstrom rejects such a reply, and does not know how the read ended: "
+                + " Maelstrom counts that read as unknown, and the test can still pass: "
                 + answer.bodyText())
         : found;
   }

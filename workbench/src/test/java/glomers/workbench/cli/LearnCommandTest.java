@@ -85,6 +85,32 @@ class LearnCommandTest {
   }
 
   @Test
+  void the_file_to_edit_is_the_one_whose_line_fails() throws Exception {
+    Files.writeString(
+        program.resolve("Helper.java"),
+        "class Helper { static long check(long value) { throw new IllegalStateException(); } }");
+    CommandLineRun run =
+        learn(SOLUTION.replace("request.body().message()", "Helper.check(1)"), "--once");
+    assertThat(run.out()).contains("edit      my 3a/Helper.java\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_failure_fits_the_terminal_and_stays_whole_in_json() throws Exception {
+    Files.writeString(program.resolve("Mine.java"), SOLUTION);
+    List<String> failure =
+        inNarrowTerminal("--json=false")
+            .lines()
+            .dropWhile(line -> !line.contains("expected "))
+            .takeWhile(line -> !line.contains("to repeat it"))
+            .toList();
+    assertThat(failure)
+        .anyMatch(line -> line.contains("The smallest case"))
+        .allMatch(line -> line.matches("( {10}.{0,62})?"));
+    assertThat(inNarrowTerminal("--json")).containsPattern("The smallest case[^\\\\\"]*, 0 faults");
+  }
+
+  @Test
   void the_first_step_that_fails_is_explained_with_the_command_that_repeats_it() throws Exception {
     CommandLineRun run = learn(SOLUTION, "--once", "--challenge", "3b");
     assertThat(run.out())
@@ -123,7 +149,8 @@ class LearnCommandTest {
     assertThat(fails.status()).isEqualTo(1);
     assertThat(failing.get("id").asString()).isEqualTo("duplicates");
     assertThat(failing.get("optional").asString())
-        .startsWith("Maelstrom would pass this program in challenge 3b, because ");
+        .startsWith(
+            "If the other steps pass, Maelstrom would pass this program in challenge 3b, because ");
     CommandLineRun passes =
         learn(SHOWS_TWICE, "--once", "--json", "--challenge", "3b", "--skip", "duplicates");
     JsonNode climb = JsonMapper.shared().readTree(passes.out());
@@ -367,5 +394,11 @@ class LearnCommandTest {
     words[1] = "my 3a";
     System.arraycopy(flags, 0, words, 2, flags.length);
     return CommandLineRun.of(directory, words);
+  }
+
+  private String inNarrowTerminal(String flag) throws Exception {
+    String[] args = {"learn", "my 3a", "--once", "--challenge", "3b", flag};
+    return CommandLineRun.ofProcess(directory, Map.of(), List.of("-Dglomers.columns=72"), args)
+        .out();
   }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
+import picocli.CommandLine.Help.Ansi;
 
 class LadderTest {
   @ParameterizedTest
@@ -39,6 +40,17 @@ class LadderTest {
   }
 
   @Test
+  void a_terminal_counts_the_later_steps_so_that_the_failure_stays_on_the_screen() {
+    Ladder ladder = Ladder.to(Challenge.CRASH);
+    assertThat(new LadderText(ladder, Ansi.OFF).rest(List.of())).hasSize(20);
+    assertThat(new LadderText(ladder, Ansi.ON).rest(List.of()))
+        .hasSize(2)
+        .last()
+        .asString()
+        .endsWith("and 19 more steps");
+  }
+
+  @Test
   void the_targets_of_3d_are_no_step_to_3e() {
     assertThat(Ladder.to(Challenge.C3E).steps())
         .extracting(Step::id)
@@ -51,7 +63,7 @@ class LadderTest {
     Step step = step(Ladder.to(Challenge.C3C), "faults");
     assertThat(step.whyMaelstromPasses(FindingKind.LOST))
         .contains(
-            "Maelstrom would pass this program in challenge 3c, because partitions are its only"
+            "If the other steps pass, Maelstrom would pass this program in challenge 3c, because partitions are its only"
                 + " faults.");
     assertThat(step.whyMaelstromPasses(FindingKind.NEVER_INIT_OK)).isEmpty();
     assertThat(step(Ladder.to(Challenge.C3C), "partition").whyMaelstromPasses(FindingKind.LOST))

@@ -172,7 +172,7 @@ class LoopTest {
     assertThat(screen.until(KEYS))
         .contains(
             "fails   shows each value once",
-            "          Maelstrom would pass this program in challenge 3b, because its network"
+            "          If the other steps pass, Maelstrom would pass this program in challenge 3b, because its network"
                 + " copies no messages",
             "to skip it: press s, or use --skip duplicates\n",
             ", s skip this step, ");

@@ -83,7 +83,7 @@ class MistakesTest {
           sends every four seconds until the end of time | quiet | the same ones again and again
           acknowledges only what is new           | quiet        | n1 did not answer n0's broadcast (msg_id 26), which n0 sends again and again
           waits too little for an acknowledgement | quiet        | the same ones again and again
-          waits a second for an acknowledgement   | quiet        | The timeout of the RPC decides: n0 waits 1000 ms for a reply, and ignores any later one.
+          waits a second for an acknowledgement   | quiet        | The timeout of the RPC decides: the sender waits 1000 ms for a reply, and ignores any later one.
           counts acknowledgements                 | faults       | lacked values at the end
           takes a sign of life for an acknowledgement | faults       | is lost
           gives up after ten attempts             | challenge-3c | is lost

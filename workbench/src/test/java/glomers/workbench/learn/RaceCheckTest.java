@@ -62,7 +62,7 @@ class RaceCheckTest {
                 + " (:50) while `resend` (:57) may iterate over it, and no lock separates them,"
                 + " nor the uses at :49, :51, :58, :65",
             "",
-            "Maelstrom would pass this program in challenge 3a, because its only client sends one"
+            "If the other steps pass, Maelstrom would pass this program in challenge 3a, because its only client sends one"
                 + " request at a time.",
             "",
             "BroadcastNode.java:50  unacked.put(value, targets);",

@@ -25,6 +25,7 @@ import glomers.workbench.scenario.ScheduledOperation;
 import glomers.workbench.scenario.Topology;
 import glomers.workbench.shrink.Shrinker.Progress;
 import glomers.workbench.shrink.Shrinker.Shrunk;
+import glomers.workbench.text.Line;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,7 +94,8 @@ class ShrinkerTest {
     Shrunk shrunk =
         shrink(settings(8).topology(Topology.LINE).strict().faults(fault)).orElseThrow();
     assertThat(FailureNarrative.of(shrunk, List.of()))
-        .filteredOn(line -> line.contains("A partition replaces one of the test's own faults"))
+        .filteredOn(
+            line -> line.text().contains("A partition replaces one of the test's own faults"))
         .hasSize(lines);
   }
 
@@ -141,6 +143,7 @@ class ShrinkerTest {
     Link link = cut.links().iterator().next();
     List<String> story =
         FailureNarrative.of(shrunk, Explainer.explain(shrunk.outcome(), messages)).stream()
+            .map(Line::whole)
             .map(String::strip)
             .toList();
     assertThat(story)
@@ -178,6 +181,7 @@ class ShrinkerTest {
                     new Shrunk(outcome, failure, List.of(), 1),
                     Explainer.explain(outcome, messages))
                 .stream()
+                .map(Line::whole)
                 .map(String::strip))
         .contains(
             "1.000 s       n0 is asked to read, and shows [7]",

@@ -12,6 +12,18 @@ class LinesTest {
   }
 
   @Test
+  void the_words_between_two_messages_can_be_broken() {
+    assertThat(Lines.wrapped("{\"a\": {\"b\": 1}, \"c\": 2} and then {\"d\": 3}.", 0, 10))
+        .isEqualTo("{\"a\": {\"b\": 1}, \"c\": 2}\nand then\n{\"d\": 3}.");
+  }
+
+  @Test
+  void a_quoted_command_stays_whole_with_its_flag() {
+    assertThat(Lines.wrapped("n0's and n1's: use --build 'go build .', too", 0, 10))
+        .isEqualTo("n0's and\nn1's: use\n--build 'go build .',\ntoo");
+  }
+
+  @Test
   void what_people_copy_stays_on_one_line() {
     assertThat(Lines.wrapped("n0 wrote {\"type\": \"x y\"}, and ends", 0, 20))
         .isEqualTo("n0 wrote\n{\"type\": \"x y\"}, and\nends");
