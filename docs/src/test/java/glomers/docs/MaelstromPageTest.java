@@ -44,8 +44,8 @@ class MaelstromPageTest {
 
   @Test
   void every_flag_of_maelstroms_test_is_in_its_table() throws Exception {
-    String page = Files.readString(PAGE);
-    String table = page.substring(page.indexOf("### The flags"), page.indexOf("## What is diff"));
+    String page = Files.readString(PAGE.resolveSibling("test.md"));
+    String table = page.substring(page.indexOf("## The flags"));
     assertThat(FLAGS.split(" ")).allMatch(flag -> table.contains("`" + flag + "`"));
   }
 }
