@@ -237,7 +237,7 @@ public final class Loop {
   private String keysLine() {
     String offered =
         "h hint, p page, "
-            + (climb.solution().isPresent() ? "d diff with our solution, " : "")
+            + (climb.solution().isPresent() ? "d diff with ours, " : "")
             + (isGreen() && climb.next().hasKey() ? "n " + climb.next().words() + ", " : "")
             + (optional().isPresent() ? "s skip this step, " : "")
             + "r again, q quit"

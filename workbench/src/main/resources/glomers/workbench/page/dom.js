@@ -14,9 +14,9 @@ export function h(tag, attributes = {}, ...children) {
   return element;
 }
 
-/** Sentences. Names of the program between backticks become code, a long path breaks after a slash, and a time does not break. */
+/** Sentences. Names of the program between backticks become code, a long path breaks after a slash, JSON before a key, and a time does not break. */
 export function prose(text) {
-  const pieces = (part) => part.replace(/(\d) (m?s)\b/g, "$1\u00a0$2").split(/(?<=\/)/);
+  const pieces = (part) => part.replace(/(\d) (m?s)\b/g, "$1\u00a0$2").split(/(?<=\/)|(?<=,)(?=")/);
   return text.split(/`([^`]+)`/).map((part, i) => (i % 2 === 1 ? h("code", {}, part) : pieces(part).flatMap((piece) => [piece, h("wbr")]).slice(0, -1)));
 }
 
