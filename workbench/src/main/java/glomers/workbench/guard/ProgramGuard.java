@@ -297,6 +297,11 @@ public final class ProgramGuard {
   /** Another thread goes on with a call of the program's code. Called on the one that ran it. */
   public void handOver(Thread next) {
     thread = next;
+    progress();
+  }
+
+  /** The time limit of the running call begins again. Called on the thread that runs it. */
+  public void progress() {
     CALLS.setRelease(this, calls + 2);
   }
 

@@ -37,8 +37,8 @@ public final class Races {
     LoadedProgram copy =
         LoadedProgram.load(
             new Compiled(program.project(), rewriter.classes(), program.notSimulated()));
-    Recorder recorder = new Recorder(rewriter.sites());
     ProgramGuard guard = new ProgramGuard();
+    Recorder recorder = new Recorder(rewriter.sites(), guard::progress);
     return guard.run(
         () -> {
           Probe.setObserver(recorder);

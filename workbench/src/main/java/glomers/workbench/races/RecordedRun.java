@@ -119,6 +119,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
 
   @Override
   public void run(SmallCluster.NodeTask task) {
+    recorder.beginTask();
     Runnable call =
         () -> guard.call(task::node, task::words, task.code()).ifPresent(this::stopBecause);
     if (task.isStart()) { // that comes before everything else

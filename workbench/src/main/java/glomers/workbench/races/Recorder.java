@@ -19,6 +19,7 @@ import java.util.concurrent.locks.Lock;
  */
 final class Recorder implements Observer {
   private final List<Site> sites;
+  private final Runnable progress;
   private final Views views = new Views();
   private final LogicalThreads threads = new LogicalThreads();
   private final HappensBefore order = new HappensBefore(threads::clock);
@@ -26,10 +27,20 @@ final class Recorder implements Observer {
   private final IdentityHashMap<Object[], Object> ofCollections = new IdentityHashMap<>();
   private Object written; // to the next field
   private Object result;
+  private int furthest; // the highest index of an array in this task
 
-  Recorder(List<Site> sites) {
+  /**
+   * @param progress called when a task gets further in an array. Probes make the scan of a long
+   *     array so slow that a slow machine would take it for an endless loop, and miss its races
+   */
+  Recorder(List<Site> sites, Runnable progress) {
     this.sites = sites;
+    this.progress = progress;
     state = new UsedState(sites, threads, views);
+  }
+
+  void beginTask() {
+    furthest = 0;
   }
 
   LogicalThreads threads() {
@@ -102,6 +113,10 @@ final class Recorder implements Observer {
 
   @Override
   public void element(Object array, int index, int site) {
+    if (index > furthest) {
+      furthest = index;
+      progress.run();
+    }
     state.useElement(array, index, site);
   }
 
