@@ -38,19 +38,16 @@ class ResourceUsageTest {
   @Test
   void a_process_that_a_program_started_is_told_from_the_program_of_a_launcher() throws Exception {
     Scripts.assumePython();
-    assertThat(started("import time; time.sleep(9)")).isEmpty();
-    assertThat(started("import subprocess; subprocess.run(['sleep', '9'])")).hasValue("sleep 9");
+    assertThat(started("print(); input()")).isEmpty();
+    assertThat(started("import subprocess; subprocess.Popen(['sleep', '99']); print(); input()")).hasValue("sleep 99");
   }
 
-  /** What a Python program has started when it has run for a while. */
+  /** What a Python program has started when it has printed a line. */
   private static Optional<String> started(String program) throws Exception {
-    Process launcher = new ProcessBuilder("sh", "-c", "python3 -c \"$0\"; exit 1", program).start();
+    Process launcher = new ProcessBuilder("sh", "-c", "python3 -uc \"$0\"; exit 1", program).start();
     try {
-      Optional<String> started = Optional.empty();
-      for (int i = 0; i < 20 && started.isEmpty(); i++) {
-        TimeUnit.MILLISECONDS.sleep(50);
-        started = ResourceUsage.startedByProgram(launcher.toHandle());
-      }
+      assertThat(launcher.inputReader().readLine()).isNotNull();
+      Optional<String> started = ResourceUsage.startedByProgram(launcher.toHandle());
       return started.map(command -> command.replaceFirst("^\\S*/", ""));
     } finally {
       launcher.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -128,7 +128,7 @@ class FixedSourceTest {
     assertThat(source.file()).contains(main);
     assertThat(source.remark()).get().asString().contains("--build ", "npx tsc");
     FixedSource built = source(program, Optional.of(new BuildCommand("true", directory)));
-    assertThat(built.watched()).containsExactly(main, values, types);
+    assertThat(built.watched()).containsExactly(types, main, values);
   }
 
   @Test

@@ -66,7 +66,7 @@ class RightProgramsTest {
             Program.of(EXERCISES.resolve("backoff")),
             Program.of(EXERCISES.resolve("batch")),
             Program.of(EXERCISES.resolve("queue")),
-            Program.of(EXERCISES.resolve("restart"), "/dev/null"),
+            Program.of(EXERCISES.resolve("disk")),
             Program.of(EXERCISES.resolve("topology"))),
         CorrectProgram.all().stream().map(Program::of));
   }
