@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ChaptersTest {
   private static final Pattern ENTRY = Pattern.compile("(?m)^(\\d+)\\. \\[([^]]+)]\\(([^)]+)\\): ");
 
-  private static final Pattern MESSAGE = Pattern.compile("(?m)^\\| `glomers: ([^`]+)` \\|");
+  private static final Pattern MESSAGE = Pattern.compile("`glomers: ([^`]+)`");
 
   private record Chapter(int number, String title, String file) {
     String link() {

@@ -47,7 +47,7 @@ class CommandsTest {
     Map<String, Set<String>> shown = new TreeMap<>();
     for (Path page : PagesTest.pages()) {
       for (MatchResult command : COMMAND.matcher(Files.readString(page)).results().toList()) {
-        String words = command.group(2).replaceAll(" -- .*", "");
+        String words = command.group(2).replaceAll("'[^']*'| -- .*", ""); // other programs' flags
         Set<String> flags =
             FLAG.matcher(words).results().map(MatchResult::group).collect(Collectors.toSet());
         shown.computeIfAbsent(command.group(1), name -> new TreeSet<>()).addAll(flags);

@@ -26,7 +26,8 @@ class SpaceTimeTest {
     assertThat(lost).isNotEmpty();
     try (Browser page = Browser.open(report.page())) {
       page.select("pick-value", value);
-      assertThat(page.texts("#diagram .panel h3")).containsExactly("Why was " + value + " lost?");
+      assertThat(page.texts("#diagram .panel h3"))
+          .containsExactly("Why was value " + value + " lost?");
       assertThat(page.texts("#diagram .panel .facts li"))
           .isEqualTo(why.get("text").valueStream().map(JsonNode::asString).toList());
       assertThat(ids(page, "#diagram .message")).containsExactlyInAnyOrderElementsOf(ids(with));
@@ -169,8 +170,8 @@ class SpaceTimeTest {
                   const arrows = [...document.querySelectorAll("#diagram .arrow")];
                   const at = (arrow, x) => {
                     const length = arrow.getTotalLength();
-                    const points = d3.range(101).map((part) => arrow.getPointAtLength((part / 100) * length));
-                    return d3.least(points, (point) => Math.abs(point.x - x)).y;
+                    arrow.samples ??= d3.range(101).map((part) => arrow.getPointAtLength((part / 100) * length));
+                    return d3.least(arrow.samples, (point) => Math.abs(point.x - x)).y;
                   };
                   const covers = (a, b) => {
                     const [start, one, other] = [a.getPointAtLength(0), a.getPointAtLength(1e6), b.getPointAtLength(1e6)];

@@ -189,10 +189,7 @@ final class Diagnosis {
     List<String> holders =
         outcome.scenario().nodeIds().stream().filter(dissemination::had).toList();
     suspects.addAll(holders);
-    Optional<Transmission> empty = dissemination.omittedZero().lastTo(untried);
-    if (empty.isPresent()) {
-      say(OmittedZero.SENTENCE);
-      facts.add(new Fact.Sent(empty.get()));
+    if (facts.addAll(dissemination.omittedZero().facts(untried))) {
       return;
     }
     say(

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 
@@ -15,7 +14,7 @@ import java.util.stream.LongStream;
  * and a receiver in Go reads a missing field as 0. Not thread-safe.
  */
 final class OmittedZero {
-  static final String SENTENCE =
+  private static final String SENTENCE =
       "No message between nodes had the value 0. Perhaps the program leaves out a 0, as Go does with omitempty, and a message without a value stands for it. If so, the last attempt was this:";
 
   private final Set<String> typesWithValues = new LinkedHashSet<>();
@@ -33,11 +32,13 @@ final class OmittedZero {
     }
   }
 
-  /** The last such message to one of these nodes. */
-  Optional<Transmission> lastTo(List<String> nodes) {
+  /** The last such message to one of these nodes, with its reason; empty if there is none. */
+  List<Fact> facts(List<String> nodes) {
     return last.values().stream()
         .filter(message -> !isWritten && nodes.contains(message.dest()))
         .filter(message -> typesWithValues.isEmpty() || typesWithValues.contains(message.type()))
-        .max(Comparator.comparingLong(Transmission::id));
+        .max(Comparator.comparingLong(Transmission::id))
+        .map(message -> List.of(Fact.of(SENTENCE), new Fact.Sent(message)))
+        .orElse(List.of());
   }
 }

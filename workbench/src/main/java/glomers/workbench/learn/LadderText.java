@@ -187,4 +187,13 @@ public final class LadderText {
   private String paint(String text, IStyle... styles) {
     return ansi.enabled() ? Style.on(styles) + text + Style.reset.on() : text;
   }
+
+  /** Where the page of a step's failure is. */
+  static String pageOf(StepReport failing) {
+    return Optional.of(failing.result())
+        .filter(StepResult.Failed.class::isInstance)
+        .flatMap(result -> ((StepResult.Failed) result).failure().page())
+        .map(file -> "The counterexample is on this page: " + file.toAbsolutePath().toUri())
+        .orElse("This failure has no page.");
+  }
 }

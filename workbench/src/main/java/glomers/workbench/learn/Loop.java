@@ -205,15 +205,7 @@ public final class Loop {
     out.println(
         Lines.wrapped(
             "The result of each save is on this page: " + climb.page().toAbsolutePath().toUri()));
-    failing().map(Loop::pageOf).map(Lines::wrapped).ifPresent(out::println);
-  }
-
-  private static String pageOf(StepReport failing) {
-    return Optional.of(failing.result())
-        .filter(StepResult.Failed.class::isInstance)
-        .flatMap(result -> ((StepResult.Failed) result).failure().page())
-        .map(file -> "The counterexample is on this page: " + file.toAbsolutePath().toUri())
-        .orElse("This failure has no page.");
+    failing().map(LadderText::pageOf).map(Lines::wrapped).ifPresent(out::println);
   }
 
   private void ask() {

@@ -162,7 +162,7 @@ final class AnswerMonitor implements Answers, Watcher {
           node,
           FindingKind.REPLY_TO_NO_REQUEST,
           "%s answered a request that %s never made: %s: %s"
-              .formatted(node, answer.dest(), due(answer, "one"), answer.text()));
+              .formatted(node, answer.dest(), NodeAnswers.due(answer, "one"), answer.text()));
     } else {
       listener.add(
           node,
@@ -175,18 +175,6 @@ final class AnswerMonitor implements Answers, Watcher {
     if (closed) {
       silenced.wroteTo(answer);
     }
-  }
-
-  /**
-   * What a reply must have to answer a request.
-   *
-   * @param request the request, in words
-   */
-  static String due(Packet answer, String request) {
-    return answer
-        .oddInReplyTo()
-        .map(what -> "its in_reply_to is " + what + ", but must be a number: the request's msg_id")
-        .orElse("dest must be the src of " + request + ", and in_reply_to its msg_id");
   }
 
   /** The nodes are examined now: what they miss from then on does not count. */

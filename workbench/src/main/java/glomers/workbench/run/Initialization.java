@@ -103,7 +103,7 @@ final class Initialization implements Watcher {
           answer.src(),
           "sent %s_ok, which answers no request: %s: %s."
               .formatted(
-                  request.type, AnswerMonitor.due(answer, "the " + request.type), answer.text()));
+                  request.type, NodeAnswers.due(answer, "the " + request.type), answer.text()));
     }
   }
 

@@ -75,4 +75,16 @@ final class NodeAnswers {
         first.request.bodyText(),
         Operation.seconds(first.sent - began));
   }
+
+  /**
+   * What a reply must have to answer a request.
+   *
+   * @param request the request, in words
+   */
+  static String due(Packet answer, String request) {
+    return answer
+        .oddInReplyTo()
+        .map(what -> "its in_reply_to is " + what + ", but must be a number: the request's msg_id")
+        .orElse("dest must be the src of " + request + ", and in_reply_to its msg_id");
+  }
 }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -39,12 +38,14 @@ class ResourceUsageTest {
   void a_process_that_a_program_started_is_told_from_the_program_of_a_launcher() throws Exception {
     Scripts.assumePython();
     assertThat(started("print(); input()")).isEmpty();
-    assertThat(started("import subprocess; subprocess.Popen(['sleep', '99']); print(); input()")).hasValue("sleep 99");
+    assertThat(started("import subprocess; subprocess.Popen(['sleep', '99']); print(); input()"))
+        .hasValue("sleep 99");
   }
 
   /** What a Python program has started when it has printed a line. */
   private static Optional<String> started(String program) throws Exception {
-    Process launcher = new ProcessBuilder("sh", "-c", "python3 -uc \"$0\"; exit 1", program).start();
+    Process launcher =
+        new ProcessBuilder("sh", "-c", "python3 -uc \"$0\"; exit 1", program).start();
     try {
       assertThat(launcher.inputReader().readLine()).isNotNull();
       Optional<String> started = ResourceUsage.startedByProgram(launcher.toHandle());
