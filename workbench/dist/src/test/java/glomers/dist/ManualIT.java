@@ -75,7 +75,7 @@ class ManualIT {
     found(BLOCK, page).stream().limit(2).forEach(block -> commands.addAll(found(COMMAND, block)));
     assertThat(commands).isNotEmpty();
     for (String command : commands) {
-      bash(home, "PATH=\"$PWD/bin:$PATH\"; " + text(command));
+      bash(home, "PATH=\"$PWD/bin:$PATH\"; " + text(command.replaceAll("</?span[^>]*>", "")));
     }
   }
 

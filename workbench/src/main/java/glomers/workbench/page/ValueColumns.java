@@ -24,6 +24,10 @@ final class ValueColumns {
   /** How many stale values have a column in any case. */
   private static final int MOST_STALE = 1_000;
 
+  /** In the order in which pages number them. */
+  private static final List<SetFull.Fate> FATES =
+      List.of(SetFull.Fate.STABLE, SetFull.Fate.STALE, SetFull.Fate.LOST, SetFull.Fate.NEVER_READ);
+
   private ValueColumns() {}
 
   /**
@@ -67,7 +71,7 @@ final class ValueColumns {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("total", total);
     map.put("value", fates.stream().map(ValueFate::value).toList());
-    map.put("fate", fates.stream().map(fate -> fate.fate().ordinal()).toList());
+    map.put("fate", fates.stream().map(fate -> FATES.indexOf(fate.fate())).toList());
     map.put("known", fates.stream().map(fate -> RunData.micros(fate.known())).toList());
     map.put("latency", fates.stream().map(fate -> fate.latencyMillis().orElse(-1)).toList());
     if (run.isPresent()) {
