@@ -62,8 +62,8 @@ final class Dissemination {
       Transmission message = messages.message();
       for (Dissemination own : disseminations) {
         own.noteLink(message);
-        if (own.question.value() == 0 && own.couldHaveIt(message)) {
-          own.omittedZero.add(message, messages.values());
+        if (own.question.value() == 0 && message.sent() < own.question.before()) {
+          own.noteZero(message, messages.values());
         }
         if (messages.carries(own.question.value())) {
           own.add(message);
@@ -73,8 +73,12 @@ final class Dissemination {
     return disseminations;
   }
 
-  private boolean couldHaveIt(Transmission message) {
-    return hadAt(message.src()) <= message.sent() && message.sent() < question.before();
+  private void noteZero(Transmission message, long[] values) {
+    if (hadAt(message.src()) <= message.sent()) {
+      omittedZero.add(message, values);
+    } else {
+      omittedZero.addOfOther(message, values);
+    }
   }
 
   OmittedZero omittedZero() {

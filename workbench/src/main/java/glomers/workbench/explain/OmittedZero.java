@@ -18,6 +18,7 @@ final class OmittedZero {
       "No message between nodes had the value 0. Perhaps the program leaves out a 0, as Go does with omitempty, and a message without a value stands for it. If so, the last attempt was this:";
 
   private final Set<String> typesWithValues = new LinkedHashSet<>();
+  private final Set<String> typesOfOthers = new LinkedHashSet<>(); // such as heartbeats
   private final Map<List<String>, Transmission> last =
       new LinkedHashMap<>(); // by receiver and type
   private boolean isWritten;
@@ -32,11 +33,19 @@ final class OmittedZero {
     }
   }
 
+  /** A node that lacked the value 0 sent a message with these values. */
+  void addOfOther(Transmission message, long[] values) {
+    if (values.length == 0) {
+      typesOfOthers.add(message.type());
+    }
+  }
+
   /** The last such message to one of these nodes, with its reason; empty if there is none. */
   List<Fact> facts(List<String> nodes) {
     return last.values().stream()
         .filter(message -> !isWritten && nodes.contains(message.dest()))
         .filter(message -> typesWithValues.isEmpty() || typesWithValues.contains(message.type()))
+        .filter(message -> !typesOfOthers.contains(message.type()))
         .max(Comparator.comparingLong(Transmission::id))
         .map(message -> List.of(Fact.of(SENTENCE), new Fact.Sent(message)))
         .orElse(List.of());

@@ -63,6 +63,22 @@ class StuckValueTest {
     }
   }
 
+  @Test
+  void a_heartbeat_does_not_stand_for_0_because_nodes_without_the_value_send_it_too()
+      throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .broadcast(0, "n0", 1000, 1001)
+            .delivered("n0", "n1", 2000, 2000, "{\"type\":\"alive\"}")
+            .delivered("n1", "n0", 2001, 2001, "{\"type\":\"alive\"}")
+            .end()
+            .read("n0", 9000, 0L)
+            .read("n1", 9000);
+    assertThat(test.why(0, directory))
+        .containsExactly(
+            "Nobody sent it to n1: it got no further than n0.", "n0 sent it to no other node.");
+  }
+
   /** The read comes between the hops: the last message is in flight, and was not the cause. */
   @Test
   void a_late_value_that_had_just_crossed_the_cut_is_reported_with_what_delayed_it_before()
