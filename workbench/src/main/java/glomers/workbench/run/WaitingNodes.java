@@ -1,6 +1,7 @@
 package glomers.workbench.run;
 
 import glomers.workbench.message.Packet;
+import glomers.workbench.scenario.NodeNames;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,23 +10,18 @@ import java.util.stream.Collectors;
 
 /**
  * Finds nodes that handle nothing while they wait for the answer of another node, so that two of
- * them can wait for each other for ever. The last message of such a node is a request to a node,
- * and no answer came. Confined to the event-loop thread.
+ * them can wait for each other for ever. The last message of such a node is a request to a node or
+ * a service, and no answer came. Confined to the event-loop thread.
  */
 final class WaitingNodes implements Watcher {
-  private final Set<String> nodes;
   private final Set<String> heard = new HashSet<>(); // nodes that have sent anything
   private final Set<String> reached = new HashSet<>(); // nodes that have got anything
   private final Map<String, Packet> asked = new LinkedHashMap<>(); // by node: its last message
 
-  WaitingNodes(Set<String> nodes) {
-    this.nodes = nodes;
-  }
-
   @Override
   public void sent(String node, Packet packet) {
     heard.add(node);
-    if (nodes.contains(packet.dest()) && packet.msgId().isPresent() && !packet.isReply()) {
+    if (!NodeNames.isClient(packet.dest()) && packet.msgId().isPresent() && !packet.isReply()) {
       asked.put(node, packet);
     } else {
       asked.remove(node);

@@ -91,7 +91,7 @@ final class Watchers implements Cluster.Listener {
             network.stats().clients()::sent,
             this::storm);
     endless = new EndlessAnswers(messages, this::storm);
-    waiting = new WaitingNodes(nodes);
+    waiting = new WaitingNodes();
     postMortem = new PostMortem(loop, cluster, waiting, findings::add);
     protocol = new ProtocolMonitor(network::hasEndpoint, this);
   }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -152,7 +151,7 @@ class InitializationTest {
         new PostMortem(
             loop,
             new FakeCluster(node -> Optional.of(new FakeProcess()), log),
-            new WaitingNodes(Set.of(nodes)),
+            new WaitingNodes(),
             (node, kind, text) -> {});
     return new Initialization(
         new FakeCluster(node -> Optional.of(new FakeProcess()), ""),

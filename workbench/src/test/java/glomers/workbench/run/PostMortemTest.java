@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +26,7 @@ class PostMortemTest {
   private final Map<String, FakeProcess> processes = new HashMap<>();
   private final List<String> listener = new ArrayList<>();
   private final List<String> texts = new ArrayList<>();
-  private final WaitingNodes waiting = new WaitingNodes(Set.of("n0", "n1", "n2"));
+  private final WaitingNodes waiting = new WaitingNodes();
   private PostMortem postMortem = postMortem("last words");
   private long ended;
 
@@ -111,6 +110,17 @@ class PostMortemTest {
     process("n0").sleeps = true;
     examine("n0");
     assertThat(postMortem.words("n0")).startsWith(" Its event loop was blocked: ");
+  }
+
+  @Test
+  void a_node_that_has_asked_a_service_may_wait_for_its_reply() throws Exception {
+    waiting.delivering(Packet.of(Message.request("c0", "n0", 1, new Body.Read())), 0);
+    waiting.sent("n0", Packet.of(Message.request("n0", "lin-kv", 1, new Body.Read())));
+    process("n0");
+    examine("n0");
+    assertThat(postMortem.words("n0"))
+        .startsWith(" The last that n0 sent was a request to lin-kv, and no reply came: ");
+    assertThat(postMortem.isDone("n0")).isFalse();
   }
 
   @Test
