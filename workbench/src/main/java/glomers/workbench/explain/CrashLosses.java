@@ -81,6 +81,7 @@ final class CrashLosses {
               .map(Fact.Sent::new)
               .forEach(facts::add);
           facts.add(Fact.of(sentence(crash, crashed)));
+          shown(crash, crashed).ifPresent(facts::add);
           crashed.stream().flatMap(node -> unsynced(crash, node).stream()).forEach(facts::add);
           List<String> others = all.stream().filter(node -> !crashed.contains(node)).toList();
           List<String> holders =
@@ -91,6 +92,22 @@ final class CrashLosses {
           facts.addAll(sentAgain(crash, crashed, unseen || holders.isEmpty()));
         });
     return facts;
+  }
+
+  /** The read because of which a value counts, although no client got an acknowledgement. */
+  private Optional<Fact> shown(InjectedFault crash, List<String> nodes) {
+    if (calls.broadcastsOf(question.value()).stream().anyMatch(ClientCall::worked)) {
+      return Optional.empty();
+    }
+    return calls.all().stream()
+        .filter(read -> nodes.contains(read.node()) && read.begin().time() <= crash.begin())
+        .filter(read -> read.shows(question.value()))
+        .findFirst()
+        .map(
+            read ->
+                Fact.of(
+                    "%s had shown it in the read at %s, so it counts without an acknowledgement."
+                        .formatted(read.node(), read.began())));
   }
 
   private static Optional<Fact> unsynced(InjectedFault crash, String node) {

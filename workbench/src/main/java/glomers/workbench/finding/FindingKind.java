@@ -191,6 +191,9 @@ public enum FindingKind {
       "every acknowledged value in the last read of every node",
       OF_A_STEP,
       DEPENDS_ON_TIME),
+  /** The same for a value that a read showed, but that no node acknowledged. */
+  LOST_AFTER_READ(
+      LOST.id, "values that stay once a read has shown them", OF_A_STEP, DEPENDS_ON_TIME),
   REFUSED(
       "refused",
       "every client request answered without an error",

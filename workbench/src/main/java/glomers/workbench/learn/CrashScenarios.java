@@ -79,6 +79,25 @@ final class CrashScenarios {
   }
 
   /**
+   * While a value may wait for its sync, one client reads and another repeats the broadcast. Then
+   * n0 crashes. Processes get seed 0, which leaves them time to reply.
+   */
+  static Scenario beforeSync(long seed) {
+    long gap = seed == 0 ? Scenario.millis(20) : 1;
+    List<ScheduledOperation> operations =
+        List.of(
+            broadcast(0, "n0", 0),
+            ScheduledOperation.read(gap, "n0"),
+            ScheduledOperation.broadcast(gap, "n0", 0),
+            broadcast(PAUSE, "n1", 1)); // one must succeed
+    Fault crash = Fault.stop(CrashKind.CRASH, List.of("n0"), 0);
+    return Scenarios.written(
+            2, operations, List.of(new ScheduledFault(2 * gap, Scenario.millis(100), crash)))
+        .concurrency(6) // three clients for each node
+        .build();
+  }
+
+  /**
    * n0 is paused while n1 sends it values, crashes, and gets one more. Then n0 answers what n1 sent
    * before the crash, and n1's new messages are lost for a while.
    */

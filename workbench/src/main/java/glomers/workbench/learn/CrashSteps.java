@@ -10,18 +10,30 @@ import java.util.function.LongFunction;
 final class CrashSteps {
   static final List<Step> ALL =
       List.of(
-          step("restart", "has its values again after a crash", 4, CrashScenarios::restart),
-          step("received", "keeps what other nodes sent it, too", 4, CrashScenarios::received),
-          step("resend", "sends again what others may lack", 3, CrashScenarios::oneByOne),
-          step("safe", "acknowledges only what a crash can't take", 18, CrashScenarios::atOnce),
-          step("replies", "ignores replies from before a crash", 3, CrashScenarios::oldReplies),
-          step("blackout", "survives a crash of all nodes at once", 10, CrashScenarios::blackout));
+          step("restart", "has its values again after a crash", runs(4, CrashScenarios::restart)),
+          step(
+              "received", "keeps what other nodes sent it, too", runs(4, CrashScenarios::received)),
+          step("resend", "sends again what others may lack", runs(3, CrashScenarios::oneByOne)),
+          step(
+              "safe",
+              "acknowledges only what a crash can't take",
+              Check.All.of(runs(18, CrashScenarios::atOnce), runs(2, CrashScenarios::beforeSync))),
+          step(
+              "replies",
+              "ignores replies from before a crash",
+              runs(3, CrashScenarios::oldReplies)),
+          step(
+              "blackout",
+              "survives a crash of all nodes at once",
+              runs(10, CrashScenarios::blackout)));
 
   private CrashSteps() {}
 
-  private static Step step(String id, String sentence, int runs, LongFunction<Scenario> scenario) {
-    List<RealRun> real = List.of(RealRun.of(scenario.apply(0)));
-    return new Step(
-        id, Challenge.CRASH, sentence, new ScenarioCheck(runs, scenario, real), Set.of());
+  private static Step step(String id, String sentence, Check check) {
+    return new Step(id, Challenge.CRASH, sentence, check, Set.of());
+  }
+
+  private static Check runs(int seeds, LongFunction<Scenario> scenario) {
+    return new ScenarioCheck(seeds, scenario, List.of(RealRun.of(scenario.apply(0))));
   }
 }

@@ -27,6 +27,9 @@ final class Scenarios {
   /** The seed of the run in which messages take time, among those that may be a storm. */
   static final long SLOW_STORM = 3;
 
+  /** The least latency at which a reply takes longer than a program may expect. */
+  static final long SLOW_MILLIS = 600;
+
   /** No node of this run counts as far, and the greatest value comes first. */
   static final List<Long> ECHO_VALUES = List.of(1_000_059L, 1_000_037L);
 
@@ -214,7 +217,7 @@ final class Scenarios {
 
   /** Now and then, an answer takes longer than a program may expect: more than a second. */
   private static long latency(long seed) {
-    return seed % 8 == 6 ? 600 : seed % 4 == 0 ? 50 : 80;
+    return seed % 8 == 6 ? SLOW_MILLIS : seed % 4 == 0 ? 50 : 80;
   }
 
   /**

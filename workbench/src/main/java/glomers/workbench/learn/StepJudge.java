@@ -10,6 +10,7 @@ import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Refusals;
 import glomers.workbench.run.TargetsResult;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,10 @@ record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> later) {
   /** Habits that say why a client got no reply. */
   private static final Set<FindingKind> WRONG_REPLIES =
       Set.of(FindingKind.REPLY_TO_NO_REQUEST, FindingKind.REPLY_WITHOUT_IN_REPLY_TO);
+
+  /** What a program gets if its clients only wait too long. */
+  private static final Set<FindingKind> LATE =
+      Set.of(FindingKind.NO_ANSWER, FindingKind.LATE_ANSWER, FindingKind.NEVER_OK_BROADCAST);
 
   StepJudge {
     others = Set.copyOf(others);
@@ -92,7 +97,17 @@ record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> later) {
   private Stream<Finding> counting(Outcome outcome) {
     return outcome.findings().stream()
         .filter(finding -> finding.isAgainstProgram() && !finding.has(Trait.STRICT))
-        .filter(finding -> !others.contains(finding.what()));
+        .filter(finding -> !others.contains(finding.what()))
+        .filter(finding -> !(LATE.contains(finding.what()) && waitsForSlowService(outcome)));
+  }
+
+  /**
+   * Some runs slow the network down to see what nodes send again. That slows services down, too, so
+   * a correct program that asks one several times for a request can't reply in time.
+   */
+  private static boolean waitsForSlowService(Outcome outcome) {
+    return outcome.scenario().latency().meanNanos() >= Scenario.millis(Scenarios.SLOW_MILLIS)
+        && !outcome.net().services().isEmpty();
   }
 
   /** A request that a node can't refuse for good: it has no handler, or the handler failed. */
@@ -129,8 +144,14 @@ record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> later) {
             : " (and " + (lost.size() - 1) + " more of " + values.attempts() + " values)";
     return Optional.of(
         new Finding(
-            FindingKind.LOST,
+            isAcknowledged(lost.get(0), outcome) ? FindingKind.LOST : FindingKind.LOST_AFTER_READ,
             "value " + lost.get(0) + " is lost: the read that began last does not show it" + more));
+  }
+
+  private static boolean isAcknowledged(long value, Outcome outcome) {
+    return outcome.history().stream()
+        .filter(operation -> operation.isBroadcast() && operation.type() == Operation.Type.OK)
+        .anyMatch(operation -> operation.broadcastValue() == value);
   }
 
   private static boolean isWasteful(Outcome outcome) {

@@ -93,8 +93,9 @@ final class Task {
           Map.entry(
               "safe",
               "A crash can come at any moment, even in the middle of a handler. Acknowledge a value"
-                  + " only when a crash can no longer take it: first make it safe, then reply."
-                  + " With a disk, sync before you pass a value on, too."),
+                  + " only when a crash can no longer take it, even if it arrives twice: first"
+                  + " make it safe, then reply. With a disk, also sync before you pass a value on"
+                  + " or show it in a read."),
           Map.entry(
               "replies",
               "A reply can take so long that the node that asked has crashed since. It must not"
@@ -102,7 +103,8 @@ final class Task {
           Map.entry(
               "blackout",
               "All nodes crash at the same time, as in a power failure. No node is left that could"
-                  + " give the others its values, so only a disk can keep them."));
+                  + " give the others its values, so they must be somewhere else, such as on a"
+                  + " disk."));
 
   private Task() {}
 

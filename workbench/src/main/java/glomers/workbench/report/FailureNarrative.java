@@ -82,15 +82,16 @@ public final class FailureNarrative {
 
   private void events() {
     List<Event> events = new ArrayList<>();
+    List<Event> inHandlers = new ArrayList<>(); // crashes, which follow the request that is handled
     for (InjectedFault injected : outcome.injectedFaults()) {
       String name = injected.name() + " (" + injected.detail() + ")";
-      events.add(new Event(injected.begin(), name + " begins"));
-      injected.end().ifPresent(end -> events.add(new Event(end, name + " ends")));
+      List<Event> own = injected.fault().atOutput() > 0 ? inHandlers : events;
+      own.add(new Event(injected.begin(), name + " begins"));
+      injected.end().ifPresent(end -> own.add(new Event(end, name + " ends")));
     }
     events.addAll(operations());
-    events.sort(
-        Comparator.comparingLong(
-            Event::time)); // the sort is stable: at the same time, faults come first
+    events.addAll(inHandlers);
+    events.sort(Comparator.comparingLong(Event::time)); // stable, so equal times keep this order
     events.stream().limit(MOST_EVENTS).forEach(this::event);
     if (events.size() > MOST_EVENTS) {
       sentence("and " + (events.size() - MOST_EVENTS) + " more events, which the file lists");

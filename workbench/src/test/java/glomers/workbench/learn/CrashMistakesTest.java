@@ -2,13 +2,17 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.learn.BatchingNode.Mistake;
+import glomers.workbench.ownmessages.ValuesInStore;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Help.Ansi;
 
 /** Each mistake about crashes stops a program at a step that names it. */
@@ -47,7 +51,7 @@ class CrashMistakesTest {
   void a_mistake_stops_a_program_at_its_step(String mistake, String step, String words)
       throws Exception {
     StepReport last = last(LADDER, mistake);
-    String text = String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(last));
+    String text = text(last);
     assertThat(last.step().id()).as(text).isEqualTo(step);
     assertThat(text).contains(words);
   }
@@ -55,22 +59,86 @@ class CrashMistakesTest {
   @Test
   void a_message_whose_handler_crashed_is_told_before_the_crash() throws Exception {
     StepReport last = last(LADDER, "replies to nodes before it syncs");
-    assertThat(String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(last)))
+    assertThat(text(last))
         .containsSubsequence("n1 sent it to n0", "n0 crashed", "Nobody sent it to n0 again.");
   }
 
   @Test
+  void a_request_whose_handler_crashed_is_told_before_the_crash() throws Exception {
+    assertThat(text(last(LADDER, "replies before it syncs")))
+        .containsSubsequence("and acknowledges it", "crash 1 (n0) begins", "crash 1 (n0) ends");
+  }
+
+  /** Its read to a peer has no value, but neither has the read of the peer, which never had one. */
+  @Test
+  void a_request_for_values_is_not_taken_for_a_0_that_was_left_out() throws Exception {
+    assertThat(text(last(LADDER, "replies before it tells anybody, and asks its peers")))
+        .contains("Nobody sent it to n1: it got no further than n0.")
+        .doesNotContain("omitempty");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void a_value_that_waits_for_its_sync_must_not_be_shown(int millis) throws Exception {
+    StepReport last = last(Mistake.SHOWS_IT, millis);
+    assertThat(last.step().id()).isEqualTo("safe");
+    assertThat(text(last))
+        .containsSubsequence(
+            "values that stay once a read has shown them",
+            "n0 had shown it in the read at",
+            "n0 had appended 0 to its disk, without a sync.")
+        .doesNotContain("every acknowledged value");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void a_value_that_waits_for_its_sync_must_not_be_acknowledged_when_it_arrives_again(int millis)
+      throws Exception {
+    StepReport last = last(Mistake.ACKNOWLEDGES_A_REPEAT, millis);
+    assertThat(last.step().id()).isEqualTo("safe");
+    assertThat(text(last))
+        .containsSubsequence(
+            "every acknowledged value",
+            "2 broadcasts",
+            "n0 had appended 0 to its disk, without a sync.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void a_program_may_sync_many_values_at_once(int millis) throws Exception {
+    StepReport last = last(Mistake.NONE, millis);
+    assertThat(last.passed()).as(text(last)).isTrue();
+  }
+
+  /** At the latencies of the steps storm and quiet, its clients wait in vain. */
+  @Test
+  void a_program_that_keeps_its_values_in_a_service_passes_every_step() throws Exception {
+    StepReport last =
+        last(Ladder.to(Challenge.CRASH), Subjects.simulated("in-store", ValuesInStore::new));
+    assertThat(last.passed()).as(text(last)).isTrue();
+  }
+
+  @Test
   void a_program_with_a_disk_and_no_mistake_passes_every_step() throws Exception {
-    Ladder all = Ladder.to(Challenge.CRASH);
-    StepReport last = last(all, "none");
-    assertThat(last.passed())
-        .as(String.join("\n", new LadderText(all, Ansi.OFF).explanation(last)))
-        .isTrue();
+    StepReport last = last(Ladder.to(Challenge.CRASH), "none");
+    assertThat(last.passed()).as(text(last)).isTrue();
     assertThat(last.step().id()).isEqualTo("challenge-crash");
   }
 
+  private static String text(StepReport report) {
+    return String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(report));
+  }
+
+  private StepReport last(Mistake mistake, int millis) throws Exception {
+    Duration delay = Duration.ofMillis(millis);
+    return last(LADDER, Subjects.simulated("batching", () -> new BatchingNode(mistake, delay)));
+  }
+
   private StepReport last(Ladder ladder, String mistake) throws Exception {
-    Subject subject = Subjects.simulated("crashing", () -> new CrashingNode(mistake));
+    return last(ladder, Subjects.simulated("crashing", () -> new CrashingNode(mistake)));
+  }
+
+  private StepReport last(Ladder ladder, Subject subject) throws Exception {
     List<StepReport> reports =
         new Climb(ladder, new CounterexampleFiles(directory)).run(subject, Climb.Listener.NONE);
     return reports.get(reports.size() - 1);
