@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
@@ -59,7 +60,9 @@ class GradeScriptTest {
   @BeforeEach
   void make_a_workbook() throws Exception {
     assumeTrue(Shell.has("unshare") && Shell.has("setpriv"), "it is for Linux");
-    assumeTrue(!PagesTest.HOME.startsWith("/tmp"), "the workbook must not be in /tmp");
+    assumeTrue(
+        Stream.of("/tmp", "/var/tmp", "/dev/shm").noneMatch(PagesTest.HOME::startsWith),
+        "the workbook must not be in a directory that the script hides");
     Files.createDirectory(home.resolve("docs"));
     Files.copy(PagesTest.HOME.resolve("docs/grade.sh"), home.resolve("docs/grade.sh"));
     workbench(WORKBENCH);
