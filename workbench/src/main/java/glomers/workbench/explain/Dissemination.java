@@ -118,6 +118,14 @@ final class Dissemination {
     return List.copyOf(attempts.getOrDefault(node, Map.of()).values());
   }
 
+  /** The last of the {@link #attemptsTo} a node, if faults stopped all of them. */
+  Optional<Transmission> givenUp(String node) {
+    List<Attempts> all = attemptsTo(node);
+    return all.stream().allMatch(Attempts::allStopped)
+        ? all.stream().map(Attempts::last).max(Comparator.comparingLong(Transmission::id))
+        : Optional.empty();
+  }
+
   /** The first message that was stopped on the link of a hop before its receiver had the value. */
   Optional<Transmission> stoppedBefore(Transmission hop) {
     return Optional.ofNullable(stopped.getOrDefault(hop.dest(), Map.of()).get(hop.src()))

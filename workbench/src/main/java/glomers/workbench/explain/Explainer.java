@@ -3,6 +3,7 @@ package glomers.workbench.explain;
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.MessageColumns;
+import glomers.workbench.journal.Transmission;
 import glomers.workbench.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ public final class Explainer {
       boolean isLost = explanations.size() < lost.size();
       explanations.add(
           isLost
-              ? explainLost(question, diagnosis, traced.messages())
+              ? explainLost(own, diagnosis, traced.messages())
               : explainLate(question, diagnosis));
     }
     return explanations;
@@ -113,9 +114,9 @@ public final class Explainer {
         value, calls.lastWithout(value).map(read -> read.begin().time()).orElse(Question.END));
   }
 
-  private Explanation explainLost(Question question, Diagnosis diagnosis, MessageColumns messages)
+  private Explanation explainLost(Dissemination own, Diagnosis diagnosis, MessageColumns messages)
       throws IOException {
-    long value = question.value();
+    long value = own.question().value();
     List<String> seen = new ArrayList<>(Seen.broadcasts(value, calls));
     seen.addAll(Seen.atTheEnd(value, end, calls));
     List<String> lacking = end.lacking(value);
@@ -123,7 +124,11 @@ public final class Explainer {
         lacking.isEmpty()
             ? diagnosis.whyMissing(calls.lastWithout(value).map(ClientCall::node).stream().toList())
             : diagnosis.whyNotAtTheEnd(lacking);
-    SharedMsgId.of(why, messages).ifPresent(why::add);
+    Optional<Transmission> givenUp =
+        lacking.stream().flatMap(node -> own.givenUp(node).stream()).findFirst();
+    if (givenUp.isPresent()) {
+      SharedMsgId.of(value, givenUp.get(), messages).ifPresent(why::add);
+    }
     String fate = outcome.workload().lost().contains(value) ? "lost" : "missing";
     return new Explanation(value, fate, seen, sentences(why));
   }

@@ -7,12 +7,12 @@ import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.message.Packet;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -21,26 +21,28 @@ import java.util.Set;
  * does not try again.
  */
 final class SharedMsgId {
-  private final Transmission lost;
+  private final long value;
+  private final Transmission lost; // the last attempt
+  private final Deque<Long> msgIds = new ArrayDeque<>(); // of all attempts, the last one first
   private final Map<Long, Set<String>> asked = new LinkedHashMap<>(); // receivers, by msg_id
   private final Map<Long, Set<String>> answered = new LinkedHashMap<>(); // those that answered
   private final Set<Long> earlier = new LinkedHashSet<>(); // the ids of requests to the same node
-  private OptionalLong msgId = OptionalLong.empty();
 
-  private SharedMsgId(Transmission lost) {
+  private SharedMsgId(long value, Transmission lost) {
+    this.value = value;
     this.lost = lost;
   }
 
-  /** The fact about the first value that was lost on its way and not sent again, if it is one. */
-  static Optional<Fact> of(List<Fact> facts, MessageColumns messages) throws IOException {
-    for (int i = 1; i < facts.size(); i++) {
-      if (facts.get(i) instanceof Fact.NotSentAgain && facts.get(i - 1) instanceof Fact.Sent sent) {
-        SharedMsgId shared = new SharedMsgId(sent.message());
-        shared.read(messages);
-        return shared.fact();
-      }
-    }
-    return Optional.empty();
+  /**
+   * The fact about a node that gave up sending a value; empty if no attempt shared its id.
+   *
+   * @param lost its last attempt
+   */
+  static Optional<Fact> of(long value, Transmission lost, MessageColumns messages)
+      throws IOException {
+    SharedMsgId shared = new SharedMsgId(value, lost);
+    shared.read(messages);
+    return shared.msgIds.stream().flatMap(id -> shared.fact(id).stream()).findFirst();
   }
 
   private void read(MessageColumns messages) throws IOException {
@@ -49,7 +51,7 @@ final class SharedMsgId {
       while (messages.next()) {
         Transmission message = messages.message();
         if (message.src().equals(lost.src())) {
-          request(message, packet(message, bodies.read()));
+          request(message, packet(message, bodies.read()), messages.carries(value));
         } else if (message.dest().equals(lost.src()) && message.isDelivered()) {
           answer(message, packet(message, bodies.read()));
         }
@@ -68,9 +70,9 @@ final class SharedMsgId {
     }
   }
 
-  private void request(Transmission message, Packet packet) {
-    if (message.id() == lost.id()) {
-      msgId = packet.msgId();
+  private void request(Transmission message, Packet packet, boolean hasValue) {
+    if (hasValue && message.dest().equals(lost.dest()) && message.sent() <= lost.sent()) {
+      packet.msgId().ifPresent(msgIds::addFirst);
     }
     if (!packet.isReply() && packet.msgId().isPresent()) {
       add(asked, packet.msgId().getAsLong(), message.dest());
@@ -90,11 +92,7 @@ final class SharedMsgId {
     nodes.computeIfAbsent(id, first -> new LinkedHashSet<>()).add(node);
   }
 
-  private Optional<Fact> fact() {
-    if (msgId.isEmpty()) {
-      return Optional.empty();
-    }
-    long id = msgId.getAsLong();
+  private Optional<Fact> fact(long id) {
     Set<String> both = new LinkedHashSet<>(asked.getOrDefault(id, Set.of()));
     both.retainAll(answered.getOrDefault(id, Set.of()));
     return both.contains(lost.dest())

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value that did not reach a node: which nodes had it, which sent it, and what stopped it. */
 class StuckValueTest {
@@ -179,6 +181,20 @@ class StuckValueTest {
       assertThat(test.why(7, directory).stream().anyMatch(line -> line.contains("same msg_id, 1")))
           .isEqualTo(isShared);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 6})
+  void the_shared_msg_id_may_be_that_of_any_attempt(int attempts) throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .delivered("n0", "n1", 500, 900, "{'type':'hello','msg_id':1}")
+            .broadcast(7, "n0", 1000, 1001);
+    for (int id = 1; id <= attempts; id++) {
+      test.lost("n0", "n1", 1000 + id, "loss 1", "{'type':'pass','value':7,'msg_id':" + id + "}");
+    }
+    test.delivered("n1", "n0", 1100, 1101, "{'type':'ok','in_reply_to':1}").end().read("n1", 9000);
+    assertThat(test.why(7, directory)).last().asString().contains("the same msg_id, 1, which n1");
   }
 
   /** A read of n1 lacks the value, which never comes there. */
