@@ -38,6 +38,8 @@
     <if.warned>-Werror</if.warned>
     <!-- The tag of the tests that run with -Pall only. -->
     <excludedGroups>slow</excludedGroups>
+    <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down. -->
+    <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80</argLine>
     <!-- The JVM option that makes an archive of a program's classes. A profile below replaces it for newer JDKs. -->
     <archive.option>-XX:ArchiveClassesAtExit</archive.option>
     <!-- When the build began, to the millisecond: see the execution "built". -->

@@ -15,6 +15,8 @@
   <description>The embedded Maelstrom: runs node programs, breaks their network, judges what happened</description>
 
   <properties>
+    <!-- These tests run much code, and each only briefly, so the optimizing compiler C2 would cost more than it gains. -->
+    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
     <main.class>glomers.workbench.cli.Glomers</main.class>
     <libraries>lib/</libraries>
   </properties>

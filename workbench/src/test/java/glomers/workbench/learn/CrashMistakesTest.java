@@ -8,6 +8,7 @@ import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,8 +46,6 @@ class CrashMistakesTest {
           numbers the requests to each peer from 1 | replies  | Nobody sent it to n0 again.
           asks its peers                           | blackout | n0, n1 crashed
           syncs every ten seconds, and asks its peers | blackout | without a sync.
-          stores only fifty values                 | challenge-crash | came back without it.
-          finds only fifty values                  | challenge-crash | came back without it.
           """)
   void a_mistake_stops_a_program_at_its_step(String mistake, String step, String words)
       throws Exception {
@@ -54,6 +53,20 @@ class CrashMistakesTest {
     String text = text(last);
     assertThat(last.step().id()).as(text).isEqualTo(step);
     assertThat(text).contains(words);
+  }
+
+  @Tag("slow") // the failure is large, and is shrunk
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          stores only fifty values | challenge-crash | came back without it.
+          finds only fifty values  | challenge-crash | came back without it.
+          """)
+  void so_does_a_mistake_that_needs_many_values(String mistake, String step, String words)
+      throws Exception {
+    a_mistake_stops_a_program_at_its_step(mistake, step, words);
   }
 
   @Test
@@ -111,6 +124,7 @@ class CrashMistakesTest {
   }
 
   /** At the latencies of the steps storm and quiet, its clients wait in vain. */
+  @Tag("slow")
   @Test
   void a_program_that_keeps_its_values_in_a_service_passes_every_step() throws Exception {
     StepReport last =
