@@ -41,6 +41,8 @@ def handle(request):
         lacking.discard(asked.get(body["in_reply_to"]))
         return
     reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
+    if mistake == "rounds large ids":
+        reply["in_reply_to"] = int(float(body["msg_id"]))
     if body["type"] == "init":
         me = body["node_id"]
         peers = [node for node in body["node_ids"] if node != me]

@@ -98,6 +98,7 @@ public enum FindingKind {
   REPLY_TO_NO_REQUEST("reply-to-no-request", "in_reply_to: the msg_id of the request", HABIT),
   REPLY_WITHOUT_IN_REPLY_TO(
       "reply-without-in-reply-to", "in_reply_to: the msg_id of the request", HABIT),
+  ROUNDED_ID("rounded-id", REPLY_TO_NO_REQUEST.due),
   WRONG_REPLY_TYPE("wrong-reply-type", "the reply's type: the request's type with _ok added"),
   MALFORMED_REPLY("malformed-reply", "a reply with the fields of its type, and no others"),
   MALFORMED_ERROR("malformed-error", "an error with a code, which is a whole number"),

@@ -21,6 +21,10 @@ import java.util.Set;
 final class Came {
   private static final int MOST_LINES = 3;
 
+  /** Findings that may explain a failure of another kind. */
+  private static final List<FindingKind> POSSIBLE_CAUSES =
+      List.of(FindingKind.STILL_WAITS, FindingKind.ROUNDED_ID);
+
   private Came() {}
 
   static String of(Finding against, Outcome outcome, Subject subject) {
@@ -32,10 +36,12 @@ final class Came {
     if (against.is(FindingKind.NO_ANSWER) && onlyRepeatsLackAnswers(outcome.history())) {
       words.add("Each broadcast without a reply had a value that a client had broadcast before.");
     }
-    outcome.findings().stream()
-        .filter(finding -> finding.is(FindingKind.STILL_WAITS))
-        .limit(1)
-        .forEach(finding -> words.add(finding.message()));
+    for (FindingKind cause : POSSIBLE_CAUSES) {
+      outcome.findings().stream()
+          .filter(finding -> finding.is(cause) && !against.is(cause))
+          .limit(1)
+          .forEach(finding -> words.add(finding.message()));
+    }
     if (against.is(FindingKind.NOT_QUIET) && subject.inProcess().isPresent()) {
       words.addAll(
           ExpiredRpcs.words(subject.program(), subject.inProcess().get(), outcome.scenario()));

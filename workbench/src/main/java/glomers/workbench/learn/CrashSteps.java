@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import java.util.List;
@@ -21,7 +22,8 @@ final class CrashSteps {
           step(
               "replies",
               "ignores replies from before a crash",
-              runs(3, CrashScenarios::oldReplies)),
+              runs(3, CrashScenarios::oldReplies),
+              FindingKind.ROUNDED_ID),
           step(
               "blackout",
               "survives a crash of all nodes at once",
@@ -29,8 +31,8 @@ final class CrashSteps {
 
   private CrashSteps() {}
 
-  private static Step step(String id, String sentence, Check check) {
-    return new Step(id, Challenge.CRASH, sentence, check, Set.of());
+  private static Step step(String id, String sentence, Check check, FindingKind... kinds) {
+    return new Step(id, Challenge.CRASH, sentence, check, Set.of(kinds));
   }
 
   private static Check runs(int seeds, LongFunction<Scenario> scenario) {

@@ -191,6 +191,12 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
     return ALL.stream().filter(step -> step.extra().isPresent()).map(Step::id).toList();
   }
 
+  /** Whether a missing sync goes unnoticed, because the nodes that crash are processes. */
+  boolean missesSyncs() {
+    return challenge == Challenge.CRASH
+        && steps.stream().anyMatch(step -> step.check().isForProcesses());
+  }
+
   boolean skips(Step step) {
     return skipped.contains(step.id());
   }

@@ -160,6 +160,12 @@ public final class PrintedClimb implements Climb.Listener {
         "All %s pass. Attempts so far: %d."
             .formatted(isSkipping ? "other steps" : "steps", progress.saves()));
     source.raceAdvice().map(Lines::wrapped).ifPresent(lines::add);
+    if (ladder.missesSyncs()) {
+      lines.add(
+          Lines.wrapped(
+              "These steps can't see a missing fsync: the operating system keeps what a killed"
+                  + " process wrote, but a power failure would take it."));
+    }
     costs.ifPresent(table -> lines.addAll(table.lines()));
     if (!next.commands().isEmpty()) {
       lines.add("What comes next:");

@@ -135,7 +135,9 @@ final class StepHints {
               List.of(
                   "How does your program find the request that a reply answers?",
                   "After a crash, which msg_id do your requests begin with? Had an earlier request"
-                      + " the same one?")),
+                      + " the same one?",
+                  "What differs at each start, and is still below 2^53, which every JSON library"
+                      + " can read exactly?")),
           Map.entry(
               "blackout",
               List.of(

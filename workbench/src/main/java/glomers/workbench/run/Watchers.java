@@ -94,6 +94,9 @@ final class Watchers implements Cluster.Listener {
     waiting = new WaitingNodes();
     postMortem = new PostMortem(loop, cluster, waiting, findings::add);
     protocol = new ProtocolMonitor(network::hasEndpoint, this);
+    if (loop.isRealTime()) { // the library of simulated nodes keeps ids whole
+      added.add(new RoundedIds(findings::add));
+    }
   }
 
   /**

@@ -172,7 +172,15 @@ class LadderTest {
     assertThat(ofPeers)
         .contains(FindingKind.MESSAGE_STORM, FindingKind.NOT_QUIET)
         .doesNotContain(FindingKind.SENDS_TO_ITSELF);
-    assertThat(ladder.judge(step(ladder, "faults")).others()).isEmpty();
+    assertThat(ladder.judge(step(ladder, "faults")).others())
+        .containsExactly(FindingKind.ROUNDED_ID);
+  }
+
+  @Test
+  void only_processes_that_crash_are_told_that_a_missing_fsync_does_not_show() {
+    assertThat(Ladder.ofProcesses(Challenge.CRASH).missesSyncs()).isTrue();
+    assertThat(Ladder.ofProcesses(Challenge.C3C).missesSyncs()).isFalse();
+    assertThat(Ladder.to(Challenge.CRASH).missesSyncs()).isFalse();
   }
 
   @Test
