@@ -45,6 +45,7 @@ final class PictureFlags {
     value.ifPresent(wanted -> check(run.outcome(), wanted));
     boolean drawn = Pictures.write(run, value, title, store.picture());
     if (svg.isPresent() && drawn) {
+      Files.createDirectories(svg.get().toAbsolutePath().resolve("..").normalize());
       Files.copy(store.picture(), svg.get(), StandardCopyOption.REPLACE_EXISTING);
     }
   }

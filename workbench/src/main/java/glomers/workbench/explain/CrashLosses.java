@@ -80,6 +80,7 @@ final class CrashLosses {
               .filter(last -> isCutShort(last, crash))
               .map(Fact.Sent::new)
               .forEach(facts::add);
+          passedOn(crash, crashed, all).ifPresent(facts::add);
           facts.add(Fact.of(sentence(crash, crashed)));
           shown(crash, crashed).ifPresent(facts::add);
           crashed.stream().flatMap(node -> unsynced(crash, node).stream()).forEach(facts::add);
@@ -94,9 +95,27 @@ final class CrashLosses {
     return facts;
   }
 
+  private boolean isAcknowledged() {
+    return calls.broadcastsOf(question.value()).stream().anyMatch(ClientCall::worked);
+  }
+
+  /** The message with which a value that no client was promised left the nodes that lost it. */
+  private Optional<Fact> passedOn(InjectedFault crash, List<String> nodes, List<String> all) {
+    if (isAcknowledged()) {
+      return Optional.empty();
+    }
+    return all.stream()
+        .filter(other -> !nodes.contains(other))
+        .flatMap(other -> dissemination.pathTo(other).stream())
+        .filter(hop -> nodes.contains(hop.src()) && !nodes.contains(hop.dest()))
+        .filter(hop -> hop.sent() <= crash.begin())
+        .findFirst()
+        .map(Fact.Sent::new);
+  }
+
   /** The read because of which a value counts, although no client got an acknowledgement. */
   private Optional<Fact> shown(InjectedFault crash, List<String> nodes) {
-    if (calls.broadcastsOf(question.value()).stream().anyMatch(ClientCall::worked)) {
+    if (isAcknowledged()) {
       return Optional.empty();
     }
     return calls.all().stream()

@@ -3,6 +3,7 @@ package glomers.workbench.report;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.RetransmissionCounter;
+import glomers.workbench.network.Crashes;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Recovery;
 import glomers.workbench.scenario.Scenario;
@@ -117,6 +118,13 @@ public final class ComparisonTable {
     }
     long stopped = row.retries.stopped();
     long replies = row.retries.stoppedReplies();
+    int crashes = new Crashes(row.outcome.injectedFaults()).faults().size();
+    if (crashes > 0) {
+      return "the run had %s and %s"
+          .formatted(
+              crashes == 1 ? "1 crash" : crashes + " crashes",
+              Phrases.count(stopped + replies, "stopped message"));
+    }
     if (stopped + replies == 0) {
       return "no message was stopped";
     }
@@ -132,7 +140,7 @@ public final class ComparisonTable {
         + what
         + " stopped, "
         + repeated(row.retries)
-        + (replies == 0 ? "" : "; besides, " + Phrases.count(replies, "reply"));
+        + (replies == 0 ? "" : "; " + Phrases.count(replies, "reply") + " stopped, too");
   }
 
   private static String repeated(RetransmissionCounter.Counts retries) {

@@ -98,6 +98,7 @@ public final class ResultRows {
     long count =
         FinalReads.of(outcome).missing().stream()
             .filter(value -> !outcome.workload().lost().contains(value))
+            .filter(value -> !outcome.workload().neverRead().contains(value))
             .count();
     return count == 0
         ? ""

@@ -15,7 +15,7 @@ class PictureFlagsTest {
 
   @Test
   void each_simulation_has_a_picture_in_its_store_and_the_flag_copies_it() throws Exception {
-    Path file = directory.resolve("own.svg");
+    Path file = directory.resolve("pictures/own.svg");
     CommandLineRun run = simulate("--seed", "1", "--svg", file.toString(), "--svg-value", "2");
     assertThat(run.status()).as(run.out() + run.err()).isZero();
     Path stored = directory.resolve("store/latest/messages.svg");

@@ -24,6 +24,7 @@ final class BatchingNode implements SampleProgram {
   enum Mistake {
     NONE,
     SHOWS_IT,
+    PASSES_IT_ON,
     ACKNOWLEDGES_A_REPEAT
   }
 
@@ -55,13 +56,16 @@ final class BatchingNode implements SampleProgram {
 
   private void topology(Request<Topology> request) {
     node.reply(request, new TopologyOk());
-    safe.forEach(this::offer);
+    safe.forEach(value -> node.peers().forEach(peer -> sendUntilAcked(peer, value)));
   }
 
   private void broadcast(Request<Broadcast> request) {
     long value = request.body().message();
     if (appended.add(value)) {
       node.disk().append(Long.toString(value));
+      if (mistake == Mistake.PASSES_IT_ON) {
+        passOn(request);
+      }
     } else if (mistake == Mistake.ACKNOWLEDGES_A_REPEAT) {
       node.reply(request, new BroadcastOk());
       return;
@@ -75,16 +79,18 @@ final class BatchingNode implements SampleProgram {
   private void sync() {
     node.disk().sync();
     for (Request<Broadcast> request : batch) {
-      if (safe.add(request.body().message())) {
-        offer(request.body().message());
+      if (safe.add(request.body().message()) && mistake != Mistake.PASSES_IT_ON) {
+        passOn(request);
       }
       node.reply(request, new BroadcastOk());
     }
     batch.clear();
   }
 
-  private void offer(long value) {
-    node.peers().forEach(peer -> sendUntilAcked(peer, value));
+  private void passOn(Request<Broadcast> request) {
+    node.peers().stream()
+        .filter(peer -> !peer.equals(request.src()))
+        .forEach(peer -> sendUntilAcked(peer, request.body().message()));
   }
 
   private void sendUntilAcked(String peer, long value) {

@@ -1,10 +1,17 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.scenario.ScheduledOperation.broadcast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.learn.BatchingNode.Mistake;
 import glomers.workbench.ownmessages.ValuesInStore;
+import glomers.workbench.report.VerdictText;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.CrashKind;
+import glomers.workbench.scenario.Fault;
+import glomers.workbench.scenario.ScheduledFault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -114,6 +121,32 @@ class CrashMistakesTest {
             "every acknowledged value",
             "2 broadcasts",
             "n0 had appended 0 to its disk, without a sync.");
+  }
+
+  @Test
+  void a_value_that_waits_for_its_sync_must_not_be_passed_on() throws Exception {
+    StepReport last = last(Mistake.PASSES_IT_ON, 100);
+    assertThat(last.step().id()).isEqualTo("safe");
+    assertThat(text(last))
+        .containsSubsequence("n0 sent it to n1", "n0 crashed", "without a sync.", "n1 had it");
+  }
+
+  /** The read that began last lacks it, and began before the other one had shown it. */
+  @Test
+  void a_value_that_counts_as_never_read_is_not_called_stable() {
+    Fault crash = Fault.stop(CrashKind.CRASH, List.of("n0"), 0);
+    Outcome outcome =
+        Simulation.run(
+            Scenarios.written(
+                    2,
+                    List.of(broadcast(0, "n0", 0), broadcast(0, "n1", 1)),
+                    List.of(new ScheduledFault(1, 1, crash)))
+                .build(),
+            () -> new BatchingNode(Mistake.PASSES_IT_ON, Duration.ofMillis(100)));
+    assertThat(outcome.workload().neverRead()).containsExactly(0L);
+    assertThat(VerdictText.block(outcome, List.of()))
+        .contains("not-everywhere")
+        .doesNotContain("the stable ones");
   }
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import glomers.workbench.run.RelayNode;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.CrashKind;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Link;
@@ -50,7 +51,14 @@ class ComparisonTableTest {
     assertThat(why(lost, new RetransmissionCounter.Counts(5, 2, 0, 2, true)))
         .isEqualTo("lost value 7: 2 messages were stopped, all were repeated");
     assertThat(why(lost, new RetransmissionCounter.Counts(5, 3, 2, 1, true)))
-        .isEqualTo("lost value 7: 3 messages were stopped, 1 was repeated; besides, 2 replies");
+        .isEqualTo("lost value 7: 3 messages were stopped, 1 was repeated; 2 replies stopped, too");
+  }
+
+  @Test
+  void crashes_are_reported_before_the_messages() {
+    Fault crash = Fault.stop(CrashKind.CRASH, List.of("n0"), 0);
+    assertThat(why(schedule(new ScheduledFault(SECOND, SECOND + 1, crash)), RelayNode::new))
+        .isEqualTo("lost value 7: the run had 1 crash and 0 stopped messages");
   }
 
   @Test
