@@ -200,7 +200,7 @@ final class CrashLosses {
     return isOf(node)
         ? Optional.empty()
         : crashes
-            .firstSince(node, time)
+            .afterSending(node, time)
             .filter(crash -> crash.begin() < question.before())
             .map(
                 crash ->

@@ -23,6 +23,16 @@ public record Crashes(List<InjectedFault> faults) {
     return of(node).stream().filter(crash -> crash.begin() >= time).findFirst();
   }
 
+  /**
+   * The crash that ended the life in which a node sent a message at a time. The last output of a
+   * process may be read only when the process is down already.
+   */
+  public Optional<InjectedFault> afterSending(String node, long time) {
+    return lastBefore(node, time)
+        .filter(crash -> time < crash.end().orElse(Long.MAX_VALUE))
+        .or(() -> firstSince(node, time));
+  }
+
   /** Whether a node crashed in a pause: then it runs again before the pause ends. */
   public boolean endedPause(String node, InjectedFault pause) {
     return firstSince(node, pause.begin())

@@ -197,6 +197,21 @@ class StuckValueTest {
     assertThat(test.why(7, directory)).last().asString().contains("the same msg_id, 1, which n1");
   }
 
+  /** The workbench reads the last line of a process only after it has killed the process. */
+  @Test
+  void a_message_that_is_read_during_a_crash_was_sent_before_it() throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .broadcast(7, "n0", 1000, 1001)
+            .crash("n0", 2000, 2100)
+            .lost("n0", "n1", 2001, "loss 1", PASS)
+            .end()
+            .read("n0", 9000, 7L)
+            .read("n1", 9000);
+    assertThat(test.why(7, directory))
+        .endsWith("n0 crashed at 2.000 s (crash 1), and has not sent it since.");
+  }
+
   /** A read of n1 lacks the value, which never comes there. */
   private static HandMade stuck() {
     return HandMade.nodes(2)
