@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -54,9 +53,8 @@ class CommandsTest {
       }
     }
     assertThat(shown).hasSizeGreaterThan(5);
-    Shell shell = Shell.in(directory, Optional.empty());
     for (Map.Entry<String, Set<String>> command : shown.entrySet()) {
-      String help = shell.run("./glomers help " + command.getKey());
+      String help = CommandRun.of(directory, "help", command.getKey()).output();
       List<String> has = FLAG.matcher(help).results().map(MatchResult::group).toList();
       assertThat(help).startsWith("Usage: glomers " + command.getKey());
       assertThat(has).as(command.getKey()).containsAll(command.getValue());

@@ -28,6 +28,7 @@ class TestCountTest {
             .formatted(directory, directory, NODE));
   }
 
+  @Tag("slow")
   @Test
   void each_has_a_seed_and_a_place_and_the_status_is_that_of_the_worst() throws Exception {
     CommandLineRun run = test("--test-count", "3");

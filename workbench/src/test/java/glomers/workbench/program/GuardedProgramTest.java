@@ -126,6 +126,7 @@ class GuardedProgramTest {
         .endsWith("Look for a loop that does not end, or for code that waits");
   }
 
+  @Tag("slow")
   @Test
   void a_handler_that_waits_and_a_task_of_a_timer_are_named_as_such() throws Exception {
     Outcome outcome =

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Findings about a machine that is too busy, and about too few clients. */
@@ -32,6 +33,7 @@ class BusyMachineTest {
   private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
   /** Nodes run in real time on the loop's thread, so their work delays all deliveries. */
+  @Tag("slow")
   @Test
   void late_deliveries_are_reported_and_put_latencies_in_doubt() throws InterruptedException {
     Outcome outcome = runInRealTime(BUSY_NANOS);
