@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -132,6 +133,19 @@ class CompareTest {
   }
 
   @Test
+  void our_program_with_a_disk_runs_if_nodes_crash_and_is_not_taken_for_the_users()
+      throws Exception {
+    Path copy = Files.createDirectories(directory.resolve("mine/disk"));
+    Files.copy(BrokenPart.source(Path.of("part-3b.md")), copy.resolve("MultiNodeBroadcast.java"));
+    CommandRun run = compare("--program", "mine/disk", "--challenge", "crash", "--node-count", "3");
+    assertThat(run.output())
+        .containsPattern("\ndisk +valid +0 ")
+        .containsPattern("\nmine/disk\\s+invalid ")
+        .contains("The verdict covers the program of --program: 0 of 1 valid");
+  }
+
+  @Test
+  @Tag("slow")
   void a_program_of_the_user_is_compared_with_the_parts_and_all_run_as_processes()
       throws Exception {
     Path own = PagesTest.HOME.resolve("part-3b/node");
@@ -140,6 +154,7 @@ class CompareTest {
             "--bin", own.toString(), "--node-count", "2", "--time-limit", "0.5", "--rate", "20");
     assertThat(run.status()).as(run.output()).isZero();
     assertThat(run.output())
+        .startsWith("5 tests in real time, one after another: about 1 minute.\n")
         .containsPattern("3a +invalid ")
         .containsPattern("part-3b +valid ")
         .contains("The verdict covers the program of --bin: 1 of 1 valid\n");

@@ -328,6 +328,20 @@ class ComparisonPageTest {
   }
 
   @Test
+  void with_crashes_the_page_begins_with_a_value_that_only_the_disk_kept() throws Exception {
+    run("--challenge", "crash");
+    try (Browser page = Browser.open(page())) {
+      assertThat(page.texts(".scoreboard thead th")).hasSize(5).endsWith("disk");
+      assertThat(page.texts("#pick-value option").get(0))
+          .contains("lost in 3a, 3b, 3c flood, 3c origin")
+          .doesNotContain("never read");
+      assertThat(page.texts("#other-faults").get(0)).endsWith("until its node runs a handler.");
+      assertThat(page.texts("#logic article:nth-of-type(5) p").get(0)).contains("3c origin");
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
   void without_a_report_nothing_is_stored() throws Exception {
     CommandRun run = run("--no-report", "--time-limit", "1", "--node-count", "2");
     assertThat(run.output()).contains("The verdict covers all rows").doesNotContain("The page");

@@ -40,7 +40,8 @@ import picocli.CommandLine.ParentCommand;
           + " side.",
       "It runs in virtual time, so it takes seconds. With --scenario, or with a flag that changes"
           + " the scenario (any but --seed), all programs run in that one scenario instead."
-          + " Settings without a flag then have the values in the row \"none\" below.",
+          + " Settings without a flag then have the values in the row \"none\" below."
+          + " If nodes crash in it, our program with a disk runs, too.",
       "The exit status is 0 if the runs that count are valid, and 1 if not. If you name programs of"
           + " your own, only their runs count. Otherwise all runs count if there is one scenario,"
           + " and else each solution's run in its own challenge.",
@@ -86,31 +87,34 @@ final class CompareCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     store.check(flags, Optional.empty());
-    List<SystemUnderTest> own = own();
+    Map<String, Scenario> scenarios = scenarios();
+    List<SystemUnderTest> systems = new ArrayList<>(Programs.parts());
+    if (scenarios.values().stream().anyMatch(Scenario::hasCrashes)) {
+      systems.add(Programs.withDisk(!isReal()));
+    }
+    List<SystemUnderTest> own = own(systems);
     if (!glomers.nodeArgs().isEmpty() && own.isEmpty()) {
       throw flags.bad(
           "the words after -- are for the program of --bin or --program, and there is none");
     }
-    List<SystemUnderTest> systems = new ArrayList<>(Programs.parts());
     systems.addAll(own);
     List<Entry> entries = new ArrayList<>();
-    scenarios()
-        .forEach(
-            (settings, scenario) ->
-                systems.forEach(
-                    system -> {
-                      String command = command(system, scenario, own);
-                      entries.add(new Entry(settings, system, scenario, command));
-                    }));
+    scenarios.forEach(
+        (settings, scenario) ->
+            systems.forEach(
+                system -> {
+                  String command = command(system, scenario, own);
+                  entries.add(new Entry(settings, system, scenario, command));
+                }));
     try {
       List<ComparedRun> runs = new Comparison(entries, isReal()).run(flags, store, glomers.stop());
       List<Row> rows = runs.stream().map(ComparedRun::row).toList();
-      Summary summary = summary(own.size(), entries, rows);
+      Summary summary = summary(own, entries, rows);
       boolean stopped = rows.size() < entries.size() || glomers.stop().isRequested();
       Optional<Path> page = Optional.empty();
       if (store.wantsPage() && !stopped) {
         Heading heading = new Heading(summary.verdict(), summary.toString(), command());
-        page = Optional.of(Comparison.writePage(store, heading, systems, runs));
+        page = Optional.of(Comparison.writePage(store, heading, systems, own, runs));
       }
       show(runs, summary, page, stopped);
       store.open(page);
@@ -139,7 +143,7 @@ final class CompareCommand implements Callable<Integer> {
   }
 
   /** The user's own programs, each under a label of its own. */
-  private List<SystemUnderTest> own() throws UserException {
+  private List<SystemUnderTest> own(List<SystemUnderTest> ours) throws UserException {
     Map<Path, SystemUnderTest> own = new LinkedHashMap<>();
     for (Path directory : directories) {
       own.put(directory, OwnProgram.of(directory, glomers.nodeArgs(), !isReal()));
@@ -147,7 +151,8 @@ final class CompareCommand implements Callable<Integer> {
     for (Path bin : bins) {
       own.put(bin, Programs.of(Optional.empty(), Optional.of(bin), glomers.nodeArgs()));
     }
-    List<String> names = own.values().stream().map(SystemUnderTest::label).toList();
+    List<String> names =
+        Stream.concat(ours.stream(), own.values().stream()).map(SystemUnderTest::label).toList();
     own.replaceAll(
         (path, system) ->
             Collections.frequency(names, system.label()) == 1
@@ -209,11 +214,13 @@ final class CompareCommand implements Callable<Integer> {
    * The rows that decide the exit status: those of the user's own program, or of each part in its
    * own challenge, or all.
    */
-  private Summary summary(int own, List<Entry> entries, List<Row> rows) {
-    if (own > 0) {
+  private Summary summary(List<SystemUnderTest> own, List<Entry> entries, List<Row> rows) {
+    if (!own.isEmpty()) {
       String about =
-          own > 1 ? "your programs" : "the program of " + (bins.isEmpty() ? "--program" : "--bin");
-      return summary(about, entries, rows, e -> !e.system().isPart());
+          own.size() > 1
+              ? "your programs"
+              : "the program of " + (bins.isEmpty() ? "--program" : "--bin");
+      return summary(about, entries, rows, entry -> own.contains(entry.system()));
     }
     return isOneScenario()
         ? summary("all rows", entries, rows, entry -> true)

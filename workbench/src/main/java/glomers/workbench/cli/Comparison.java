@@ -2,6 +2,7 @@ package glomers.workbench.cli;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.page.ComparedRun;
@@ -57,6 +58,7 @@ record Comparison(List<Entry> entries, boolean real) {
     if (!real) {
       return entries.parallelStream().map(entry -> simulate(entry, flags, store)).toList();
     }
+    store.say(estimate());
     List<ComparedRun> runs = new ArrayList<>();
     for (Entry entry : entries) {
       if (!stop.isRequested()) {
@@ -67,6 +69,14 @@ record Comparison(List<Entry> entries, boolean real) {
       }
     }
     return runs;
+  }
+
+  private String estimate() {
+    long seconds = entries.stream().mapToLong(entry -> ProcessTest.seconds(entry.scenario)).sum();
+    return "%s in real time, one after another: about %s."
+        .formatted(
+            Phrases.count(entries.size(), "test"),
+            Phrases.count(Math.max(1, Math.round(seconds / 60.0)), "minute"));
   }
 
   private static ComparedRun simulate(Entry entry, ScenarioFlags flags, StoreFlags store) {
@@ -119,11 +129,15 @@ record Comparison(List<Entry> entries, boolean real) {
 
   /** Writes the page into the store. The user's own programs have the first columns. */
   static Path writePage(
-      StoreFlags store, Heading heading, List<SystemUnderTest> systems, List<ComparedRun> runs)
+      StoreFlags store,
+      Heading heading,
+      List<SystemUnderTest> systems,
+      List<SystemUnderTest> own,
+      List<ComparedRun> runs)
       throws IOException {
     List<Program> programs =
         systems.stream()
-            .sorted(Comparator.comparing(SystemUnderTest::isPart))
+            .sorted(Comparator.comparing(system -> !own.contains(system)))
             .map(system -> new Program(system.label(), system.origin(), system.args()))
             .toList();
     int columns = systems.size();
@@ -132,7 +146,7 @@ record Comparison(List<Entry> entries, boolean real) {
             .boxed()
             .sorted(
                 Comparator.comparing((Integer i) -> i / columns)
-                    .thenComparing(i -> systems.get(i % columns).isPart()))
+                    .thenComparing(i -> !own.contains(systems.get(i % columns))))
             .map(runs::get)
             .toList();
     Path file = Store.createComparison(store.store());

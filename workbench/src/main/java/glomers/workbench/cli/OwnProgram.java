@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 /** A Java program of the user's own, compiled from its source. */
 final class OwnProgram {
   private static final int PROBLEMS_SHOWN = 20;
+  private static final String FLAG = "--program: ";
 
   private OwnProgram() {}
 
@@ -40,6 +41,15 @@ final class OwnProgram {
       return load(compile(directory, simulated), args, simulated);
     } catch (ProgramException e) {
       throw bad(e.getMessage());
+    }
+  }
+
+  /** The same for an exercise's solution, which no flag names. A reader may have edited it. */
+  static SystemUnderTest ofExercise(Path directory, boolean simulated) throws UserException {
+    try {
+      return of(directory, List.of(), simulated);
+    } catch (UserException e) {
+      throw UserException.badArgument(e.getMessage().replaceFirst("^" + FLAG, ""));
     }
   }
 
@@ -114,7 +124,7 @@ final class OwnProgram {
   }
 
   private static UserException bad(String message) {
-    return UserException.badArgument("--program: " + message);
+    return UserException.badArgument(FLAG + message);
   }
 
   private static String list(List<SourceProblem> problems) {

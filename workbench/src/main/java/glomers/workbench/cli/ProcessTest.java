@@ -104,8 +104,12 @@ record ProcessTest(StoredRun stored, Speed speed) {
   }
 
   private static ProgressLine progressLine(SystemUnderTest system, Scenario scenario) {
-    long seconds = TimeUnit.NANOSECONDS.toSeconds(scenario.timeLimitNanos()) + OVERHEAD_SECONDS;
-    return ProgressLine.of(system.name(), " s", seconds);
+    return ProgressLine.of(system.name(), " s", seconds(scenario));
+  }
+
+  /** How long a test usually takes. */
+  static long seconds(Scenario scenario) {
+    return TimeUnit.NANOSECONDS.toSeconds(scenario.timeLimitNanos()) + OVERHEAD_SECONDS;
   }
 
   /** Updates the progress line for as long as the loop runs. */

@@ -22,6 +22,9 @@ final class Programs {
   /** The directory of the workbook; the launcher sets it. */
   static final Path HOME = Path.of(System.getProperty("glomers.home", "."));
 
+  /** The source of our solution to the challenge with crashes. */
+  private static final String DISK = "docs/src/test/java/glomers/exercises/disk";
+
   private Programs() {}
 
   /** The executable of the flag {@code --bin}, or else the part. */
@@ -77,9 +80,7 @@ final class Programs {
   static Optional<Path> solution(Challenge challenge) {
     String id = challenge.solved().id();
     String sources =
-        challenge.isOwn()
-            ? "docs/src/test/java/glomers/exercises/disk"
-            : "part-%1$s/src/main/java/glomers/part%1$s".formatted(id);
+        challenge.isOwn() ? DISK : "part-%1$s/src/main/java/glomers/part%1$s".formatted(id);
     try (Stream<Path> files = Files.list(HOME.resolve(sources))) {
       return files.filter(file -> !file.endsWith("Main.java")).sorted().findFirst();
     } catch (IOException e) {
@@ -97,6 +98,15 @@ final class Programs {
       }
     }
     return parts;
+  }
+
+  /**
+   * Our program that survives crashes.
+   *
+   * @param simulated whether it will be simulated, or else run as processes
+   */
+  static SystemUnderTest withDisk(boolean simulated) throws UserException {
+    return OwnProgram.ofExercise(HOME.resolve(DISK).toAbsolutePath().normalize(), simulated);
   }
 
   /**

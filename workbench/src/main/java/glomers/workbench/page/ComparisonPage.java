@@ -97,7 +97,7 @@ public final class ComparisonPage {
 
   /**
    * The program that another one is compared with: the part before it, or for the user's own
-   * program the part that solves the same challenge, or else the last one.
+   * program the part that solves the same challenge, or else the last other program.
    *
    * @return its index; -1 if there is none
    */
@@ -115,7 +115,7 @@ public final class ComparisonPage {
     return IntStream.range(0, programs.size())
         .filter(i -> i != index && programs.get(i).label.split(" ")[0].equals(challenge))
         .findFirst()
-        .orElse(programs.size() - 1);
+        .orElse(programs.size() - (index == programs.size() - 1 ? 2 : 1));
   }
 
   private static List<Object> line(SourceLine line) {

@@ -76,7 +76,7 @@ final class SharedValues {
   private void addLostAndKept(Set<Long> telling, boolean sends) {
     for (int run = 0; run + 1 < outcomes.size(); run++) {
       if ((outcomes.get(run).net().servers().sent() > 0) == sends) {
-        add(telling, run, (one, next) -> isLost(one) && !isLost(next));
+        add(telling, run, (one, next) -> one.fate() == Fate.LOST && isKept(next));
       }
     }
   }
@@ -97,8 +97,9 @@ final class SharedValues {
     }
   }
 
-  private static boolean isLost(ValueFate fate) {
-    return fate.fate() == Fate.LOST;
+  /** Not a value that was never read, such as one that was sent to a node that was down. */
+  private static boolean isKept(ValueFate fate) {
+    return fate.fate() == Fate.STABLE || fate.fate() == Fate.STALE;
   }
 
   /** What became of values in a run. */

@@ -46,7 +46,7 @@ export function sameValue({ programs, scenarios }) {
       pickValue.replaceChildren(...scenario.journeys.values.map((value) => h("option", { value }, `${value}: ${fates(names, runs, value)}`)));
     }
     scale.setAttribute("aria-pressed", String(chosen.toScale));
-    faults.textContent = haveSameFaults(runs) ? "" : "The faults are not the same in all columns: one that has affected no message lasts longer.";
+    faults.textContent = haveSameFaults(runs) ? "" : whyFaultsDiffer(runs);
     parts.replaceChildren(...pairs.map((pair) => h("li", {}, sentences(pair.map((r) => names[r]), pair.map((r) => runs[r]), chosen.value).join(" "))));
     draw(runs);
   }
@@ -91,6 +91,12 @@ function haveSameFaults(runs) {
   const [{ faults }] = runs;
   const isSame = (one, other) => one.name === other.name && one.detail === other.detail && ["begin", "end"].every((time) => Math.abs(one[time] - other[time]) < SAME_TIME);
   return runs.every((run) => run.faults.length === faults.length && run.faults.every((fault, f) => isSame(fault, faults[f])));
+}
+
+function whyFaultsDiffer(runs) {
+  const hasCrashes = runs.some((run) => run.faults.some((fault) => fault.down.length > 0));
+  const crashes = hasCrashes ? ", and a simulated crash may wait until its node runs a handler" : "";
+  return `The faults are not the same in all columns: one that has affected no message lasts longer${crashes}.`;
 }
 
 function runOf(data) {
