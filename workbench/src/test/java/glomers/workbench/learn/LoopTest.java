@@ -70,6 +70,23 @@ class LoopTest {
   }
 
   @Test
+  void processes_that_survive_crashes_are_told_that_a_missing_fsync_does_not_show()
+      throws Exception {
+    save("none");
+    List<Step> steps =
+        Ladder.ofProcesses(Challenge.CRASH).steps().stream()
+            .filter(step -> step.check().isForProcesses())
+            .limit(1)
+            .toList();
+    CompletableFuture<Loop.End> end =
+        run(loop(new NamedMistake(program), Optional.empty(), new Ladder(Challenge.CRASH, steps)));
+    assertThat(screen.until(KEYS))
+        .containsSubsequence("All steps pass.", "These steps can't see a missing fsync: ");
+    keys.add('q');
+    end.get(1, TimeUnit.MINUTES);
+  }
+
+  @Test
   void a_save_that_is_not_built_is_not_ignored() throws Exception {
     Path code = Files.writeString(directory.resolve("main.go"), "package main\n");
     CompletableFuture<Loop.End> end =
