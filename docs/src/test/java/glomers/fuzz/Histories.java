@@ -8,6 +8,7 @@ import glomers.workbench.checker.Reasons;
 import glomers.workbench.explain.Explainer;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.History;
 import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.HistoryWriter;
@@ -136,7 +137,8 @@ final class Histories {
   /** As the command does. Both files of results say the same. */
   private static void judge(List<Operation> history) {
     CheckResult result = CheckResult.of(history);
-    List<Finding> reasons = Reasons.of(history, result, process -> "n" + process);
+    List<Finding> reasons =
+        Reasons.of(history, result, Failures.withoutCrashes(process -> "n" + process));
     List<Explanation> explanations = Explainer.explain(history, result.workload());
     assertThat(VerdictText.block(result, reasons, explanations)).isNotBlank();
     Map<String, Object> results = Results.of(result, reasons, explanations, "repeat");

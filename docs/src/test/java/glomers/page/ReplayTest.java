@@ -224,6 +224,18 @@ class ReplayTest {
   }
 
   @Test
+  void the_page_and_the_smallest_case_name_the_crash_behind_a_timeout() throws Exception {
+    String disk = Path.of("src/test/java/glomers/exercises/disk").toAbsolutePath().toString();
+    String settings = "--challenge crash --node-count 3 --seed 4 --availability total --shrink";
+    List<String> words = new ArrayList<>(List.of("simulate", "--program", disk));
+    words.addAll(List.of(settings.split(" ")));
+    Report report = Report.of(words.toArray(String[]::new));
+    assertThat(report.run().output())
+        .contains("n1 is asked to read, and crashed when the request arrived\n");
+    assertThat(report.page()).content().contains("\"was down\"");
+  }
+
+  @Test
   void the_arrow_keys_step_without_a_focus_if_the_replay_is_on_the_screen() throws Exception {
     Report report = Report.of("simulate", "3b", "--seed", "1", "--time-limit", "2");
     try (Browser page = open(report.page())) {

@@ -3,6 +3,7 @@ package glomers.workbench.checker;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import java.math.BigDecimal;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -38,23 +38,21 @@ public final class Reasons {
       Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
   private final Collection<Operation> history;
-  private final IntFunction<String> nodeOf;
+  private final Failures failures;
   private final List<Finding> reasons = new ArrayList<>();
 
-  private Reasons(Collection<Operation> history, IntFunction<String> nodeOf) {
+  private Reasons(Collection<Operation> history, Failures failures) {
     this.history = history;
-    this.nodeOf = nodeOf;
+    this.failures = failures;
   }
 
   /**
    * Finds the reasons. The list is empty if the history is valid, or invalid only because of lost
    * values.
-   *
-   * @param nodeOf the name of the node that a process sends requests to
    */
   public static List<Finding> of(
-      Collection<Operation> history, CheckResult checkResult, IntFunction<String> nodeOf) {
-    Reasons reasons = new Reasons(history, nodeOf);
+      Collection<Operation> history, CheckResult checkResult, Failures failures) {
+    Reasons reasons = new Reasons(history, failures);
     checkResult.stats().byFunction().forEach(reasons::neverOk);
     if (checkResult.workload().verdict() == Verdict.UNKNOWN) {
       reasons.nothingStable(checkResult.workload());
@@ -125,7 +123,7 @@ public final class Reasons {
    * @param wanted the share of operations that must succeed, from 0 to 1
    */
   public static Finding unavailable(
-      Collection<Operation> history, Stats stats, double wanted, IntFunction<String> nodeOf) {
+      Collection<Operation> history, Stats stats, double wanted, Failures failures) {
     String share =
         wanted == 1
             ? "all of them"
@@ -137,7 +135,7 @@ public final class Reasons {
                 stats.all().ok(),
                 stats.invoked(),
                 share,
-                new Reasons(history, nodeOf).failures(operation -> true)));
+                new Reasons(history, failures).failures(operation -> true)));
   }
 
   private void neverOk(String function, Stats.Count count) {
@@ -161,14 +159,17 @@ public final class Reasons {
    */
   private String failures(Predicate<Operation> which) {
     Map<String, Map<String, Integer>> byNode = new TreeMap<>(BY_NUMBER);
-    history.stream()
-        .filter(operation -> operation.byClient() && which.test(operation))
-        .filter(operation -> operation.type() == Type.FAIL || operation.type() == Type.INFO)
-        .forEach(
-            end ->
-                byNode
-                    .computeIfAbsent(nodeOf.apply(end.process()), node -> new TreeMap<>())
-                    .merge(end.failure(), 1, Integer::sum));
+    Map<Integer, Operation> pending = new TreeMap<>(); // by process
+    for (Operation operation : history) {
+      if (operation.type() == Type.INVOKE) {
+        pending.put(operation.process(), operation);
+      } else if (operation.byClient() && operation.type() != Type.OK && which.test(operation)) {
+        Operation invocation = pending.getOrDefault(operation.process(), operation);
+        byNode
+            .computeIfAbsent(nodeOf(operation), node -> new TreeMap<>())
+            .merge(failures.of(invocation, operation), 1, Integer::sum);
+      }
+    }
     String described =
         byNode.entrySet().stream()
             .limit(MAX_NODES)
@@ -214,7 +215,7 @@ public final class Reasons {
             operation -> {
               if (operation.isBroadcast()) {
                 long value = operation.broadcastValue();
-                nodeOfBroadcast.putIfAbsent(value, nodeOf.apply(operation.process()));
+                nodeOfBroadcast.putIfAbsent(value, nodeOf(operation));
                 if (operation.type() == Type.OK) {
                   known.add(value);
                 }
@@ -248,6 +249,10 @@ public final class Reasons {
               + " acknowledged or shown");
     }
     return String.join("; ", parts);
+  }
+
+  private String nodeOf(Operation operation) {
+    return failures.nodeOf().apply(operation.process());
   }
 
   private static String some(List<Long> values) {

@@ -7,6 +7,7 @@ import glomers.workbench.explain.Explainer;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.JepsenLog;
 import glomers.workbench.history.MalformedHistoryException;
@@ -77,7 +78,9 @@ final class AnalyzeCommand implements Callable<Integer> {
     List<Operation> history = history();
     CheckResult checkResult = CheckResult.of(history);
     Verdict verdict = checkResult.verdict();
-    List<Finding> reasons = new ArrayList<>(Reasons.of(history, checkResult, process -> "nodes"));
+    List<Finding> reasons =
+        new ArrayList<>(
+            Reasons.of(history, checkResult, Failures.withoutCrashes(process -> "nodes")));
     Reasons.malformedReplies(history, checkResult.stats()).ifPresent(reasons::add);
     Optional<Finding> unfinished = Reasons.unfinished(history);
     if (unfinished.isPresent()) {

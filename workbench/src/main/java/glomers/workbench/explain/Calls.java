@@ -1,5 +1,6 @@
 package glomers.workbench.explain;
 
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import glomers.workbench.history.ReadSnapshot;
@@ -9,16 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /** All operations of a test, in the order of their invocations. Immutable. */
 final class Calls {
   private final List<ClientCall> all;
+  private final Failures failures;
   private final Map<String, List<ClientCall>> reads = new LinkedHashMap<>(); // by node
   private final Map<Long, List<ClientCall>> broadcasts = new LinkedHashMap<>(); // by value
 
-  private Calls(List<ClientCall> all) {
+  private Calls(List<ClientCall> all, Failures failures) {
     this.all = all;
+    this.failures = failures;
     for (ClientCall call : all) {
       if (call.begin().isBroadcast()) {
         broadcasts.computeIfAbsent(call.begin().broadcastValue(), v -> new ArrayList<>()).add(call);
@@ -28,27 +30,35 @@ final class Calls {
     }
   }
 
-  /**
-   * @param nodeOf the node that a process sends requests to
-   */
-  static Calls of(Collection<Operation> history, IntFunction<String> nodeOf) {
+  static Calls of(Collection<Operation> history, Failures failures) {
     List<ClientCall> calls = new ArrayList<>();
     Map<Integer, Integer> pending = new LinkedHashMap<>(); // process to its index in the list
     for (Operation operation : history) {
       if (operation.byClient() && operation.type() == Type.INVOKE) {
         pending.put(operation.process(), calls.size());
-        calls.add(new ClientCall(nodeOf.apply(operation.process()), operation, Optional.empty()));
+        calls.add(
+            new ClientCall(
+                failures.nodeOf().apply(operation.process()), operation, Optional.empty()));
       } else if (operation.byClient() && pending.containsKey(operation.process())) {
         int place = pending.remove(operation.process());
         ClientCall begun = calls.get(place);
         calls.set(place, new ClientCall(begun.node(), begun.begin(), Optional.of(operation)));
       }
     }
-    return new Calls(List.copyOf(calls));
+    return new Calls(List.copyOf(calls), failures);
   }
 
   List<ClientCall> all() {
     return all;
+  }
+
+  /** What the node did with a broadcast: a predicate. */
+  String answer(ClientCall call) {
+    return call.worked()
+        ? "acknowledged it at " + TransmissionText.seconds(call.end().orElseThrow().time())
+        : call.end()
+            .map(end -> failures.of(call.begin(), end))
+            .orElse("had not answered when the history ended");
   }
 
   /** The reads of one node. */

@@ -31,13 +31,6 @@ public record ClientCall(String node, Operation begin, Optional<Operation> end) 
     return TransmissionText.seconds(begin.time());
   }
 
-  /** What the node did with a broadcast: a predicate. */
-  String answer() {
-    return worked()
-        ? "acknowledged it at " + TransmissionText.seconds(end.orElseThrow().time())
-        : end.map(Operation::failure).orElse("had not answered when the history ended");
-  }
-
   boolean isReadThatWorked() {
     return worked() && !begin.isBroadcast();
   }

@@ -1,6 +1,7 @@
 package glomers.workbench.explain;
 
 import glomers.workbench.checker.SetFull;
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
@@ -72,7 +73,8 @@ public final class Explainer {
    * saw.
    */
   public static List<Explanation> explain(Collection<Operation> history, SetFull.Result workload) {
-    Calls calls = Calls.of(history, process -> "the node of process " + process);
+    Calls calls =
+        Calls.of(history, Failures.withoutCrashes(process -> "the node of process " + process));
     return workload.lost().stream().limit(MOST).map(value -> Seen.ofHistory(value, calls)).toList();
   }
 

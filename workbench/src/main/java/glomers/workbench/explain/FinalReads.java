@@ -39,7 +39,7 @@ public final class FinalReads {
 
   /** The final reads of a test; a test that ended early has none. */
   public static FinalReads of(Outcome outcome) {
-    return of(outcome, Calls.of(outcome.history(), outcome.scenario()::nodeOf));
+    return of(outcome, Calls.of(outcome.history(), outcome.failures()));
   }
 
   static FinalReads of(Outcome outcome, Calls calls) {

@@ -54,7 +54,7 @@ final class Seen {
                   capital(call.node()),
                   seen.isEmpty() ? "" : "again ",
                   call.began(),
-                  call.answer()));
+                  calls.answer(call)));
     }
     int more = broadcasts.size() - seen.size();
     if (more > 0) {

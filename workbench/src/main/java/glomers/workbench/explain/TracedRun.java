@@ -61,7 +61,7 @@ public record TracedRun(
     if ((long) nodes.size() * outcome.workload().attempts() > MAX_POSSESSIONS) {
       return Optional.empty();
     }
-    Calls calls = Calls.of(outcome.history(), outcome.scenario()::nodeOf);
+    Calls calls = Calls.of(outcome.history(), outcome.failures());
     MessageColumns messages = new MessageColumns(journal, new LinkedHashSet<>(nodes), most);
     Possession possession = new Possession(nodes, calls);
     Carriers.find(messages, possession);

@@ -1,6 +1,7 @@
 package glomers.workbench.page;
 
 import glomers.workbench.checker.CheckResult;
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Column;
 import glomers.workbench.report.ResultRows;
@@ -40,7 +41,10 @@ public final class HistoryPage {
     data.put("nodes", List.of());
     data.put("workloadEnd", 0);
     data.put("faults", faults(history));
-    data.put("operations", RunData.operations(history, process -> (int) Column.NONE));
+    data.put(
+        "operations",
+        RunData.operations(
+            history, process -> (int) Column.NONE, Failures.withoutCrashes(process -> "")));
     data.put("values", ValueColumns.of(history, Optional.empty(), List.of()));
     HtmlPage.write(file, title, "report.js", data);
   }

@@ -114,7 +114,8 @@ final class Journeys {
         "operations",
         RunData.operations(
             operations(traced.messages, chosen),
-            process -> nodes.indexOf(scenario.nodeOf(process))));
+            process -> nodes.indexOf(scenario.nodeOf(process)),
+            outcome.failures()));
     map.put("values", ValueColumns.of(fates, fates.size(), Optional.of(traced.messages), nodes));
     map.put(
         "messages",

@@ -1,5 +1,6 @@
 package glomers.workbench.page;
 
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import glomers.workbench.journal.Column;
@@ -66,7 +67,7 @@ final class RunData {
    * @param nodeOf the index of the node that a process sends requests to
    */
   static Map<String, Object> operations(
-      Collection<Operation> history, IntFunction<Integer> nodeOf) {
+      Collection<Operation> history, IntFunction<Integer> nodeOf, Failures failures) {
     List<String> outcomes = new ArrayList<>(List.of("ok"));
     Column node = new Column();
     Column read = new Column();
@@ -76,6 +77,7 @@ final class RunData {
     List<Integer> outcome = new ArrayList<>();
     ReadColumns reads = new ReadColumns();
     Map<Integer, Integer> pending = new LinkedHashMap<>(); // by process
+    List<Operation> invocations = new ArrayList<>();
     long total = 0;
     for (Operation operation : history) {
       if (!operation.byClient()) {
@@ -85,6 +87,7 @@ final class RunData {
         total++;
         if (took.size() < MAX_OPERATIONS) {
           pending.put(operation.process(), took.size());
+          invocations.add(operation);
           node.add(nodeOf.apply(operation.process()));
           read.add(operation.isBroadcast() ? 0 : 1);
           value.add(operation.isBroadcast() ? operation.broadcastValue() : Column.NONE);
@@ -96,7 +99,8 @@ final class RunData {
       } else if (pending.containsKey(operation.process())) {
         int row = pending.remove(operation.process());
         took.set(row, micros(operation.time()) - begin.at(row));
-        String end = operation.type() == Type.OK ? "ok" : operation.failure();
+        String end =
+            operation.type() == Type.OK ? "ok" : failures.of(invocations.get(row), operation);
         if (!outcomes.contains(end)) {
           outcomes.add(end);
         }

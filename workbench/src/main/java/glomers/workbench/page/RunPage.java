@@ -62,7 +62,10 @@ public final class RunPage {
     data.put("faults", RunData.faults(outcome));
     data.put(
         "operations",
-        RunData.operations(outcome.history(), process -> nodes.indexOf(scenario.nodeOf(process))));
+        RunData.operations(
+            outcome.history(),
+            process -> nodes.indexOf(scenario.nodeOf(process)),
+            outcome.failures()));
     data.put("values", ValueColumns.of(outcome.history(), run, nodes));
     data.put("traffic", RunData.traffic(recording.messages()));
     if (run.isPresent()) {

@@ -109,7 +109,7 @@ public final class FailureNarrative {
         events.put(operation.index(), new Event(operation.time(), asked(operation)));
       } else if (operation.byClient() && pending.containsKey(operation.process())) {
         Operation begun = pending.remove(operation.process());
-        String text = asked(begun) + answered(operation);
+        String text = asked(begun) + answered(begun, operation);
         events.put(begun.index(), new Event(begun.time(), text));
       }
     }
@@ -121,14 +121,14 @@ public final class FailureNarrative {
     return nodeOf(operation) + " is asked to " + what;
   }
 
-  private static String answered(Operation end) {
+  private String answered(Operation begun, Operation end) {
     if (end.isOkRead()) {
       return ", and shows " + end.reading();
     }
     if (end.type() == Type.OK) {
       return ", and acknowledges it";
     }
-    return ", and " + end.failure();
+    return ", and " + outcome.failures().of(begun, end);
   }
 
   /** What each node showed in its final read. */

@@ -9,6 +9,7 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Crashes;
@@ -129,7 +130,8 @@ record Analysis(Scenario scenario, Findings findings) {
   void explain(
       List<Operation> operations, long finalReads, Crashes crashes, CheckResult checkResult) {
     Anomalies.find(operations, scenario::nodeOf, finalReads, crashes, findings::add);
-    Reasons.of(operations, checkResult, scenario::nodeOf).forEach(this::add);
+    Failures failures = new Failures(scenario::nodeOf, crashes);
+    Reasons.of(operations, checkResult, failures).forEach(this::add);
     if (checkResult.workload().verdict() != Verdict.UNKNOWN) { // else nothing-stable was reported
       NeverRead.text(operations, checkResult.workload())
           .ifPresent(text -> findings.add(FindingKind.NEVER_READ, text));
@@ -137,10 +139,7 @@ record Analysis(Scenario scenario, Findings findings) {
     if (availability(checkResult.stats()) == Verdict.INVALID) {
       add(
           Reasons.unavailable(
-              operations,
-              checkResult.stats(),
-              scenario.availability().orElseThrow(),
-              scenario::nodeOf));
+              operations, checkResult.stats(), scenario.availability().orElseThrow(), failures));
     }
   }
 

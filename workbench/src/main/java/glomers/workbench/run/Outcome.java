@@ -7,7 +7,9 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
+import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Lateness;
 import glomers.workbench.network.NetworkStats;
@@ -105,6 +107,11 @@ public record Outcome(
   /** The number of faults of this kind. */
   public long times(FaultKind fault) {
     return injectedFaults.stream().filter(injected -> injected.is(fault)).count();
+  }
+
+  /** Says why operations of the history did not succeed. */
+  public Failures failures() {
+    return new Failures(scenario::nodeOf, new Crashes(injectedFaults));
   }
 
   /** Whether faults may have duplicated messages. */

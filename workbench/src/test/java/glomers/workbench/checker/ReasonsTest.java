@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
@@ -88,13 +89,17 @@ class ReasonsTest {
     broadcast(1, 8).fails("net-timeout");
     broadcast(1, 9); // did not end
     List<Operation> operations = history.operations();
-    assertThat(Reasons.unavailable(operations, Stats.of(operations), 1, node -> "n" + node))
+    assertThat(
+            Reasons.unavailable(
+                operations, Stats.of(operations), 1, Failures.withoutCrashes(node -> "n" + node)))
         .isEqualTo(
             new Finding(
                 FindingKind.UNAVAILABLE,
                 "1 of 3 operations succeeded, but --availability asks for all of them: n1 did not"
                     + " reply in time (once)"));
-    assertThat(Reasons.unavailable(operations, Stats.of(operations), 0.9, node -> "n" + node))
+    assertThat(
+            Reasons.unavailable(
+                operations, Stats.of(operations), 0.9, Failures.withoutCrashes(node -> "n" + node)))
         .extracting(Finding::message)
         .asString()
         .contains("asks for 0.9 of them");
@@ -102,7 +107,8 @@ class ReasonsTest {
 
   private List<Finding> reasons() {
     List<Operation> operations = history.operations();
-    return Reasons.of(operations, CheckResult.of(operations), process -> "n" + process);
+    return Reasons.of(
+        operations, CheckResult.of(operations), Failures.withoutCrashes(process -> "n" + process));
   }
 
   private Pending broadcast(int process, long value) {

@@ -2,8 +2,15 @@ package glomers.workbench.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.common.protocol.Body.Broadcast;
+import glomers.common.protocol.Body.Topology;
+import glomers.common.protocol.Body.TopologyOk;
 import glomers.workbench.crash.DiskNode.Mistake;
 import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.file.MalformedScenarioException;
@@ -14,6 +21,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two nodes, and value 7 at 0 s. */
 class CrashExplanationTest {
@@ -130,6 +139,32 @@ class CrashExplanationTest {
                 + " to 1.000 s (crash 1).");
   }
 
+  /** The client asks n0 at 2 s, and waits until 7 s. */
+  @ParameterizedTest
+  @CsvSource({
+    "n0, 1 s, 3 s, was down",
+    "n0, 2 s, 3 s, crashed when the request arrived",
+    "n0, 3 s, 4 s, did not reply before it crashed",
+    "n0, 1 s, 1.5 s, did not reply in time",
+    "n0, 7.5 s, 8 s, did not reply in time",
+    "n1, 1 s, 3 s, did not reply in time"
+  })
+  void a_timeout_names_a_crash_of_its_node_during_the_wait(
+      String node, String from, String to, String words) throws Exception {
+    Scenario scenario = scenario("2 s", "n0", crash("crash", from, to, "\"" + node + "\""));
+    SampleProgram silent =
+        (self, args) -> {
+          self.on(Topology.class, request -> self.reply(request, new TopologyOk()));
+          self.on(Broadcast.class, request -> {});
+        };
+    Outcome outcome = Simulation.run(scenario, () -> silent);
+    assertThat(outcome.findings())
+        .filteredOn(finding -> finding.is(FindingKind.NEVER_OK_BROADCAST))
+        .extracting(Finding::message)
+        .containsExactly(
+            "no broadcast succeeded (of 1), and at least one must: n0 " + words + " (once)");
+  }
+
   private static String crash(String kind, String from, String to, String nodes) {
     return "{\"fault\": \"%s\", \"from\": \"%s\", \"to\": \"%s\", \"nodes\": [%s]}"
         .formatted(kind, from, to, nodes);
@@ -137,25 +172,26 @@ class CrashExplanationTest {
 
   /** The causes, if a node is asked to broadcast the value. */
   private List<String> why(Mistake mistake, String node, String... faults) throws IOException {
-    Path file = directory.resolve("scenario.json");
-    Files.writeString(
-        file,
-        """
-        {"node-count": 2,
-         "operations": [{"at": "0 s", "node": "%s", "broadcast": 7}],
-         "faults": [%s]}
-        """
-            .formatted(node, String.join(", ", faults)));
+    Scenario scenario = scenario("0 s", node, faults);
     Recording recording =
         Recording.of(
             directory.resolve("messages.jsonl"),
             journal ->
                 Simulation.run(
-                    read(file), () -> new DiskNode(mistake), List.of(), ended -> {}, journal));
+                    scenario, () -> new DiskNode(mistake), List.of(), ended -> {}, journal));
     return recording.explanations().stream().flatMap(value -> value.why().stream()).toList();
   }
 
-  private static Scenario read(Path file) throws IOException {
+  private Scenario scenario(String at, String node, String... faults) throws IOException {
+    Path file = directory.resolve("scenario.json");
+    Files.writeString(
+        file,
+        """
+        {"node-count": 2,
+         "operations": [{"at": "%s", "node": "%s", "broadcast": 7}],
+         "faults": [%s]}
+        """
+            .formatted(at, node, String.join(", ", faults)));
     try {
       return ScenarioFile.read(file).scenario();
     } catch (MalformedScenarioException e) {

@@ -11,6 +11,7 @@ import glomers.workbench.checker.Reasons;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.correct.FanOut;
 import glomers.workbench.explain.Explainer;
+import glomers.workbench.history.Failures;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
@@ -182,7 +183,7 @@ class NoVerdictWithoutReasonTest {
         String block =
             VerdictText.block(
                 checkResult,
-                Reasons.of(history, checkResult, process -> "n" + process),
+                Reasons.of(history, checkResult, Failures.withoutCrashes(process -> "n" + process)),
                 Explainer.explain(history, checkResult.workload()));
         assertThat(reasons(block)).as("seed " + seed + "\n" + block).isNotEmpty();
       }
