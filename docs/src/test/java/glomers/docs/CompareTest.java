@@ -162,6 +162,14 @@ class CompareTest {
   }
 
   @Test
+  @Tag("slow")
+  void with_crashes_of_processes_only_the_parts_run() throws Exception {
+    CommandRun run =
+        compare("--real", "--nemesis", "blackout", "--node-count", "1", "--time-limit", "0.5");
+    assertThat(run.output()).startsWith("4 tests ").contains("The verdict covers all rows: ");
+  }
+
+  @Test
   void what_makes_no_sense_is_refused_in_a_line() throws Exception {
     assertRefused("the words after -- are for the program of --bin", "--", "--relay", "origin");
     assertRefused("does not exist", "--scenario", "nowhere.json");

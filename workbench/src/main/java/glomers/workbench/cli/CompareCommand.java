@@ -41,7 +41,7 @@ import picocli.CommandLine.ParentCommand;
       "It runs in virtual time, so it takes seconds. With --scenario, or with a flag that changes"
           + " the scenario (any but --seed), all programs run in that one scenario instead."
           + " Settings without a flag then have the values in the row \"none\" below."
-          + " If nodes crash in it, our program with a disk runs, too.",
+          + " A simulation with crashes also has our program with a disk.",
       "The exit status is 0 if the runs that count are valid, and 1 if not. If you name programs of"
           + " your own, only their runs count. Otherwise all runs count if there is one scenario,"
           + " and else each solution's run in its own challenge.",
@@ -89,8 +89,8 @@ final class CompareCommand implements Callable<Integer> {
     store.check(flags, Optional.empty());
     Map<String, Scenario> scenarios = scenarios();
     List<SystemUnderTest> systems = new ArrayList<>(Programs.parts());
-    if (scenarios.values().stream().anyMatch(Scenario::hasCrashes)) {
-      systems.add(Programs.withDisk(!isReal()));
+    if (!isReal() && scenarios.values().stream().anyMatch(Scenario::hasCrashes)) {
+      systems.add(Programs.withDisk());
     }
     List<SystemUnderTest> own = own(systems);
     if (!glomers.nodeArgs().isEmpty() && own.isEmpty()) {

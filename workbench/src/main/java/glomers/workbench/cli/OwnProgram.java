@@ -44,10 +44,10 @@ final class OwnProgram {
     }
   }
 
-  /** The same for an exercise's solution, which no flag names. A reader may have edited it. */
-  static SystemUnderTest ofExercise(Path directory, boolean simulated) throws UserException {
+  /** Loads an exercise's solution for a simulation. Its errors name no flag. */
+  static SystemUnderTest ofExercise(Path directory) throws UserException {
     try {
-      return of(directory, List.of(), simulated);
+      return of(directory, List.of(), true);
     } catch (UserException e) {
       throw UserException.badArgument(e.getMessage().replaceFirst("^" + FLAG, ""));
     }

@@ -100,13 +100,9 @@ final class Programs {
     return parts;
   }
 
-  /**
-   * Our program that survives crashes.
-   *
-   * @param simulated whether it will be simulated, or else run as processes
-   */
-  static SystemUnderTest withDisk(boolean simulated) throws UserException {
-    return OwnProgram.ofExercise(HOME.resolve(DISK).toAbsolutePath().normalize(), simulated);
+  /** Our program that survives crashes. It can only be simulated, because it has no main method. */
+  static SystemUnderTest withDisk() throws UserException {
+    return OwnProgram.ofExercise(HOME.resolve(DISK).toAbsolutePath().normalize());
   }
 
   /**
