@@ -133,6 +133,14 @@ class CompareTest {
   }
 
   @Test
+  void a_program_with_the_name_of_a_part_keeps_it_in_the_results() throws Exception {
+    Path copy = Files.createDirectories(directory.resolve("mine/3b"));
+    Files.copy(BrokenPart.source(Path.of("part-3b.md")), copy.resolve("MultiNodeBroadcast.java"));
+    CommandRun run = compare("--json", "--program", "mine/3b", "--time-limit", "1");
+    assertThat(new JsonMapper().readTree(run.output()).at("/4/node").asString()).isEqualTo("3b");
+  }
+
+  @Test
   void our_program_with_a_disk_runs_if_nodes_crash_and_is_not_taken_for_the_users()
       throws Exception {
     Path copy = Files.createDirectories(directory.resolve("mine/disk"));

@@ -41,7 +41,7 @@ import picocli.CommandLine.ParentCommand;
       "It runs in virtual time, so it takes seconds. With --scenario, or with a flag that changes"
           + " the scenario (any but --seed), all programs run in that one scenario instead."
           + " Settings without a flag then have the values in the row \"none\" below."
-          + " A simulation with crashes also has our program with a disk.",
+          + " A simulation with crashes also runs our program with a disk.",
       "The exit status is 0 if the runs that count are valid, and 1 if not. If you name programs of"
           + " your own, only their runs count. Otherwise all runs count if there is one scenario,"
           + " and else each solution's run in its own challenge.",
@@ -88,15 +88,16 @@ final class CompareCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     store.check(flags, Optional.empty());
     Map<String, Scenario> scenarios = scenarios();
-    List<SystemUnderTest> systems = new ArrayList<>(Programs.parts());
-    if (!isReal() && scenarios.values().stream().anyMatch(Scenario::hasCrashes)) {
-      systems.add(Programs.withDisk());
-    }
-    List<SystemUnderTest> own = own(systems);
+    boolean simulatesCrashes =
+        !isReal() && scenarios.values().stream().anyMatch(Scenario::hasCrashes);
+    List<SystemUnderTest> exercises = simulatesCrashes ? List.of(Programs.withDisk()) : List.of();
+    List<SystemUnderTest> own = own(exercises);
     if (!glomers.nodeArgs().isEmpty() && own.isEmpty()) {
       throw flags.bad(
           "the words after -- are for the program of --bin or --program, and there is none");
     }
+    List<SystemUnderTest> systems = new ArrayList<>(Programs.parts());
+    systems.addAll(exercises);
     systems.addAll(own);
     List<Entry> entries = new ArrayList<>();
     scenarios.forEach(
@@ -142,8 +143,8 @@ final class CompareCommand implements Callable<Integer> {
     return real || !bins.isEmpty();
   }
 
-  /** The user's own programs, each under a label of its own. */
-  private List<SystemUnderTest> own(List<SystemUnderTest> ours) throws UserException {
+  /** The user's own programs, under labels that differ from each other and from the exercises'. */
+  private List<SystemUnderTest> own(List<SystemUnderTest> exercises) throws UserException {
     Map<Path, SystemUnderTest> own = new LinkedHashMap<>();
     for (Path directory : directories) {
       own.put(directory, OwnProgram.of(directory, glomers.nodeArgs(), !isReal()));
@@ -152,7 +153,9 @@ final class CompareCommand implements Callable<Integer> {
       own.put(bin, Programs.of(Optional.empty(), Optional.of(bin), glomers.nodeArgs()));
     }
     List<String> names =
-        Stream.concat(ours.stream(), own.values().stream()).map(SystemUnderTest::label).toList();
+        Stream.concat(exercises.stream(), own.values().stream())
+            .map(SystemUnderTest::label)
+            .toList();
     own.replaceAll(
         (path, system) ->
             Collections.frequency(names, system.label()) == 1
