@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
 /** A Java program of the user's own, compiled from its source. */
 final class OwnProgram {
   private static final int PROBLEMS_SHOWN = 20;
-  private static final String FLAG = "--program: ";
 
   private OwnProgram() {}
 
@@ -47,9 +46,9 @@ final class OwnProgram {
   /** Loads an exercise's solution for a simulation. Its errors name no flag. */
   static SystemUnderTest ofExercise(Path directory) throws UserException {
     try {
-      return of(directory, List.of(), true);
-    } catch (UserException e) {
-      throw UserException.badArgument(e.getMessage().replaceFirst("^" + FLAG, ""));
+      return load(compile(directory, true), List.of(), true);
+    } catch (ProgramException e) {
+      throw UserException.badArgument(e.getMessage());
     }
   }
 
@@ -88,15 +87,14 @@ final class OwnProgram {
     }
   }
 
-  private static Compiled compile(Path directory, boolean simulated)
-      throws UserException, ProgramException {
+  private static Compiled compile(Path directory, boolean simulated) throws ProgramException {
     Compilation compilation = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
     if (compilation instanceof Failed failed) {
-      throw bad(directory + " does not compile:\n" + list(failed.errors()));
+      throw new ProgramException(directory + " does not compile:\n" + list(failed.errors()));
     }
     Compiled compiled = (Compiled) compilation;
     if (simulated && !compiled.notSimulated().isEmpty()) {
-      throw bad(
+      throw new ProgramException(
           directory
               + " can't be simulated:\n"
               + list(compiled.notSimulated())
@@ -124,7 +122,7 @@ final class OwnProgram {
   }
 
   private static UserException bad(String message) {
-    return UserException.badArgument(FLAG + message);
+    return UserException.badArgument("--program: " + message);
   }
 
   private static String list(List<SourceProblem> problems) {
