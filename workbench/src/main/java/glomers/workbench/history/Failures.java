@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Says why operations did not succeed. The history alone shows only a timeout where a node was
- * down. Immutable.
+ * Says why operations did not succeed. It needs the crashes, because a history shows a request to a
+ * crashed node only as a timeout. Immutable.
  *
  * @param nodeOf the name of the node that a process sends requests to
  */
 public record Failures(IntFunction<String> nodeOf, Crashes crashes) {
-  /** For a history of which no crash is known. */
+  /** For a stored history, whose crashes are not known. */
   public static Failures withoutCrashes(IntFunction<String> nodeOf) {
     return new Failures(nodeOf, new Crashes(List.of()));
   }

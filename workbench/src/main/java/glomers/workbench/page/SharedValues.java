@@ -97,7 +97,7 @@ final class SharedValues {
     }
   }
 
-  /** Not a value that was never read, such as one that was sent to a node that was down. */
+  /** A value that was never read is not kept: its node may have been down. */
   private static boolean isKept(ValueFate fate) {
     return fate.fate() == Fate.STABLE || fate.fate() == Fate.STALE;
   }

@@ -6,6 +6,7 @@ import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.Topology;
 import glomers.common.protocol.Body.TopologyOk;
 import glomers.workbench.crash.DiskNode.Mistake;
+import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -151,7 +152,8 @@ class CrashExplanationTest {
   })
   void a_timeout_names_a_crash_of_its_node_during_the_wait(
       String node, String from, String to, String words) throws Exception {
-    Scenario scenario = scenario("2 s", "n0", crash("crash", from, to, "\"" + node + "\""));
+    Scenario scenario =
+        scenario(broadcast("2 s", "n0"), crash("crash", from, to, "\"" + node + "\""));
     SampleProgram silent =
         (self, args) -> {
           self.on(Topology.class, request -> self.reply(request, new TopologyOk()));
@@ -165,6 +167,20 @@ class CrashExplanationTest {
             "no broadcast succeeded (of 1), and at least one must: n0 " + words + " (once)");
   }
 
+  @Test
+  void an_explanation_says_that_a_node_was_down_when_it_was_asked() throws Exception {
+    Scenario scenario =
+        scenario(
+            broadcast("0 s", "n0") + ", " + broadcast("1.5 s", "n1"),
+            crash("blackout", "1 s", "2 s", "\"n0\", \"n1\""));
+    assertThat(explanations(Mistake.WITHOUT_SYNC, scenario).get(0).seen())
+        .contains("n1 was asked to broadcast it again at 1.500 s, and was down.");
+  }
+
+  private static String broadcast(String at, String node) {
+    return "{\"at\": \"%s\", \"node\": \"%s\", \"broadcast\": 7}".formatted(at, node);
+  }
+
   private static String crash(String kind, String from, String to, String nodes) {
     return "{\"fault\": \"%s\", \"from\": \"%s\", \"to\": \"%s\", \"nodes\": [%s]}"
         .formatted(kind, from, to, nodes);
@@ -172,26 +188,31 @@ class CrashExplanationTest {
 
   /** The causes, if a node is asked to broadcast the value. */
   private List<String> why(Mistake mistake, String node, String... faults) throws IOException {
-    Scenario scenario = scenario("0 s", node, faults);
+    return explanations(mistake, scenario(broadcast("0 s", node), faults)).stream()
+        .flatMap(value -> value.why().stream())
+        .toList();
+  }
+
+  private List<Explanation> explanations(Mistake mistake, Scenario scenario) throws IOException {
     Recording recording =
         Recording.of(
             directory.resolve("messages.jsonl"),
             journal ->
                 Simulation.run(
                     scenario, () -> new DiskNode(mistake), List.of(), ended -> {}, journal));
-    return recording.explanations().stream().flatMap(value -> value.why().stream()).toList();
+    return recording.explanations();
   }
 
-  private Scenario scenario(String at, String node, String... faults) throws IOException {
+  private Scenario scenario(String operations, String... faults) throws IOException {
     Path file = directory.resolve("scenario.json");
     Files.writeString(
         file,
         """
         {"node-count": 2,
-         "operations": [{"at": "%s", "node": "%s", "broadcast": 7}],
+         "operations": [%s],
          "faults": [%s]}
         """
-            .formatted(at, node, String.join(", ", faults)));
+            .formatted(operations, String.join(", ", faults)));
     try {
       return ScenarioFile.read(file).scenario();
     } catch (MalformedScenarioException e) {
