@@ -1,10 +1,10 @@
 package glomers.workbench.bench;
 
 import glomers.common.protocol.Body;
-import glomers.workbench.cluster.ChildProcess;
-import glomers.workbench.cluster.ProcessGroup;
-import glomers.workbench.program.ProgramFile;
+import glomers.workbench.cluster.process.ChildProcess;
+import glomers.workbench.cluster.process.ProcessGroup;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.ProgramFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

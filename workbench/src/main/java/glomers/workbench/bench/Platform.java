@@ -1,6 +1,6 @@
 package glomers.workbench.bench;
 
-import glomers.workbench.cluster.ResourceUsage;
+import glomers.workbench.cluster.process.ResourceUsage;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Map;

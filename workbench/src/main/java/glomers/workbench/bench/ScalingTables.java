@@ -1,7 +1,7 @@
 package glomers.workbench.bench;
 
 import glomers.workbench.bench.ScalingTable.Column;
-import glomers.workbench.cluster.ProcessCluster;
+import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;

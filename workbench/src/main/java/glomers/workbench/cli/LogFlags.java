@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.cluster.LogFollower;
+import glomers.workbench.cluster.process.LogFollower;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.NetLog;
 import java.nio.file.Path;

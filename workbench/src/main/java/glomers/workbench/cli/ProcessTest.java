@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.cluster.ProcessCluster;
+import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;

@@ -1,8 +1,8 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.program.BuiltFile;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.BuiltFile;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.SweepSummary;
 import glomers.workbench.report.VerdictText;

@@ -3,7 +3,7 @@ package glomers.workbench.cluster;
 import glomers.workbench.finding.FindingListener;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
-import glomers.workbench.program.Language;
+import glomers.workbench.program.language.Language;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package glomers.workbench.cluster;
 
-import glomers.workbench.program.Language;
-import glomers.workbench.program.Language.Trait;
-import glomers.workbench.program.Languages;
+import glomers.workbench.program.language.Language;
+import glomers.workbench.program.language.Language.Trait;
+import glomers.workbench.program.language.Languages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public record LoggedRace(String node, List<String> accesses) {
   }
 
   /** The first race in the lines of a node's log; empty if none was reported. */
-  static Optional<LoggedRace> in(List<String> log, String node) {
+  public static Optional<LoggedRace> in(List<String> log, String node) {
     for (int i = 0; i < log.size(); i++) {
       for (Language language : Languages.ALL) {
         if (language.matches(Trait.RACE, log.get(i))) {

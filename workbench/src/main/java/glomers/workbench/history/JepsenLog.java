@@ -1,7 +1,7 @@
 package glomers.workbench.history;
 
-import glomers.workbench.program.Language.Trait;
-import glomers.workbench.program.Languages;
+import glomers.workbench.program.language.Language.Trait;
+import glomers.workbench.program.language.Languages;
 import glomers.workbench.text.Printable;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package glomers.workbench.learn;
 
-import glomers.workbench.program.BuildAdvice;
-import glomers.workbench.program.BuildCommand;
-import glomers.workbench.program.BuiltFile;
-import glomers.workbench.program.Language;
-import glomers.workbench.program.Language.Trait;
-import glomers.workbench.program.ProgramFile;
-import glomers.workbench.program.ProgramSources;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.BuildAdvice;
+import glomers.workbench.program.executable.BuildCommand;
+import glomers.workbench.program.executable.BuiltFile;
+import glomers.workbench.program.executable.ProgramFile;
+import glomers.workbench.program.executable.ProgramSources;
+import glomers.workbench.program.language.Language;
+import glomers.workbench.program.language.Language.Trait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

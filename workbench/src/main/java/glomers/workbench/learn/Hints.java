@@ -1,7 +1,7 @@
 package glomers.workbench.learn;
 
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.program.Language;
+import glomers.workbench.program.language.Language;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

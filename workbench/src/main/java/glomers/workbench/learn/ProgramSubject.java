@@ -2,7 +2,7 @@ package glomers.workbench.learn;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.NodeLog;
-import glomers.workbench.cluster.ProcessCluster;
+import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;

@@ -1,6 +1,6 @@
 package glomers.workbench.learn;
 
-import glomers.workbench.program.Language;
+import glomers.workbench.program.language.Language;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

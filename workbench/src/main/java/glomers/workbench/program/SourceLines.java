@@ -1,5 +1,6 @@
 package glomers.workbench.program;
 
+import glomers.workbench.program.language.Languages;
 import glomers.workbench.text.Printable;
 import glomers.workbench.text.TextFile;
 import java.io.IOException;

@@ -13,6 +13,7 @@ import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Crashes;
+import glomers.workbench.run.storm.Retransmissions;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.Scenario;
 import java.util.LinkedHashMap;

@@ -5,6 +5,7 @@ import glomers.workbench.checker.SetFull;
 import glomers.workbench.history.Operation;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.LongList;
+import glomers.workbench.run.watch.Coverage;
 import glomers.workbench.workload.Client;
 import java.util.Arrays;
 import java.util.Collection;

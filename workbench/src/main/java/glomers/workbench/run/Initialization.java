@@ -7,6 +7,8 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingListener;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.message.Packet;
+import glomers.workbench.run.watch.NodeAnswers;
+import glomers.workbench.run.watch.Watcher;
 import glomers.workbench.workload.AnswerCheck;
 import glomers.workbench.workload.Client;
 import glomers.workbench.workload.Client.Reply;

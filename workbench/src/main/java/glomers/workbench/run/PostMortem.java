@@ -5,6 +5,7 @@ import glomers.workbench.cluster.Cluster.NodeProcess;
 import glomers.workbench.finding.FindingListener;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
+import glomers.workbench.run.watch.WaitingNodes;
 import glomers.workbench.scenario.NodeNames;
 import java.util.Collection;
 import java.util.LinkedHashMap;

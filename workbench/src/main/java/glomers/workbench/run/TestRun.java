@@ -15,6 +15,7 @@ import glomers.workbench.nemesis.Nemesis;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Network;
+import glomers.workbench.run.watch.Coverage;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.workload.BroadcastWorkload;

@@ -3,7 +3,7 @@ package glomers.workbench.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import glomers.workbench.cluster.ResourceUsage;
+import glomers.workbench.cluster.process.ResourceUsage;
 import glomers.workbench.faulty.FaultyNode;
 import glomers.workbench.lines.LineProcess;
 import glomers.workbench.program.SystemUnderTest;

@@ -2,6 +2,7 @@ package glomers.workbench.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.cluster.process.LogTail;
 import glomers.workbench.report.NodeLogsText;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import glomers.common.protocol.Message;
 import glomers.common.testing.FakeEnvironment;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.LoggedException;
-import glomers.workbench.cluster.ProcessCluster;
+import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.loop.EventLoop;

@@ -2,8 +2,8 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.program.BuildCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.BuildCommand;
 import glomers.workbench.run.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;

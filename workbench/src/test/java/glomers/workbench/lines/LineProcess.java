@@ -1,6 +1,6 @@
 package glomers.workbench.lines;
 
-import glomers.workbench.cluster.ProcessCluster;
+import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.run.Outcome;

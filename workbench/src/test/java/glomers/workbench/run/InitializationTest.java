@@ -7,6 +7,7 @@ import glomers.common.protocol.Message;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
+import glomers.workbench.run.watch.WaitingNodes;
 import glomers.workbench.workload.Client.Reply;
 import java.util.ArrayList;
 import java.util.List;

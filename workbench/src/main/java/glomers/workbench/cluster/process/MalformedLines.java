@@ -1,0 +1,85 @@
+package glomers.workbench.cluster.process;
+
+import glomers.workbench.text.Printable;
+import java.util.Optional;
+
+/**
+ * Describes lines on a node's STDOUT that are no messages. An empty line says nothing about the
+ * code that wrote it, so it is described with the next one. Confined to the thread that reads the
+ * lines.
+ */
+final class MalformedLines {
+  /** How many bytes of a line are quoted. */
+  private static final int QUOTED_BYTES = 160;
+
+  private static final String HINT =
+      "\n  If that is a stray print, send it to STDERR: STDOUT is only for messages.";
+
+  private static final String TWO_MESSAGES =
+      "\n  If two messages are on one line: write each together with its newline, under a lock if"
+          + " several threads write.";
+
+  private final String node;
+  private Optional<String> empty = Optional.empty(); // the first empty line, in words
+  private boolean afterTwo; // whether it came after two messages on one line
+
+  MalformedLines(String node) {
+    this.node = node;
+  }
+
+  /** Describes a line that can't be parsed. */
+  String text(long number, byte[] line, String problem) {
+    String text = quoted(line);
+    return place(number)
+        + " is not a message ("
+        + problem
+        + "): "
+        + text
+        + (hasTwo(text) ? TWO_MESSAGES : HINT);
+  }
+
+  /** A line was taken, although there is more on it than a message. */
+  void tooLong(byte[] line) {
+    afterTwo = hasTwo(quoted(line));
+  }
+
+  private static boolean hasTwo(String text) {
+    return text.startsWith("{") && text.contains("}{");
+  }
+
+  /** Describes an empty line, if there was one. */
+  Optional<String> emptyLine() {
+    return empty.map(text -> text + "." + hint());
+  }
+
+  private String hint() {
+    return afterTwo ? TWO_MESSAGES : HINT;
+  }
+
+  /** Describes an empty line together with the line after it, if there was one. */
+  Optional<String> emptyLineBefore(byte[] next) {
+    return empty.map(text -> text + ", and then comes: " + quoted(next) + hint());
+  }
+
+  /** Whether a line is empty. For Maelstrom, a carriage return ends a line, too. */
+  boolean isEmpty(long number, byte[] line) {
+    if (line.length > 1 && line[0] == '\r') {
+      empty = empty.or(() -> Optional.of(place(number) + " begins with a carriage return"));
+    }
+    for (byte next : line) {
+      if (next != ' ' && next != '\t' && next != '\r') {
+        return false;
+      }
+    }
+    empty = empty.or(() -> Optional.of(place(number) + " is empty"));
+    return true;
+  }
+
+  private String place(long number) {
+    return "line " + number + " of " + node + "'s STDOUT";
+  }
+
+  static String quoted(byte[] line) {
+    return Printable.text(line, QUOTED_BYTES).stripTrailing();
+  }
+}

@@ -1,0 +1,2 @@
+/** Nodes that run as processes: their pipes, their logs, and their signals. */
+package glomers.workbench.cluster.process;

@@ -1,0 +1,119 @@
+package glomers.workbench.program.executable;
+
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.text.Printable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/**
+ * A command that builds a program, as a shell runs it. Immutable.
+ *
+ * @param line what one would type
+ * @param directory where
+ */
+public record BuildCommand(String line, Path directory) {
+  private static final int MOST_BYTES = 1 << 20;
+  private static final int MOST_LINES = 40;
+  private static final int MOST_CHARS = 300;
+
+  /**
+   * Why a program can't be tested after a build. Immutable.
+   *
+   * @param built whether the command succeeded, and did not build the program
+   */
+  public record Failure(boolean built, List<String> lines) {
+    public Failure {
+      lines = List.copyOf(lines);
+    }
+  }
+
+  /**
+   * Builds a program. If the thread is interrupted, the build ends, and the thread remains
+   * interrupted.
+   *
+   * @param program the file that is tested
+   * @return why it can't be tested; empty if it is up to date, as far as can be said
+   */
+  public Optional<Failure> run(Path program) throws IOException {
+    Optional<FileTime> before = BuiltFile.of(program).map(BuiltFile::time);
+    Process process =
+        new ProcessBuilder("/bin/sh", "-c", line)
+            .directory(directory.toFile())
+            .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+            .redirectErrorStream(true)
+            .start();
+    // An interrupted build closes its output under the reader, whose error then nobody gets.
+    FutureTask<String> output = new FutureTask<>(() -> read(process));
+    Thread reader = new Thread(output, "build-output");
+    reader.setDaemon(true);
+    reader.start();
+    try {
+      int status = process.waitFor();
+      String printed = output.get();
+      return status == 0
+          ? leftOld(program, before, new BuildLog(printed))
+          : Optional.of(new Failure(false, failure(status, printed)));
+    } catch (ExecutionException e) {
+      throw new IOException("the output of the build can't be read: " + line, e.getCause());
+    } catch (InterruptedException e) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+      return Optional.of(new Failure(false, List.of()));
+    }
+  }
+
+  /** Whether the command built something else: it would be an old program that is tested. */
+  private Optional<Failure> leftOld(Path program, Optional<FileTime> before, BuildLog log)
+      throws IOException {
+    Optional<BuiltFile> built = BuiltFile.of(program);
+    if (built.isEmpty()
+        || !built.map(BuiltFile::time).equals(before)
+        || log.saysUpToDate(built.get().file())) {
+      return Optional.empty();
+    }
+    String file = RepeatCommand.quoted(built.get().file().toString());
+    String advice =
+        new BuildAdvice(program, directory)
+            .build()
+            .filter(command -> !command.equals(line))
+            .map(command -> "To build it: --build " + RepeatCommand.quoted(command))
+            .orElse("If it needs no build, end the command with: && touch " + file);
+    return built
+        .get()
+        .newerSource()
+        .map(built.get()::isOlderThan)
+        .map(old -> old + ", and this command did not build it: " + line)
+        .map(reason -> new Failure(true, List.of(reason, "So nothing is tested. " + advice)));
+  }
+
+  private List<String> failure(int status, String output) {
+    List<String> lines = new ArrayList<>();
+    lines.add("the build fails, with exit status " + status + ": " + line);
+    List<String> printed = output.lines().toList();
+    printed.stream()
+        .limit(MOST_LINES)
+        .map(text -> Printable.text(text, MOST_CHARS))
+        .forEach(lines::add);
+    if (printed.size() > MOST_LINES) {
+      lines.add("… and " + (printed.size() - MOST_LINES) + " lines more");
+    }
+    return lines;
+  }
+
+  private static String read(Process process) throws IOException {
+    try (InputStream in = process.getInputStream()) {
+      String start = new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
+      in.skip(Long.MAX_VALUE); // so that the command does not wait
+      return start;
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package glomers.workbench.program.executable;
+
+import glomers.workbench.program.language.Language;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a build made of a program's source: the program itself, or the file that its script starts.
+ * Immutable.
+ */
+public record BuiltFile(Path file) {
+  private static final String ARCHIVE = "PK\003\004";
+  private static final int MOST_FILES = 500;
+
+  /** Empty if people wrote the program, and nothing builds it. */
+  public static Optional<BuiltFile> of(Path program) {
+    return Stream.concat(
+            Stream.of(program.toAbsolutePath().normalize()), ShellScript.files(program).stream())
+        .filter(BuiltFile::isBuilt)
+        .findFirst()
+        .map(BuiltFile::new);
+  }
+
+  private static boolean isBuilt(Path file) {
+    try {
+      return ProgramFile.isCompiled(file)
+          || ProgramFile.start(file).startsWith(ARCHIVE)
+          || (JavaScript.is(file) && !new ProgramSources(file).files().contains(file));
+    } catch (IOException e) {
+      return false; // its directory is being replaced
+    }
+  }
+
+  /** The files that the build writes; a compiler of JavaScript writes one for each source file. */
+  public List<Path> files() {
+    if (!JavaScript.is(file)) {
+      return List.of(file);
+    }
+    try (Stream<Path> all = Files.list(file.getParent())) {
+      return all.filter(JavaScript::is).sorted().limit(MOST_FILES).toList();
+    } catch (IOException e) {
+      return List.of(file); // the build replaces the directory
+    }
+  }
+
+  /** When the build last wrote any of them. */
+  FileTime time() {
+    return files().stream().map(ProgramSources::modified).max(Comparator.naturalOrder()).get();
+  }
+
+  /** The newest source file that is newer; empty if the build is up to date, or without source. */
+  Optional<Path> newerSource() throws IOException {
+    FileTime built = time();
+    return code().stream()
+        .filter(source -> ProgramSources.modified(source).compareTo(built) > 0)
+        .max(Comparator.comparing(ProgramSources::modified));
+  }
+
+  /** The source files from which it can be made: no compiler takes those in Python, say. */
+  private List<Path> code() throws IOException {
+    return new ProgramSources(file)
+        .code().stream().filter(source -> !Language.isOnlyInterpreted(source)).toList();
+  }
+
+  /**
+   * Says that a program is older than a source file in its project: then it may be an older version
+   * than the one on the screen. Only times are known, so this is a remark and no verdict.
+   */
+  public static Optional<String> remark(Path program) {
+    try {
+      Optional<BuiltFile> built = of(program.toRealPath());
+      Optional<Path> newer = built.isPresent() ? built.get().newerSource() : Optional.empty();
+      return newer.map(
+          source -> built.get().isOlderThan(source) + ": if it is made from that, build it again");
+    } catch (IOException e) {
+      return Optional.empty(); // then nothing is known
+    }
+  }
+
+  String isOlderThan(Path source) {
+    Path directory = new ProgramSources(file).directory();
+    return "%s is older than %s".formatted(file.getFileName(), directory.relativize(source));
+  }
+
+  /** The file that people edit; empty if it is unclear which. */
+  Optional<Path> source() throws IOException {
+    String stem = file.getFileName().toString().replaceFirst("\\.[^.]+$", "");
+    List<Path> mapped = JavaScript.sources(file);
+    List<Path> code = code();
+    List<Path> typed = code.stream().filter(JavaScript::isTyped).toList();
+    return ProgramSources.main(mapped, stem)
+        .or(() -> mapped.stream().findFirst())
+        .or(
+            () ->
+                ProgramSources.main(JavaScript.is(file) && !typed.isEmpty() ? typed : code, stem));
+  }
+}

@@ -1,0 +1,2 @@
+/** What the workbench knows of each programming language. */
+package glomers.workbench.program.language;

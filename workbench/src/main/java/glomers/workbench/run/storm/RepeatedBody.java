@@ -1,0 +1,113 @@
+package glomers.workbench.run.storm;
+
+import glomers.workbench.message.Packet;
+import glomers.workbench.message.SentMessage;
+import glomers.workbench.message.SentMessages;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The links that carry one body often. Confined to the event-loop thread. */
+final class RepeatedBody {
+  /** A link that carries a storm's body less often than this does not belong to the storm. */
+  static final long IN_LOOP = 50;
+
+  final String text;
+  private final Map<SentMessages.Link, OnLink> links = new LinkedHashMap<>();
+  private final Map<String, Integer> received = new LinkedHashMap<>(); // by node
+
+  RepeatedBody(String text) {
+    this.text = text;
+  }
+
+  /** One of the links. */
+  OnLink on(SentMessage sent) {
+    return links.computeIfAbsent(sent.link(), link -> new OnLink(this, sent));
+  }
+
+  /** The link that carried it most often. */
+  OnLink most() {
+    return links.values().stream().max(Comparator.comparingInt(link -> link.sent)).orElseThrow();
+  }
+
+  /** The shortest cycle of links that carried it often; empty if there is none. */
+  List<String> loop() {
+    ShortestLoop loop = new ShortestLoop();
+    links.keySet().forEach(link -> loop.add(link.src(), link.dest()));
+    return loop.find();
+  }
+
+  /** How often each link of a loop carried it at least. */
+  int leastSent(List<String> loop) {
+    return links.values().stream()
+        .filter(link -> isNext(loop, link.src, link.dest))
+        .mapToInt(link -> link.sent)
+        .min()
+        .orElseThrow();
+  }
+
+  private static boolean isNext(List<String> loop, String src, String dest) {
+    int place = loop.indexOf(src);
+    return place >= 0 && loop.get(place + 1).equals(dest);
+  }
+
+  /** Records that a node got it. */
+  void deliver(String node) {
+    received.merge(node, 1, Integer::sum);
+  }
+
+  /** How often a node got it. */
+  int received(String node) {
+    return received.getOrDefault(node, 0);
+  }
+
+  /** The messages with this body on one link. */
+  static final class OnLink {
+    final RepeatedBody body;
+    final SentMessage message;
+    final String src;
+    final String dest;
+    int sent;
+    int excused; // up to this count
+    int again; // how many were sent when the one before had just been answered
+    private Optional<Packet> before = Optional.empty(); // the one that was sent last
+    private Optional<Packet> answer = Optional.empty(); // that the sender got last
+
+    private OnLink(RepeatedBody body, SentMessage message) {
+      this.body = body;
+      this.message = message;
+      src = message.link().src();
+      dest = message.link().dest();
+    }
+
+    /**
+     * Records that it is sent again.
+     *
+     * @param count how often it was sent
+     * @param got what its sender got last
+     */
+    void sent(Packet packet, int count, Optional<Packet> got) {
+      sent = count;
+      if (isAnswered(got) && !got.equals(answer)) {
+        answer = got;
+        again++;
+      }
+      before = Optional.of(packet);
+    }
+
+    private boolean isAnswered(Optional<Packet> got) {
+      return before.isPresent()
+          && got.isPresent()
+          && got.get().src().equals(dest)
+          && got.get().inReplyTo().isPresent()
+          && got.get().inReplyTo().equals(before.get().msgId());
+    }
+
+    @Override
+    public String toString() {
+      return message.link().toString();
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The checks for nodes that send each other messages without end. */
+package glomers.workbench.run.storm;

@@ -1,0 +1,248 @@
+package glomers.workbench.run.watch;
+
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.FindingListener;
+import glomers.workbench.history.Operation;
+import glomers.workbench.message.Packet;
+import glomers.workbench.workload.Answers;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Detects replies that are late, duplicate, missing, or answer no request. Requests during a fault
+ * are ignored, since a node that is paused or waits for other nodes can't reply. Confined to the
+ * event-loop thread.
+ */
+public final class AnswerMonitor implements Answers, Watcher {
+  private static final Set<String> OPERATIONS = Set.of(Operation.BROADCAST, Operation.READ);
+
+  private final LongSupplier now;
+  private final LongPredicate disruptedSince;
+  private final FindingListener listener;
+  private final long timeoutNanos;
+  private final Consumer<Packet> unmatched;
+  private final LongSupplier delayMillis;
+  private final SilencedNodes silenced;
+  private final Map<String, NodeAnswers> nodes = new TreeMap<>();
+  private final Map<List<Object>, Packet> excused = new LinkedHashMap<>(); // missing in a fault
+  private final Map<String, Long> restarted = new LinkedHashMap<>(); // by node: when, last
+  private boolean requestsAreForwarded;
+  private boolean isOver; // whether what is missing no longer counts
+  private Runnable whenMissing = () -> {};
+
+  /**
+   * @param now the loop's time, in nanoseconds
+   * @param disruptedSince tells whether any fault was in force at any time from a given time until
+   *     now
+   * @param unmatched also receives each reply that answers no request
+   * @param delayMillis how late the machine delivered a message at most, in milliseconds
+   * @param silenced receives the nodes that sent a message to a closed client
+   */
+  public AnswerMonitor(
+      LongSupplier now,
+      LongPredicate disruptedSince,
+      FindingListener listener,
+      Consumer<Packet> unmatched,
+      LongSupplier delayMillis,
+      SilencedNodes silenced) {
+    this.unmatched = unmatched;
+    this.delayMillis = delayMillis;
+    this.silenced = silenced;
+    this.now = now;
+    this.disruptedSince = disruptedSince;
+    this.listener = listener;
+    timeoutNanos = silenced.timeoutNanos();
+  }
+
+  /** Sets what is done when an answer that was due is missing. To be called before the run. */
+  public void whenMissing(Runnable action) {
+    whenMissing = action;
+  }
+
+  @Override
+  public void inTime(Packet request, long sent) {
+    if (counts(request, sent)) {
+      node(request).answeredInTime();
+    }
+  }
+
+  /** A node that was started again gets requests from now on. It knows of none before. */
+  public void restarted(String node, long time) {
+    restarted.put(node, time);
+    excused.values().removeIf(request -> request.dest().equals(node));
+  }
+
+  @Override
+  public void missing(Packet request, long sent) {
+    boolean isLost = sent <= restarted.getOrDefault(request.dest(), Long.MIN_VALUE); // in a crash
+    if (!isLost && disruptedSince.test(sent) && OPERATIONS.contains(request.type())) {
+      excused.put(NodeAnswers.key(request), request);
+    }
+    if (!isOver && counts(request, sent)) {
+      node(request).missed(request, sent);
+      whenMissing.run();
+    }
+  }
+
+  @Override
+  public void late(Packet request, Packet answer, long sent, boolean closed) {
+    excused.remove(NodeAnswers.key(request));
+    String node = request.dest();
+    long nanos = now.getAsLong() - sent;
+    boolean counts = nodes.containsKey(node) && node(request).answeredLate(request);
+    String text =
+        String.format(
+            Locale.ROOT,
+            "%s took %.1f s to answer %s (clients wait %d s)",
+            node,
+            nanos / 1e9,
+            request.bodyText(),
+            seconds());
+    long delay = delayMillis.getAsLong();
+    if (nanos - TimeUnit.MILLISECONDS.toNanos(delay) <= timeoutNanos) {
+      if (counts || closed) {
+        listener.add(
+            node,
+            FindingKind.BUSY_MACHINE,
+            "%s, but this machine delivered messages up to %d ms late: the reply may have been in time"
+                .formatted(text, delay));
+      }
+      return;
+    }
+    if (counts) {
+      listener.add(node, FindingKind.LATE_ANSWER, text);
+    }
+    if (closed) {
+      silenced.answeredLate(request, answer.src(), sent, now.getAsLong());
+    }
+  }
+
+  /** If a node sends a message in the name of another, several nodes may answer a request. */
+  @Override
+  public void sent(String node, Packet packet) {
+    requestsAreForwarded |= !packet.src().equals(node);
+  }
+
+  @Override
+  public void again(Packet answer, boolean closed) {
+    if (answer.type().equals("topology_ok")) {
+      listener.add(
+          answer.src(),
+          FindingKind.ODD_REPLY,
+          "%s answered topology again, which is harmless: %s"
+              .formatted(answer.src(), answer.text()));
+    } else if (!requestsAreForwarded
+        && !disruptedSince.test(
+            0)) { // after a fault, retries between nodes may cause a second reply
+      listener.add(
+          answer.src(),
+          FindingKind.ANSWERED_AGAIN,
+          "%s answered a request that was answered before: %s"
+              .formatted(answer.src(), answer.text()));
+    }
+    if (closed) {
+      silenced.wroteTo(answer);
+    }
+  }
+
+  @Override
+  public void unmatched(Packet answer, boolean closed) {
+    String node = answer.src();
+    if (answer.isReply()) {
+      listener.add(
+          node,
+          FindingKind.REPLY_TO_NO_REQUEST,
+          "%s answered a request that %s never made: %s: %s"
+              .formatted(node, answer.dest(), NodeAnswers.due(answer, "one"), answer.text()));
+    } else {
+      listener.add(
+          node,
+          FindingKind.REPLY_WITHOUT_IN_REPLY_TO,
+          node
+              + " sent a client a message without in_reply_to, so it answers no request: "
+              + answer.text());
+    }
+    unmatched.accept(answer);
+    if (closed) {
+      silenced.wroteTo(answer);
+    }
+  }
+
+  /** The nodes are examined now: what they miss from then on does not count. */
+  public void end() {
+    isOver = true;
+  }
+
+  /** The nodes that did not answer their last request, although their output is read. */
+  public List<String> silent() {
+    return nodes.entrySet().stream()
+        .filter(entry -> !silenced.contains(entry.getKey()))
+        .filter(entry -> entry.getValue().isSilent())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** By node, the first request that a fault excuses, and that was not answered later either. */
+  public Map<String, Packet> excused() {
+    Map<String, Packet> first = new TreeMap<>();
+    excused.values().forEach(request -> first.putIfAbsent(request.dest(), request));
+    first.keySet().removeIf(silenced::contains);
+    return first;
+  }
+
+  /** Whether a packet is an answer that was due; any is, if no answer is missing. */
+  public boolean wasDue(Packet answer) {
+    return nodes.values().stream().noneMatch(NodeAnswers::hasMissed)
+        || nodes.containsKey(answer.src()) && nodes.get(answer.src()).hasMissed(answer);
+  }
+
+  /**
+   * Reports the requests that were never answered. To be called at the end of a test.
+   *
+   * @param began the time 0 of the history, on the loop's clock, in nanoseconds
+   * @param lastWords describes the last output of a node
+   */
+  public void report(long began, UnaryOperator<String> lastWords) {
+    String inFlight =
+        " Messages arrived up to %d ms late, so it may not have got the request."
+            .formatted(delayMillis.getAsLong());
+    nodes.forEach(
+        (name, node) -> {
+          if (node.hasMissed()) {
+            String text = node.text(name, seconds(), began);
+            listener.add(
+                name,
+                FindingKind.NO_ANSWER,
+                text + (mayBeInFlight() ? inFlight : lastWords.apply(name)));
+          }
+        });
+  }
+
+  /** Whether messages were so late that a request may not have arrived before its timeout. */
+  public boolean mayBeInFlight() {
+    return TimeUnit.MILLISECONDS.toNanos(delayMillis.getAsLong()) > timeoutNanos;
+  }
+
+  private boolean counts(Packet request, long sent) {
+    return OPERATIONS.contains(request.type())
+        && !disruptedSince.test(sent)
+        && !silenced.contains(request.dest());
+  }
+
+  private long seconds() {
+    return TimeUnit.NANOSECONDS.toSeconds(timeoutNanos);
+  }
+
+  private NodeAnswers node(Packet request) {
+    return nodes.computeIfAbsent(request.dest(), first -> new NodeAnswers());
+  }
+}

@@ -1,0 +1,89 @@
+package glomers.workbench.run.watch;
+
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.FindingListener;
+import glomers.workbench.message.Packet;
+import glomers.workbench.scenario.NodeNames;
+import java.util.function.Predicate;
+
+/**
+ * Checks the envelopes of the messages that nodes send. As in Maelstrom, the body of a message
+ * between nodes can be any JSON object, and its ids mean what the program wants them to mean.
+ * Confined to the event-loop thread.
+ */
+public final class ProtocolMonitor implements Watcher {
+  private final Predicate<String> exists;
+  private final FindingListener listener;
+
+  /**
+   * @param exists whether an address is that of a node, a client or a service
+   */
+  public ProtocolMonitor(Predicate<String> exists, FindingListener listener) {
+    this.exists = exists;
+    this.listener = listener;
+  }
+
+  @Override
+  public void sent(String node, Packet packet) {
+    packet
+        .oddLine()
+        .ifPresent(
+            problem ->
+                listener.add(
+                    node,
+                    FindingKind.ODD_LINE,
+                    "%s wrote a line that is not a plain message (%s). As Maelstrom does, the workbench"
+                            .formatted(node, problem)
+                        + " takes it for "
+                        + packet.text()));
+    packet
+        .furtherKey()
+        .ifPresent(
+            key ->
+                listener.add(
+                    node,
+                    FindingKind.UNKNOWN_KEY,
+                    "%s sent a message with the key \"%s\" beside src, dest and body: Maelstrom takes"
+                            .formatted(node, key)
+                        + " no such message. Put all data in the body: "
+                        + packet.text()));
+    if (!packet.src().equals(node)) {
+      sentAsAnother(node, packet);
+    }
+    if (packet.dest().equals(node) && !packet.isReply()) { // the request is what is wrong
+      listener.add(
+          node,
+          FindingKind.SENDS_TO_ITSELF,
+          node
+              + " sent itself a message through the network, which counts and takes as long as any"
+              + " other: "
+              + packet.text());
+    }
+  }
+
+  private void sentAsAnother(String node, Packet packet) {
+    String src = packet.src();
+    String inTheNameOf = node + " sent a message in the name of ";
+    if (!exists.test(src)) {
+      listener.add(
+          node,
+          FindingKind.WRONG_SRC,
+          inTheNameOf + src + ", which doesn't exist: " + packet.text());
+      return;
+    }
+    String cost =
+        NodeNames.isClient(src)
+            ? " As a client's, it does not count as a message between nodes, and neither latency"
+                + " nor partitions affect it."
+            : "";
+    listener.add(
+        node,
+        FindingKind.SENDS_AS_ANOTHER,
+        inTheNameOf
+            + src
+            + ", which gets the reply, if there is one."
+            + cost
+            + " "
+            + packet.text());
+  }
+}

@@ -1,0 +1,24 @@
+package glomers.workbench.cluster.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MalformedLinesTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "starting; If that is a stray print, send it to STDERR",
+        "{\"src\":\"n0\"}{\"src\":\"n0\"}; If two messages are on one line: write each together"
+            + " with its newline"
+      })
+  void the_hint_fits_the_line(String line, String hint) {
+    byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
+    assertThat(new MalformedLines("n0").text(3, bytes, "not a JSON object"))
+        .startsWith("line 3 of n0's STDOUT is not a message (not a JSON object): " + line + "\n")
+        .contains(hint);
+  }
+}

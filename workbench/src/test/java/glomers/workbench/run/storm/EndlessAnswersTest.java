@@ -1,0 +1,60 @@
+package glomers.workbench.run.storm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.protocol.Body;
+import glomers.common.protocol.ErrorCode;
+import glomers.common.protocol.Message;
+import glomers.workbench.message.Packet;
+import glomers.workbench.message.SentMessages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class EndlessAnswersTest {
+  private static final Body ERROR = new Body.Error(ErrorCode.NOT_SUPPORTED, "error?");
+
+  private final List<String> storms = new ArrayList<>();
+  private final SentMessages messages = new SentMessages(10);
+  private final EndlessAnswers watch =
+      new EndlessAnswers(messages, (node, kind, text) -> storms.add(node + ": " + text));
+
+  @Test
+  void errors_that_answer_errors_are_found_once() {
+    request("n0", "n1");
+    for (int i = 0; i < 3000; i++) {
+      answer("n1", "n0", ERROR);
+      answer("n0", "n1", ERROR);
+    }
+    assertThat(storms).hasSize(1);
+    assertThat(storms.get(0))
+        .startsWith("n0: n0 and n1 answer each other's replies without end: n0 got 0 requests")
+        .contains(
+            "{\"type\":\"error\",\"in_reply_to\":1,\"code\":10,\"text\":\"error?\",\"msg_id\":1}");
+  }
+
+  @Test
+  void answers_to_requests_may_have_ids_of_their_own_and_come_twice_and_late() {
+    for (int i = 0; i < 5000; i++) {
+      request("n0", "n1");
+    }
+    for (int i = 0; i < 10_000; i++) {
+      answer("n1", "n0", new Body.BroadcastOk());
+    }
+    assertThat(storms).isEmpty();
+  }
+
+  private void request(String from, String to) {
+    send(Packet.of(Message.request(from, to, 1, new Body.Broadcast(7))));
+  }
+
+  private void answer(String from, String to, Body body) {
+    OptionalLong id = OptionalLong.of(1);
+    send(Packet.of(new Message(from, to, id, id, body)));
+  }
+
+  private void send(Packet packet) {
+    watch.sentToNode(packet.src(), packet, messages.sent(packet, 0), 0);
+  }
+}

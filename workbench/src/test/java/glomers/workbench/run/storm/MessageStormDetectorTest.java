@@ -1,0 +1,296 @@
+package glomers.workbench.run.storm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.protocol.Body;
+import glomers.common.protocol.Message;
+import glomers.workbench.message.Packet;
+import glomers.workbench.message.SentMessages;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MessageStormDetectorTest {
+  private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private Optional<String> storm = Optional.empty();
+  private String node;
+  private long now;
+  private long clientMessages;
+  private SentMessages messages;
+  private MessageStormDetector watch = detector(false, false);
+
+  private MessageStormDetector detector(boolean strict, boolean realTime) {
+    messages = new SentMessages(10_000);
+    return new MessageStormDetector(
+        5,
+        strict,
+        realTime,
+        messages,
+        () -> clientMessages,
+        (who, kind, text) -> {
+          storm = storm.or(() -> Optional.of(text));
+          node = who;
+        });
+  }
+
+  @Test
+  void a_message_that_two_nodes_send_back_and_forth_is_a_storm_and_the_loop_is_shown() {
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      send("n0", "n1", 3);
+      send("n1", "n0", 3);
+    }
+    assertThat(storm.orElseThrow())
+        .containsPattern(
+            "the links n0 -> n1, n1 -> n0 carried it at least \\d+ times each in 0\\.1 s: ")
+        .contains("{\"type\":\"broadcast\",\"message\":3}");
+  }
+
+  @Test
+  void the_loop_is_the_shortest_one_with_the_same_body() {
+    List<String> ring = List.of("n0", "n1", "n2", "n3", "n0");
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      send("n1", "n9", 3); // not part of a cycle
+      if (i % 100 == 0) {
+        send("n1", "n0", 3); // a shorter cycle, but no more frequent than a retry
+      }
+      for (int node = 0; node < 4; node++) {
+        send(ring.get(node), ring.get(node + 1), 3);
+        send(ring.get(node + 1), ring.get(node), 4 + i); // each message on the way back differs
+      }
+    }
+    assertThat(storm.orElseThrow()).containsPattern("n1 -> n2, n2 -> n3, n3 -> n0, n0 -> n1");
+    assertThat(storm.orElseThrow()).doesNotContain("n9");
+  }
+
+  @Test
+  void a_node_that_sends_on_to_itself_is_a_loop_of_its_own() {
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      send("n2", "n2", 3);
+    }
+    assertThat(storm.orElseThrow()).contains("the links n2 -> n2 carried");
+  }
+
+  @Test
+  void a_node_that_retries_too_often_causes_a_storm_without_a_loop() {
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      send("n0", "n1", 3);
+    }
+    assertThat(storm.orElseThrow())
+        .startsWith("n0 sends n1 the same message again and again, at least ")
+        .contains(" though it received it only 0 times: ")
+        .doesNotContain("round");
+  }
+
+  @Test
+  void nodes_that_retry_too_often_across_a_cut_link_pass_nothing_on() {
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      sent(Packet.of(Message.send("n0", "n1", new Body.Broadcast(3))));
+      sent(Packet.of(Message.send("n1", "n0", new Body.Broadcast(3))));
+    }
+    assertThat(storm.orElseThrow())
+        .containsPattern("n\\d sends n\\d the same message again and again")
+        .doesNotContain("round");
+  }
+
+  @Test
+  void a_request_that_is_repeated_after_each_reply_is_not_passed_on() {
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      for (List<String> link : List.of(List.of("n0", "n1"), List.of("n1", "n0"))) {
+        sent(Packet.of(Message.request(link.get(0), link.get(1), i, new Body.Broadcast(3))));
+        Packet reply =
+            Packet.of(Message.reply(link.get(1), link.get(0), i, new Body.BroadcastOk()));
+        sent(reply);
+        watch.delivering(reply, now);
+      }
+    }
+    assertThat(storm.orElseThrow())
+        .containsPattern(
+            "n(\\d) sends n(\\d) the same message again as soon as n\\2 has answered it")
+        .doesNotContain("round");
+  }
+
+  /** A process answers what it passes on, and so an answer may be the last that its peer got. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void requests_that_are_passed_on_and_answered_go_round(boolean answerIsLast) {
+    watch = detector(false, true);
+    List<List<String>> links = List.of(List.of("n0", "n1"), List.of("n1", "n0"));
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      for (List<String> link : links) {
+        Packet packet =
+            Packet.of(Message.request(link.get(0), link.get(1), i, new Body.Broadcast(3)));
+        sent(packet);
+        watch.delivering(packet, now);
+      }
+      for (List<String> link : answerIsLast ? links : List.<List<String>>of()) {
+        watch.delivering(
+            Packet.of(Message.reply(link.get(1), link.get(0), i, new Body.BroadcastOk())), now);
+      }
+    }
+    assertThat(storm.orElseThrow()).contains("goes round and round");
+  }
+
+  @Test
+  void who_acknowledges_what_another_node_sends_without_end_is_not_to_blame() {
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      send("n0", "n1", i % 1500);
+      Packet seen = Packet.of(Message.send("n1", "n0", new Body.BroadcastOk()));
+      sent(seen);
+      watch.delivering(seen, now);
+    }
+    assertThat(node).isEqualTo("n0");
+    assertThat(storm.orElseThrow())
+        .startsWith("n0 sends n1 message after message, at least ")
+        .contains("such as {\"type\":\"broadcast\",\"message\":")
+        .endsWith("n1 answers each with {\"type\":\"broadcast_ok\"}");
+  }
+
+  /** Each node sends all its values again, a hundred times a second. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 50})
+  void equal_acknowledgements_without_ids_that_cross_are_no_storm(int values) {
+    for (int round = 0; round < 1000; round++) {
+      now += 10 * MILLI;
+      for (int value = 0; value < values; value++) {
+        for (List<String> link : List.of(List.of("n0", "n1"), List.of("n1", "n0"))) {
+          send(link.get(0), link.get(1), value);
+          Packet seen = Packet.of(Message.send(link.get(1), link.get(0), new Body.BroadcastOk()));
+          sent(seen);
+          watch.delivering(seen, now);
+        }
+      }
+    }
+    assertThat(storm).isEmpty();
+    assertThat(watch.suspected(now)).isEmpty();
+  }
+
+  /** As processes do on a busy machine. */
+  @Test
+  void acknowledgements_that_come_seconds_later_are_no_storm() {
+    watch = detector(false, true);
+    for (int round = 0; round < 2000; round++) {
+      now += 10 * MILLI;
+      for (int value = 0; value < 20; value++) {
+        send("n0", "n1", value);
+        if (round > 400) {
+          sent(Packet.of(Message.send("n1", "n0", new Body.BroadcastOk())));
+          send("n0", "n1", 20 + value);
+        }
+      }
+    }
+    assertThat(storm).isEmpty();
+  }
+
+  @Test
+  void only_a_strict_test_asks_for_a_pause_before_the_first_answer() {
+    for (boolean strict : List.of(false, true)) {
+      watch = detector(strict, false);
+      for (int i = 0; i < 400; i++) {
+        now += 2 * MILLI;
+        sent(Packet.of(Message.send("n0", "n1", new Body.Broadcast(3))));
+      }
+      assertThat(storm.isPresent()).isEqualTo(strict);
+    }
+    assertThat(storm.orElseThrow())
+        .contains("at least 201 times in 0.4 s, though it received it only 0");
+  }
+
+  @Test
+  void a_strict_test_takes_neither_a_heartbeat_nor_a_late_burst_for_a_storm() {
+    watch = detector(true, false);
+    for (int i = 0; i < 500; i++) {
+      now += 11 * MILLI;
+      send("n0", "n1", 3);
+    }
+    for (int i = 0; i < 300; i++) {
+      send("n0", "n1", 3); // a timer that catches up after a pause
+    }
+    assertThat(storm).isEmpty();
+  }
+
+  @Test
+  void many_values_each_sent_a_few_times_are_not_a_storm() {
+    for (int value = 0; value < 20_000; value++) {
+      now += MILLI / 10;
+      for (int again = 0; again < 4; again++) {
+        send("n0", "n1", value);
+        send("n1", "n0", value);
+      }
+    }
+    assertThat(storm).isEmpty();
+  }
+
+  @Test
+  void a_heartbeat_every_ten_milliseconds_is_not_a_storm() {
+    for (int i = 0; i < 5000; i++) {
+      now += 10 * MILLI;
+      send("n0", "n1", 3);
+      send("n1", "n0", 3);
+    }
+    assertThat(storm).isEmpty();
+  }
+
+  @Test
+  void messages_in_proportion_to_client_requests_are_not_a_storm() {
+    for (int i = 0; i < 20_000; i++) {
+      clientMessages += 2;
+      send("n0", "n1", 3); // for example a read that is passed on
+    }
+    assertThat(storm).isEmpty();
+  }
+
+  @Test
+  void equal_replies_are_not_a_storm() {
+    for (int i = 0; i < 20_000; i++) {
+      sent(Packet.of(Message.reply("n0", "n1", i, new Body.BroadcastOk())));
+    }
+    assertThat(storm).isEmpty();
+  }
+
+  @Test
+  void a_storm_is_found_among_more_messages_than_are_kept() {
+    for (int i = 0; i < 30_000; i++) {
+      now = i * 100_000L; // 3 s
+      send("n0", "n1", i);
+    }
+    for (int i = 0; i < 30_000 && storm.isEmpty(); i++) {
+      now += 200_000;
+      send("n0", "n1", 7_000_000);
+      send("n1", "n0", 7_000_000);
+    }
+    assertThat(storm.orElseThrow()).contains("7000000");
+  }
+
+  @Test
+  void too_many_messages_at_one_time_are_a_storm_whatever_their_bodies() {
+    for (int i = 0; i < 200_000 && storm.isEmpty(); i++) {
+      send("n0", "n1", i);
+    }
+    assertThat(storm.orElseThrow()).contains("within 1 ms");
+  }
+
+  @Test
+  void a_suspected_storm_is_described_before_it_reaches_the_threshold() {
+    assertThat(watch.suspected(now)).isEmpty();
+    for (int i = 0; i < 1200; i++) {
+      send("n0", "n1", i % 10);
+      send("n1", "n0", i % 10);
+    }
+    assertThat(storm).isEmpty();
+    assertThat(watch.suspected(now).orElseThrow()).contains(" -> n1");
+  }
+
+  private void send(String src, String dest, long value) {
+    Packet packet = Packet.of(Message.send(src, dest, new Body.Broadcast(value)));
+    sent(packet);
+    watch.delivering(packet, now);
+  }
+
+  private void sent(Packet packet) {
+    watch.sentToNode(packet.src(), packet, messages.sent(packet, now), now);
+  }
+}

@@ -1,0 +1,136 @@
+package glomers.workbench.run.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.protocol.Body;
+import glomers.common.protocol.Message;
+import glomers.workbench.message.Packet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class AnswerMonitorTest {
+  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+  private static final long BEGAN = 3 * SECOND;
+
+  private final List<String> listener = new ArrayList<>();
+  private long now;
+  private boolean disrupted;
+  private long delayMillis;
+  private final AnswerMonitor watch =
+      new AnswerMonitor(
+          () -> now,
+          time -> disrupted,
+          (node, kind, text) -> listener.add(kind + ": " + text),
+          packet -> {},
+          () -> delayMillis,
+          new SilencedNodes(5 * SECOND, (node, kind, text) -> listener.add(kind + ": " + text)));
+
+  @Test
+  void a_silent_node_is_reported_with_its_first_unanswered_request_and_its_last_output() {
+    watch.missing(read(1), BEGAN + SECOND);
+    watch.missing(read(2), BEGAN + 2 * SECOND);
+    assertThat(watch.silent()).containsExactly("n0");
+    watch.report(BEGAN, node -> " Its last words.");
+    assertThat(listener)
+        .containsExactly(
+            "no-answer: n0 answered 0 of 2 requests within 5 s; the first that it did not answer"
+                + " was {\"type\":\"read\",\"msg_id\":1}, at 1.000 s. Its last words.");
+  }
+
+  @Test
+  void a_node_whose_request_may_still_be_in_flight_is_not_said_to_ignore_it() {
+    watch.missing(read(1), BEGAN);
+    delayMillis = 9000;
+    watch.report(BEGAN, node -> " It reads, and does not answer.");
+    assertThat(listener)
+        .singleElement()
+        .asString()
+        .endsWith(
+            "0.000 s. Messages arrived up to 9000 ms late, so it may not have got the request.");
+  }
+
+  @Test
+  void a_node_that_answers_a_later_request_is_not_silent_but_its_log_may_say_why_it_failed() {
+    watch.missing(read(1), BEGAN);
+    watch.inTime(read(2), BEGAN);
+    assertThat(watch.silent()).isEmpty();
+    watch.report(BEGAN, node -> " Its last words.");
+    assertThat(listener).hasSize(1);
+    assertThat(listener.get(0))
+        .startsWith("no-answer: n0 answered 1 of 2 requests within 5 s")
+        .endsWith(" Its last words.");
+  }
+
+  @Test
+  void an_answer_that_is_missing_when_the_nodes_are_examined_does_not_count() {
+    watch.missing(read(1), BEGAN + SECOND);
+    watch.end();
+    watch.missing(read(2), BEGAN + 2 * SECOND);
+    watch.report(BEGAN, node -> "");
+    assertThat(listener).singleElement().asString().startsWith("no-answer: n0 answered 0 of 1 ");
+  }
+
+  @Test
+  void a_late_reply_is_reported_with_its_time_and_is_not_missing() {
+    watch.missing(read(1), BEGAN);
+    now = BEGAN + 6 * SECOND;
+    watch.late(read(1), answer(1), BEGAN, false);
+    assertThat(watch.silent()).isEmpty();
+    watch.report(BEGAN, node -> "");
+    assertThat(listener)
+        .containsExactly(
+            "late-answer: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients wait 5"
+                + " s)");
+  }
+
+  @Test
+  void replies_to_requests_during_a_fault_count_neither_as_missing_nor_as_late() {
+    disrupted = true;
+    watch.missing(read(1), BEGAN);
+    now = BEGAN + 6 * SECOND;
+    watch.late(read(1), answer(1), BEGAN, false);
+    watch.missing(read(2), BEGAN);
+    watch.again(answer(1), false);
+    watch.report(BEGAN, node -> "");
+    assertThat(watch.silent()).isEmpty();
+    assertThat(listener).isEmpty();
+  }
+
+  @Test
+  void a_node_that_was_started_again_owes_no_reply_to_earlier_requests() {
+    disrupted = true;
+    watch.missing(read(1), BEGAN);
+    watch.restarted("n0", BEGAN + 6 * SECOND);
+    watch.missing(read(2), BEGAN + 2 * SECOND);
+    assertThat(watch.excused()).isEmpty();
+    watch.missing(read(3), BEGAN + 7 * SECOND);
+    assertThat(watch.excused()).containsKey("n0");
+  }
+
+  @Test
+  void a_late_reply_that_the_machine_may_have_delayed_is_not_held_against_the_node() {
+    delayMillis = 1100;
+    watch.missing(read(1), BEGAN);
+    now = BEGAN + 6 * SECOND;
+    watch.late(read(1), answer(1), BEGAN, true);
+    assertThat(listener)
+        .containsExactly(
+            "busy-machine: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients wait 5"
+                + " s), but this machine delivered messages up to 1100 ms late: the reply may have"
+                + " been in time");
+    watch.missing(read(2), BEGAN);
+    now += SECOND;
+    watch.late(read(2), answer(2), BEGAN, true);
+    assertThat(listener).extracting(text -> text.split(":")[0]).endsWith("late-answer", "silenced");
+  }
+
+  private static Packet read(long msgId) {
+    return Packet.of(Message.request("c1", "n0", msgId, new Body.Read()));
+  }
+
+  private static Packet answer(long msgId) {
+    return Packet.of(Message.reply("n0", "c1", msgId, new Body.ReadOk(List.of())));
+  }
+}
