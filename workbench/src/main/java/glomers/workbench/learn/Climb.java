@@ -6,17 +6,16 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Lets a program climb a ladder, until a step fails. Not thread-safe. */
 public final class Climb {
-  private static final int MOST_FRAMES = 3;
-
   private final Ladder ladder;
   private final CounterexampleFiles files;
   private Optional<RealRun> failed = Optional.empty(); // of processes, in the climb before
@@ -57,6 +56,7 @@ public final class Climb {
    *
    * @return the steps that were tried or skipped, in order: none but the last one failed
    * @throws IOException if a counterexample can't be written
+   * @throws RuntimeException for an internal error: the guard catches what a program throws
    */
   public List<StepReport> run(Subject subject, Listener listener)
       throws IOException, InterruptedException {
@@ -113,37 +113,28 @@ public final class Climb {
       return trial.of(step);
     } catch (UncheckedIOException e) { // not the program's
       throw new IOException(e.getMessage(), e);
-    } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
+    } catch (IllegalStateException | OutOfMemoryError e) {
       if (e instanceof IllegalStateException && Thread.interrupted()) {
         throw new InterruptedException("the steps were given up");
       }
+      if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+          .noneMatch(OutOfMemoryError.class::isInstance)) {
+        throw e;
+      }
       return new StepReport(
           step,
-          crashed(step, subject, e),
+          outOfMemory(step, subject),
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
     }
   }
 
-  private StepResult crashed(Step step, Subject subject, Throwable thrown) {
-    Throwable cause = thrown;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    List<String> frames =
-        Arrays.stream(cause.getStackTrace())
-            .limit(MOST_FRAMES)
-            .map(frame -> "at " + frame)
-            .toList();
+  /** A program can fill the heap with its messages, so that the workbench's own code fails. */
+  private static StepResult outOfMemory(Step step, Subject subject) {
+    String got =
+        "it needed more than the %d MB of memory that the workbench has"
+            .formatted(Runtime.getRuntime().maxMemory() >> 20);
     Scenario scenario = ScenarioBuilder.of(step.challenge()).build();
-    if (cause instanceof OutOfMemoryError) {
-      String came =
-          "it needed more than the %d MB of memory that the workbench has"
-              .formatted(Runtime.getRuntime().maxMemory() >> 20);
-      return new StepResult.Failed(
-          StepFailure.withoutPage(FindingKind.OUT_OF_MEMORY, came, subject, scenario, frames));
-    }
     return new StepResult.Failed(
-        StepFailure.withoutPage(
-            FindingKind.CRASHED, "the program threw " + cause, subject, scenario, frames));
+        StepFailure.withoutPage(FindingKind.OUT_OF_MEMORY, got, subject, scenario, List.of()));
   }
 }

@@ -60,19 +60,19 @@ record Counterexamples(Subject subject, CounterexampleFiles files) {
                 ? FailureNarrative.of(shrunk.get(), small.recording().explanations())
                 : List.of(Line.of(settings(smallest)));
     Finding found = judge.against(small.outcome()).orElse(against);
-    String due = StepFailure.due(found.what(), subject);
-    String came = Came.of(found, small.outcome(), subject) + figures(outcome);
+    String expected = StepFailure.expected(found.what(), subject);
+    String got = Got.of(found, small.outcome(), subject) + figures(outcome);
     return new StepFailure(
         found.what(),
-        Came.cause(found.what(), small.outcome()),
-        due,
-        came,
+        Got.cause(found.what(), small.outcome()),
+        expected,
+        got,
         lines.stream()
             .filter(line -> !line.text().contains(found.message()))
             .toList(), // said already
         outcome.scenario().seed(),
         command,
-        page(small, command, due, came));
+        page(small, command, expected, got));
   }
 
   /** The failure of a program whose nodes are processes. */
@@ -129,17 +129,17 @@ record Counterexamples(Subject subject, CounterexampleFiles files) {
     if (lost.isEmpty() && !against.is(FindingKind.DATA_RACE)) {
       lines.addAll(Line.exact(ran.transcript()));
     }
-    String due = StepFailure.due(against.what(), subject);
-    String came = Came.of(against, outcome, subject) + figures(outcome);
+    String expected = StepFailure.expected(against.what(), subject);
+    String got = Got.of(against, outcome, subject) + figures(outcome);
     return new StepFailure(
         against.what(),
-        Came.cause(against.what(), outcome),
-        due,
-        came,
+        Got.cause(against.what(), outcome),
+        expected,
+        got,
         lines,
         outcome.scenario().seed(),
         command,
-        page(ran, command, due, came));
+        page(ran, command, expected, got));
   }
 
   /** What the targets are about, if the challenge has some: not of the smallest run that fails. */
@@ -156,9 +156,10 @@ record Counterexamples(Subject subject, CounterexampleFiles files) {
     }
   }
 
-  private Optional<Path> page(Ran ran, String command, String due, String came) throws IOException {
+  private Optional<Path> page(Ran ran, String command, String expected, String got)
+      throws IOException {
     String title = subject.program().name() + ": " + settings(ran.outcome().scenario());
-    return Optional.of(files.write(ran, title, command, due, came));
+    return Optional.of(files.write(ran, title, command, expected, got));
   }
 
   /** The settings, without terms that a learner does not know yet. */

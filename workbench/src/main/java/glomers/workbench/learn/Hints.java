@@ -51,7 +51,7 @@ record Hints(String topic, List<String> texts) {
   }
 
   static Hints of(Step step, boolean java) {
-    return withChapter(step.id(), StepHints.of(step.id(), java), step);
+    return withChapter(step.id(), step.guide().hintsFor(java), step);
   }
 
   private static Hints withChapter(String topic, List<String> texts, Step step) {

@@ -2,9 +2,7 @@ package glomers.workbench.learn;
 
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.RealRun.Trait;
-import glomers.workbench.races.Sharing;
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -12,12 +10,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
  * The steps to the solution of a challenge, in order. A chapter's ladder has the steps of the
- * chapters before it, too. Immutable. The class is long because it has the table of all steps.
+ * chapters before it, too. Immutable.
  *
  * @param challenge the challenge at the top
  * @param skipped the names of steps that are not tried
@@ -26,118 +23,8 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
   /** The number of seeds of a ladder, all steps together. */
   static final int SEEDS = 200;
 
-  private static final List<Step> OF_GOSSIP_GLOMERS =
-      List.of(
-          step("init", Challenge.C3A, "answers init", new ConversationCheck("topology"), Set.of()),
-          step(
-              "topology",
-              Challenge.C3A,
-              "acknowledges topology",
-              new ConversationCheck("read"),
-              Set.of()),
-          step(
-              "stores",
-              Challenge.C3A,
-              "stores values and reads them back",
-              check(1, seed -> Scenarios.conversation(), Scenarios.conversation()),
-              Set.of()),
-          step(
-                  "concurrent",
-                  Challenge.C3A,
-                  "keeps every value when requests come concurrently",
-                  Check.All.of(
-                      MistakeCheck.race(Sharing.CLIENTS),
-                      new ScenarioCheck(
-                          0,
-                          seed -> Scenarios.rush(),
-                          List.of(RealRun.of(Scenarios.rush()).with(Trait.ALONE))),
-                      MistakeCheck.order(Sharing.CLIENTS)),
-                  Set.of(FindingKind.DATA_RACE))
-              .beyond("its only client sends one request at a time"),
-          challenge(Challenge.C3A, RealRun.of(Scenarios.shortly(Challenge.C3A, 5))),
-          step(
-              "peers",
-              Challenge.C3B,
-              "tells its peers",
-              Check.All.of(
-                  MistakeCheck.race(Sharing.PEERS),
-                  check(20, Scenarios::peers, Scenarios.peers(5)),
-                  MistakeCheck.orderBesides(FindingKind.DUPLICATE_IN_READ, Sharing.PEERS)),
-              Set.of(FindingKind.SENDS_TO_ITSELF)),
-          step(
-                  "lines",
-                  Challenge.C3B,
-                  "reads a long line that comes in pieces",
-                  new ProcessCheck(List.of(RealRun.of(Scenarios.atOnce()).with(Trait.LONG_LINES))),
-                  Set.of())
-              .beyond("lines are that long only if your nodes write them"),
-          step(
-                  "duplicates",
-                  Challenge.C3B,
-                  "shows each value once",
-                  Check.All.of(
-                      check(
-                          20,
-                          Scenarios::twice,
-                          Scenarios.twice(0),
-                          Scenarios.twice(4),
-                          Scenarios.twice(5)),
-                      new EchoCheck(),
-                      MistakeCheck.sameValues(),
-                      MistakeCheck.order(Sharing.PEERS)),
-                  Set.of(FindingKind.DUPLICATE_IN_READ))
-              .beyond(
-                  "its network copies no messages, its clients repeat no requests, and it accepts"
-                      + " a read that shows a value twice"),
-          step(
-                  "storm",
-                  Challenge.C3B,
-                  "makes no message storm",
-                  check(
-                      20,
-                      Scenarios::storm,
-                      Scenarios.storm(2),
-                      Scenarios.storm(Scenarios.SLOW_STORM)),
-                  Set.of(FindingKind.MESSAGE_STORM, FindingKind.TOO_MUCH_UNDER_WAY))
-              .beyond("it does not limit messages as long as clients get their replies"),
-          challenge(Challenge.C3B, RealRun.of(Scenarios.shortly(Challenge.C3B, 5))),
-          step(
-              "partition",
-              Challenge.C3C,
-              "survives a partition",
-              Check.All.of(
-                  MistakeCheck.race(Sharing.TIMERS),
-                  check(40, Scenarios::partition, Scenarios.partition(0), Scenarios.partition(30)),
-                  MistakeCheck.order(Sharing.TIMERS)),
-              Set.of()),
-          step(
-                  "quiet",
-                  Challenge.C3C,
-                  "sends at most steady gossip when nothing is new",
-                  check(20, Scenarios::quiet, Scenarios.quietOfThree(), Scenarios.quiet(6)),
-                  Set.of(FindingKind.NOT_QUIET, FindingKind.IGNORES_REPLY))
-              .beyond("it counts messages, but does not limit them"),
-          step(
-                  "faults",
-                  Challenge.C3C,
-                  "survives loss, duplication, one-way cuts and pauses",
-                  check(40, Scenarios::faults, Scenarios.faultsShortly()),
-                  Set.of())
-              .beyond("partitions are its only faults"),
-          // The seed has a partition of 14 s: who waits longer and longer may miss its end.
-          challenge(
-              Challenge.C3C, RealRun.of(Scenarios.challenge(Challenge.C3C, 6)).with(Trait.SILENT)),
-          targets(Challenge.C3D),
-          targets(Challenge.C3E));
-
   private static final List<Step> ALL =
-      Stream.of(
-              OF_GOSSIP_GLOMERS,
-              CrashSteps.ALL,
-              List.of(
-                  challenge(Challenge.CRASH, RealRun.of(Scenarios.challenge(Challenge.CRASH, 5)))))
-          .flatMap(List::stream)
-          .toList();
+      Stream.concat(GlomersSteps.ALL.stream(), CrashSteps.ALL.stream()).toList();
 
   public Ladder {
     steps = List.copyOf(steps);
@@ -258,35 +145,5 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
 
   private static int seeds(List<Step> steps) {
     return steps.stream().mapToInt(step -> step.check().seeds()).sum();
-  }
-
-  private static Step challenge(Challenge challenge, RealRun real) {
-    return step(
-        "challenge-" + challenge.id(),
-        challenge,
-        "solves challenge " + challenge.id(),
-        new ScenarioCheck(20, seed -> Scenarios.challenge(challenge, seed), List.of(real)),
-        Set.of());
-  }
-
-  private static Step targets(Challenge challenge) {
-    return step(
-        "targets-" + challenge.id(),
-        challenge,
-        "meets the targets of challenge " + challenge.id(),
-        new ScenarioCheck(
-            2,
-            seed -> Scenarios.targets(challenge, seed),
-            List.of(RealRun.of(Scenarios.targets(challenge, 0)).with(Trait.ALONE))),
-        Set.of());
-  }
-
-  private static ScenarioCheck check(int runs, LongFunction<Scenario> simulated, Scenario... real) {
-    return new ScenarioCheck(runs, simulated, Stream.of(real).map(RealRun::of).toList());
-  }
-
-  private static Step step(
-      String id, Challenge challenge, String sentence, Check check, Set<FindingKind> kinds) {
-    return new Step(id, challenge, sentence, check, kinds);
   }
 }

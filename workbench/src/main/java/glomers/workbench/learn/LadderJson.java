@@ -69,7 +69,7 @@ public final class LadderJson {
     if (last instanceof StepResult.Failed failed) {
       StepFailure failure = failed.failure();
       return failure.kind() == FindingKind.OUT_OF_MEMORY
-              || ProgramGuard.isOutOfMemory(failure.came())
+              || ProgramGuard.isOutOfMemory(failure.got())
           ? Status.OUT_OF_MEMORY
           : Status.FAILED;
     }
@@ -80,7 +80,7 @@ public final class LadderJson {
     if (last instanceof StepResult.Undecided undecided) {
       return undecided.why();
     }
-    return last instanceof StepResult.Failed failed ? failed.failure().came() : "";
+    return last instanceof StepResult.Failed failed ? failed.failure().got() : "";
   }
 
   /** All steps of a ladder; those after the reports were not reached. */
@@ -108,8 +108,8 @@ public final class LadderJson {
     if (report.result() instanceof StepResult.Failed failed) {
       StepFailure failure = failed.failure();
       step.put("kind", failure.kind().toString());
-      step.put("due", failure.due());
-      step.put("came", failure.came());
+      step.put("due", failure.expected());
+      step.put("came", failure.got());
       report
           .step()
           .whyMaelstromPasses(failure.kind())

@@ -78,7 +78,7 @@ public final class LadderText {
    */
   List<String> task(Step step, Optional<Path> file) {
     List<String> lines = new ArrayList<>(List.of(""));
-    add(lines, Line.of(Task.of(step, file)));
+    add(lines, Line.of(step.guide().taskFor(file)));
     lines.add("");
     file.ifPresent(path -> lines.add(INDENT + LABEL.formatted("edit") + path));
     return lines;
@@ -119,8 +119,8 @@ public final class LadderText {
   }
 
   private static void failure(List<String> lines, Step step, StepFailure failure) {
-    named(lines, "expected", failure.due());
-    named(lines, "got", failure.came());
+    named(lines, "expected", failure.expected());
+    named(lines, "got", failure.got());
     step.whyMaelstromPasses(failure.kind())
         .ifPresent(
             sentence -> {

@@ -40,7 +40,7 @@ record SourceExcerpt(String file, List<Line> lines) {
 
   /** The lines of these files that a failure names. */
   static List<SourceExcerpt> of(StepFailure failure, List<Path> files) throws IOException {
-    List<String> texts = new ArrayList<>(List.of(failure.came()));
+    List<String> texts = new ArrayList<>(List.of(failure.got()));
     texts.addAll(failure.counterexample());
     return of(texts, files);
   }
@@ -65,7 +65,7 @@ record SourceExcerpt(String file, List<Line> lines) {
   /** The names of the files whose lines a failure blames, in that order. */
   static Set<String> fileNames(StepFailure failure) {
     Map<String, Set<Integer>> places = new LinkedHashMap<>();
-    find(failure.came(), places);
+    find(failure.got(), places);
     return places.keySet();
   }
 

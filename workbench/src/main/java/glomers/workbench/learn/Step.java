@@ -2,6 +2,7 @@ package glomers.workbench.learn;
 
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.scenario.Challenge;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,6 +12,7 @@ import java.util.Set;
  * @param id an identifier for programs
  * @param challenge the challenge whose chapter has the step
  * @param sentence what the program does, as a predicate without a subject
+ * @param guide its task and hints
  * @param check how it is judged
  * @param kinds the kinds of findings that this step is about; earlier steps ignore them
  * @param extra why it asks for more than the challenge; empty if it does not. People can skip a
@@ -20,6 +22,7 @@ public record Step(
     String id,
     Challenge challenge,
     String sentence,
+    Guide guide,
     Check check,
     Set<FindingKind> kinds,
     Optional<Extra> extra) {
@@ -37,9 +40,23 @@ public record Step(
   }
 
   /** A step that asks for what its challenge asks for. */
-  public Step(
-      String id, Challenge challenge, String sentence, Check check, Set<FindingKind> kinds) {
-    this(id, challenge, sentence, check, kinds, Optional.empty());
+  Step(String id, Challenge challenge, String sentence, Guide guide, Check check) {
+    this(id, challenge, sentence, guide, check, Set.of(), Optional.empty());
+  }
+
+  /** The last step of a chapter: the challenge itself. */
+  static Step solving(Challenge challenge, Guide guide, RealRun real) {
+    return new Step(
+        "challenge-" + challenge.id(),
+        challenge,
+        "solves challenge " + challenge.id(),
+        guide,
+        new ScenarioCheck(20, seed -> Scenarios.challenge(challenge, seed), List.of(real)));
+  }
+
+  /** The same step, which is about some kinds of findings. */
+  Step about(FindingKind... own) {
+    return new Step(id, challenge, sentence, guide, check, Set.of(own), extra);
   }
 
   /**
@@ -57,12 +74,18 @@ public record Step(
   /** The same step, which asks for more than the challenge. */
   Step beyond(String because, FindingKind... butNot) {
     return new Step(
-        id, challenge, sentence, check, kinds, Optional.of(new Extra(because, Set.of(butNot))));
+        id,
+        challenge,
+        sentence,
+        guide,
+        check,
+        kinds,
+        Optional.of(new Extra(because, Set.of(butNot))));
   }
 
   /** The same step with another check. */
   Step with(Check other) {
-    return new Step(id, challenge, sentence, other, kinds, extra);
+    return new Step(id, challenge, sentence, guide, other, kinds, extra);
   }
 
   /**

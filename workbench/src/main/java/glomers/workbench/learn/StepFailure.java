@@ -13,8 +13,8 @@ import java.util.Optional;
  * How a program fails at a step. Immutable.
  *
  * @param cause the kind of mistake that probably explains it: an exception, if there was one
- * @param due what was due
- * @param came what came instead
+ * @param expected what was expected
+ * @param got what happened instead
  * @param lines the smallest failing run that was found, in a few lines
  * @param seed the seed of the run that failed
  * @param command the command that repeats it
@@ -23,8 +23,8 @@ import java.util.Optional;
 public record StepFailure(
     FindingKind kind,
     FindingKind cause,
-    String due,
-    String came,
+    String expected,
+    String got,
     List<Line> lines,
     long seed,
     String command,
@@ -38,8 +38,8 @@ public record StepFailure(
     return lines.stream().map(Line::whole).toList();
   }
 
-  /** What was due; for a program that is simulated, times are said to be virtual. */
-  static String due(FindingKind kind, Subject subject) {
+  /** What was expected; for a program that is simulated, times are said to be virtual. */
+  static String expected(FindingKind kind, Subject subject) {
     return subject.inProcess().isPresent()
         ? kind.due().replaceAll("within \\d+ s", "$0 of virtual time")
         : kind.due();
@@ -47,9 +47,9 @@ public record StepFailure(
 
   /** A failure on real threads or in the code, which no seed repeats and no page shows. */
   static StepFailure withoutSeed(
-      FindingKind kind, String due, String came, List<Line> lines, Subject subject) {
+      FindingKind kind, String expected, String got, List<Line> lines, Subject subject) {
     return new StepFailure(
-        kind, kind, due, came, lines, 0, subject.climbCommand(), Optional.empty());
+        kind, kind, expected, got, lines, 0, subject.climbCommand(), Optional.empty());
   }
 
   /** A failure that needs no page. */
@@ -58,8 +58,8 @@ public record StepFailure(
     FindingKind kind = against.what();
     return withoutPage(
         kind,
-        Came.cause(kind, outcome),
-        Came.of(against, outcome, subject),
+        Got.cause(kind, outcome),
+        Got.of(against, outcome, subject),
         subject,
         outcome.scenario(),
         lines);
@@ -67,22 +67,22 @@ public record StepFailure(
 
   /** A failure that needs no page, and whose kind explains it. */
   static StepFailure withoutPage(
-      FindingKind kind, String came, Subject subject, Scenario scenario, List<String> lines) {
-    return withoutPage(kind, kind, came, subject, scenario, lines);
+      FindingKind kind, String got, Subject subject, Scenario scenario, List<String> lines) {
+    return withoutPage(kind, kind, got, subject, scenario, lines);
   }
 
   private static StepFailure withoutPage(
       FindingKind kind,
       FindingKind cause,
-      String came,
+      String got,
       Subject subject,
       Scenario scenario,
       List<String> lines) {
     return new StepFailure(
         kind,
         cause,
-        due(kind, subject),
-        came,
+        expected(kind, subject),
+        got,
         Line.exact(lines),
         scenario.seed(),
         subject.command(scenario),

@@ -87,7 +87,7 @@ class FiguresTest {
                     "mine", () -> new MistakenNode("waits a second before it sends")),
                 Climb.Listener.NONE)
             .get(0);
-    assertThat(((StepResult.Failed) last.result()).failure().came())
+    assertThat(((StepResult.Failed) last.result()).failure().got())
         .containsPattern("\\nIt took " + FIGURES + "\\.");
   }
 
@@ -99,7 +99,7 @@ class FiguresTest {
         new SideBySide(
             LADDER, subject, directory.resolve("runs"), Optional.empty(), new FixedLoad(false))) {
       StepReport report = runs.report(TARGETS, new CounterexampleFiles(directory));
-      assertThat(((StepResult.Failed) report.result()).failure().came()).containsPattern(FIGURES);
+      assertThat(((StepResult.Failed) report.result()).failure().got()).containsPattern(FIGURES);
     }
   }
 

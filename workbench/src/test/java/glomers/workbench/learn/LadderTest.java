@@ -105,7 +105,8 @@ class LadderTest {
     assertThat(steps)
         .allSatisfy(step -> assertThat(Hints.of(step, false).texts()).isNotEmpty())
         .allSatisfy(
-            step -> assertThat(Task.of(step, Optional.empty())).contains(". ").endsWith("."));
+            step ->
+                assertThat(step.guide().taskFor(Optional.empty())).contains(". ").endsWith("."));
   }
 
   @Test
@@ -133,7 +134,7 @@ class LadderTest {
         Simulation.run(
             Scenarios.peers(1), () -> new MistakenNode("crashes on the second value"), List.of());
     assertThat(outcome.exceptions()).isNotEmpty();
-    assertThat(Came.cause(FindingKind.LOST, outcome)).isEqualTo(FindingKind.EXCEPTION);
+    assertThat(Got.cause(FindingKind.LOST, outcome)).isEqualTo(FindingKind.EXCEPTION);
   }
 
   @Test
@@ -213,13 +214,5 @@ class LadderTest {
 
   private static Step step(Ladder ladder, String id) {
     return ladder.steps().stream().filter(step -> step.id().equals(id)).findFirst().orElseThrow();
-  }
-
-  @Test
-  void a_challenge_needs_no_texts_of_its_own() {
-    Step step = new Step("challenge-3x", Challenge.C3B, "solves it", Check.All.of(), Set.of());
-    assertThat(Task.of(step, Optional.empty()))
-        .isEqualTo("This is the challenge itself: " + Challenge.C3B.task());
-    assertThat(Hints.of(step, true).texts()).hasSizeGreaterThan(1);
   }
 }

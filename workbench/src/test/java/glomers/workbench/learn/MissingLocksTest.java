@@ -115,14 +115,14 @@ class MissingLocksTest {
     StepReport last = climb(RIGHT.replace(old, by));
     assertThat(last.step().id()).as(last.toString()).isEqualTo(step);
     StepFailure failure = ((StepResult.Failed) last.result()).failure();
-    assertThat(failure.came())
+    assertThat(failure.got())
         .contains("`" + field + "`")
         .containsPattern(
             "and no lock separates them(, nor the uses? at [\\w.:, ]+)?(: the locks taken at :\\d+"
                 + " and :\\d+ are different|: each takes a different lock at :\\d+)?$");
     assertThat(failure.counterexample().subList(0, lines.split(", ").length))
         .extracting(line -> line.replaceFirst("Mine.java:(\\d+)  .*", "$1"))
-        .as(failure.came())
+        .as(failure.got())
         .containsExactly(lines.split(", "));
   }
 

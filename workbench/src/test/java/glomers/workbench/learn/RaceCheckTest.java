@@ -94,7 +94,7 @@ class RaceCheckTest {
     assertThat(last.step().id()).isEqualTo("duplicates");
     StepFailure failure = ((StepResult.Failed) last.result()).failure();
     assertThat(failure.kind()).hasToString("added-by-two-handlers");
-    assertThat(failure.came()).isEqualTo("the last read of n0 shows value 1128 twice");
+    assertThat(failure.got()).isEqualTo("the last read of n0 shows value 1128 twice");
     assertThat(failure.counterexample())
         .first()
         .asString()
@@ -111,7 +111,7 @@ class RaceCheckTest {
         "var copy = new ArrayList<>(values); copy.add(request.body().message()); values = copy;";
     StepReport last = climb("Mine", LOOKS.replace(add, replace));
     assertThat(last.step().id()).isEqualTo("concurrent");
-    assertThat(((StepResult.Failed) last.result()).failure().came())
+    assertThat(((StepResult.Failed) last.result()).failure().got())
         .contains("is lost: n0 acknowledged it");
   }
 

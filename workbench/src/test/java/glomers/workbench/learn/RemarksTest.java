@@ -98,7 +98,7 @@ class RemarksTest {
             .run(
                 new LineSubject("mine", () -> new FaultyNode("no-in-reply-to")),
                 Climb.Listener.NONE);
-    assertThat(((StepResult.Failed) reports.get(0).result()).failure().came())
+    assertThat(((StepResult.Failed) reports.get(0).result()).failure().got())
         .contains("without in_reply_to");
   }
 }

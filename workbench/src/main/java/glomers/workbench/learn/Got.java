@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Says what came instead of what was due. If the program threw an exception, that comes first,
- * since it often explains the rest. Lines of the source that the words name are quoted.
+ * Says what a step got instead of what it expected. If the program threw an exception, that comes
+ * first, since it often explains the rest. Lines of the source that the words name are quoted.
  */
-final class Came {
+final class Got {
   private static final int MOST_LINES = 3;
 
   /** Findings that may explain a failure of another kind. */
   private static final List<FindingKind> POSSIBLE_CAUSES =
       List.of(FindingKind.STILL_WAITS, FindingKind.ROUNDED_ID);
 
-  private Came() {}
+  private Got() {}
 
   static String of(Finding against, Outcome outcome, Subject subject) {
     List<String> words = new ArrayList<>();
