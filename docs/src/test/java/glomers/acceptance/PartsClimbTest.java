@@ -3,11 +3,11 @@ package glomers.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.learn.Climb;
-import glomers.workbench.learn.CounterexampleFiles;
-import glomers.workbench.learn.Ladder;
 import glomers.workbench.learn.LadderText;
 import glomers.workbench.learn.ProgramSubject;
-import glomers.workbench.learn.StepReport;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Timeouts;
 import glomers.workbench.scenario.Challenge;

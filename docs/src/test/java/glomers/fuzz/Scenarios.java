@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Scenario files. */
-final class Scenarios {
+public final class Scenarios {
   private static final List<List<String>> VALID =
       Generator.tokens(
           """

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Locale;
 
 /** Computes and formats measured figures. A figure is NaN if the system does not report it. */
-final class Figures {
+public final class Figures {
   private Figures() {}
 
   /** The median: the value in the middle, or the mean of the two in the middle. */

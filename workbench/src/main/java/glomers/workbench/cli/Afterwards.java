@@ -1,7 +1,7 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.learn.Chapter;
-import glomers.workbench.learn.Next;
+import glomers.workbench.learn.watch.Chapter;
+import glomers.workbench.learn.watch.Next;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.learn.Ladder;
+import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.scenario.Challenge;
 import java.util.Iterator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.learn.Keys;
-import glomers.workbench.learn.Ladder;
-import glomers.workbench.learn.LadderJson;
 import glomers.workbench.learn.LadderText;
-import glomers.workbench.learn.Loop;
-import glomers.workbench.learn.OneClimb;
-import glomers.workbench.learn.PrintedClimb;
-import glomers.workbench.learn.Solution;
 import glomers.workbench.learn.Status;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.watch.Keys;
+import glomers.workbench.learn.watch.LadderJson;
+import glomers.workbench.learn.watch.Loop;
+import glomers.workbench.learn.watch.OneClimb;
+import glomers.workbench.learn.watch.PrintedClimb;
+import glomers.workbench.learn.watch.Solution;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.NewProject;
 import glomers.workbench.program.ProgramException;

@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.learn.steps.Subject;
 import java.util.List;
 
 /** What a save led to: a program that can climb, or none. Immutable. */

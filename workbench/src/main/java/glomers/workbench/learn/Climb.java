@@ -1,6 +1,14 @@
 package glomers.workbench.learn;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.RealRun;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepFailure;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.io.IOException;

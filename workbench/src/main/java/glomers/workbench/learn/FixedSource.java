@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuildAdvice;

@@ -1,5 +1,10 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepFailure;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Line;
 import java.nio.file.Path;
@@ -62,12 +67,12 @@ public final class LadderText {
   }
 
   /** Shows on a terminal why no step has begun, until the next line replaces it. */
-  String building() {
+  public String building() {
     return ansi.enabled() ? paint("building", Style.faint) + "\r" : "";
   }
 
   /** Shows on a terminal which step is tried, until its result takes the line. */
-  String begins(Step step) {
+  public String begins(Step step) {
     return ansi.enabled() ? line(paint("trying", Style.faint), step.sentence(), "") + "\r" : "";
   }
 
@@ -76,7 +81,7 @@ public final class LadderText {
    *
    * @param file the file to edit, if it is known
    */
-  List<String> task(Step step, Optional<Path> file) {
+  public List<String> task(Step step, Optional<Path> file) {
     List<String> lines = new ArrayList<>(List.of(""));
     add(lines, Line.of(step.guide().taskFor(file)));
     lines.add("");
@@ -136,7 +141,7 @@ public final class LadderText {
   }
 
   /** How to go on without a step that failed; empty if the challenge asks for it. */
-  List<String> skip(Step step) {
+  public List<String> skip(Step step) {
     return step.extra().isEmpty()
         ? List.of()
         : List.of(INDENT + "to skip it: press s, or use --skip " + step.id());
@@ -156,7 +161,7 @@ public final class LadderText {
   }
 
   /** Clears the screen of a terminal; empty if the text is not coloured. */
-  String clearScreen() {
+  public String clearScreen() {
     return ansi.enabled() ? "\033[H\033[2J" : "";
   }
 
@@ -189,7 +194,7 @@ public final class LadderText {
   }
 
   /** Where the page of a step's failure is. */
-  static String pageOf(StepReport failing) {
+  public static String pageOf(StepReport failing) {
     return Optional.of(failing.result())
         .filter(StepResult.Failed.class::isInstance)
         .flatMap(result -> ((StepResult.Failed) result).failure().page())

@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.learn.steps.RealRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CancellationException;

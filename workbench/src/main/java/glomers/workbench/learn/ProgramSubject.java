@@ -5,6 +5,8 @@ import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.journal.Journal;
+import glomers.workbench.learn.steps.RealRun;
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;

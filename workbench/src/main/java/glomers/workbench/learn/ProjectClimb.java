@@ -1,6 +1,10 @@
 package glomers.workbench.learn;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;

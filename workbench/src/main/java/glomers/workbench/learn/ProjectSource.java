@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;

@@ -1,7 +1,17 @@
 package glomers.workbench.learn;
 
 import glomers.workbench.finding.Finding;
-import glomers.workbench.learn.RealRun.Trait;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Counterexamples;
+import glomers.workbench.learn.steps.Figures;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.RealRun;
+import glomers.workbench.learn.steps.RealRun.Trait;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepJudge;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

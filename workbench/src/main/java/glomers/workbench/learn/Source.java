@@ -1,5 +1,7 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

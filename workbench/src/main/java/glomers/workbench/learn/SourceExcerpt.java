@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * @param file the name of the file
  */
-record SourceExcerpt(String file, List<Line> lines) {
+public record SourceExcerpt(String file, List<Line> lines) {
   /** A place such as {@code BroadcastNode.java:50}, and further lines of the same file. */
   private static final Pattern PLACE =
       Pattern.compile("(?<file>[\\w$-]+\\.\\w+):(?<line>\\d+)|\\(:(?<further>\\d+)\\)");
@@ -26,7 +27,7 @@ record SourceExcerpt(String file, List<Line> lines) {
   /** So many lines are shown before and after a line that is named. */
   private static final int AROUND = 2;
 
-  SourceExcerpt {
+  public SourceExcerpt {
     lines = List.copyOf(lines);
   }
 
@@ -39,14 +40,14 @@ record SourceExcerpt(String file, List<Line> lines) {
   record Line(int number, String text, boolean isNamed) {}
 
   /** The lines of these files that a failure names. */
-  static List<SourceExcerpt> of(StepFailure failure, List<Path> files) throws IOException {
+  public static List<SourceExcerpt> of(StepFailure failure, List<Path> files) throws IOException {
     List<String> texts = new ArrayList<>(List.of(failure.got()));
     texts.addAll(failure.counterexample());
     return of(texts, files);
   }
 
   /** The lines of these files that texts name; lines that are near each other stand together. */
-  static List<SourceExcerpt> of(List<String> texts, List<Path> files) throws IOException {
+  public static List<SourceExcerpt> of(List<String> texts, List<Path> files) throws IOException {
     Map<String, Set<Integer>> places = new LinkedHashMap<>();
     texts.forEach(text -> find(text, places));
     List<SourceExcerpt> excerpts = new ArrayList<>();

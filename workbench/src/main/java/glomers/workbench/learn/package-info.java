@@ -1,5 +1,2 @@
-/**
- * The ladder that a learner's program climbs, step by step, and the loop that climbs it again at
- * each save.
- */
+/** Takes a learner's program, and tries the steps to a challenge on it until one fails. */
 package glomers.workbench.learn;

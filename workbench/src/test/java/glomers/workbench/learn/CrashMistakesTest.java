@@ -4,6 +4,11 @@ import static glomers.workbench.scenario.ScheduledOperation.broadcast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.learn.BatchingNode.Mistake;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Scenarios;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.ownmessages.ValuesInStore;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;

@@ -3,6 +3,11 @@ package glomers.workbench.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.correct.Scripts;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Timeouts;
 import glomers.workbench.scenario.Challenge;

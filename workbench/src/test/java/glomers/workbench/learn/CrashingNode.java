@@ -23,7 +23,7 @@ import java.util.Set;
  * asks its peers for what they have. It numbers its own requests, so that a late reply can be taken
  * for another.
  */
-final class CrashingNode implements SampleProgram {
+public final class CrashingNode implements SampleProgram {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
   private static final int FIFTY = 50;
 
@@ -34,7 +34,7 @@ final class CrashingNode implements SampleProgram {
   private final Map<String, Long> numbers = new HashMap<>(); // the last one for each peer
   private Node node;
 
-  CrashingNode(String mistake) {
+  public CrashingNode(String mistake) {
     this.mistake = mistake;
   }
 

@@ -3,6 +3,14 @@ package glomers.workbench.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.journal.Journal;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Figures;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Scenarios;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;

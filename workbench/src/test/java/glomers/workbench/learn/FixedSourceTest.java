@@ -2,6 +2,7 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuildCommand;
 import glomers.workbench.run.Timeouts;

@@ -1,6 +1,7 @@
 package glomers.workbench.learn;
 
 import glomers.workbench.journal.Journal;
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.lines.LineCluster;
 import glomers.workbench.lines.LineProgram;
 import glomers.workbench.loop.EventLoop;

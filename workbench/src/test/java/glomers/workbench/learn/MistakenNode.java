@@ -25,7 +25,7 @@ import java.util.Set;
  * A solution of 3c with one beginner's mistake, which has a name. Wrong on purpose: the ladder must
  * stop at the step that the mistake is about.
  */
-final class MistakenNode implements SampleProgram {
+public final class MistakenNode implements SampleProgram {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(10);
   private static final int GIVES_UP_AFTER = 10;
@@ -37,7 +37,7 @@ final class MistakenNode implements SampleProgram {
   private Node node;
   private int requests;
 
-  MistakenNode(String mistake) {
+  public MistakenNode(String mistake) {
     this.mistake = mistake;
     values = is("compares with the last fifty values") ? new ArrayList<>() : new LinkedHashSet<>();
   }

@@ -2,6 +2,9 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.watch.Next;
+import glomers.workbench.learn.watch.PrintedClimb;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.scenario.Challenge;

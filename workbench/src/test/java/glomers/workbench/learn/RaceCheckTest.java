@@ -2,6 +2,11 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.StepFailure;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;

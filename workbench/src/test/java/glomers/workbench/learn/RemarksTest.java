@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.faulty.FaultyNode;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,0 +1,60 @@
+package glomers.workbench.learn.steps;
+
+import java.io.IOException;
+import java.util.List;
+
+/** How a step judges a program. Thread-safe. */
+public interface Check {
+  /** The runs that judge a program whose nodes are processes. */
+  List<RealRun> real();
+
+  /**
+   * Judges a program that runs in this process.
+   *
+   * @param judge says which findings count
+   * @param files where a counterexample is written
+   */
+  StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+      throws IOException, InterruptedException;
+
+  /** Whether only a program whose nodes are processes can fail. */
+  default boolean isForProcesses() {
+    return false;
+  }
+
+  /** The number of seeds that it runs. */
+  default int seeds() {
+    return 0;
+  }
+
+  /** Several checks, one after another, until one fails. Immutable. */
+  record All(List<Check> checks) implements Check {
+    static All of(Check... checks) {
+      return new All(List.of(checks));
+    }
+
+    @Override
+    public List<RealRun> real() {
+      return checks.stream().flatMap(check -> check.real().stream()).toList();
+    }
+
+    @Override
+    public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+        throws IOException, InterruptedException {
+      StepResult.Passed all = new StepResult.Passed();
+      for (Check check : checks) {
+        StepResult result = check.run(subject, judge, files);
+        if (!(result instanceof StepResult.Passed passed)) {
+          return result;
+        }
+        all = all.and(passed);
+      }
+      return all;
+    }
+
+    @Override
+    public int seeds() {
+      return checks.stream().mapToInt(Check::seeds).sum();
+    }
+  }
+}

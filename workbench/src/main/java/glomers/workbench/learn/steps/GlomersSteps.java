@@ -1,0 +1,281 @@
+package glomers.workbench.learn.steps;
+
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.learn.steps.RealRun.Trait;
+import glomers.workbench.races.Sharing;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/** The steps to the Gossip Glomers challenges 3a to 3e, in order. */
+final class GlomersSteps {
+  static final List<Step> ALL =
+      List.of(
+          new Step(
+              "init",
+              Challenge.C3A,
+              "answers init",
+              new Guide(
+                      "The first message to a node is init, with its name and the names of all nodes."
+                          + " Answer it with init_ok.",
+                      List.of(
+                          "What does your program write when init arrives, and to whom?",
+                          "A reply goes to the src of the request, and its in_reply_to is the request's"
+                              + " msg_id.",
+                          "Pipe an init into your program by hand, and look at each character that comes"
+                              + " out: one line, which ends with a newline, and nothing else."))
+                  .inJava("StdioNode.main answers init for you. Does your main call it?"),
+              new ConversationCheck("topology")),
+          new Step(
+              "topology",
+              Challenge.C3A,
+              "acknowledges topology",
+              new Guide(
+                      "Then a client sends topology, which suggests neighbours for each node. Answer it"
+                          + " with topology_ok. You can ignore the suggestion.",
+                      List.of(
+                          "The request reaches your program. Which line of your code sends the reply?"))
+                  .inJava(
+                      "node.reply(request, body) answers a request. Which record of Body says"
+                          + " topology_ok?"),
+              new ConversationCheck("read")),
+          new Step(
+              "stores",
+              Challenge.C3A,
+              "stores values and reads them back",
+              new Guide(
+                      "A broadcast has a value: store it, and answer with broadcast_ok. A read asks for all"
+                          + " values: answer with read_ok and the list.",
+                      List.of(
+                          "Follow one value by hand: which line stores it, and which line shows it?",
+                          "Acknowledge a broadcast when its value can be read, not before.",
+                          "Compare the fields of each reply with those on the challenge's page."))
+                  .inJava(
+                      "node.reply(request, body) answers a request. What do the records BroadcastOk and"
+                          + " ReadOk take?"),
+              check(1, seed -> Scenarios.conversation(), Scenarios.conversation())),
+          new Step(
+                  "concurrent",
+                  Challenge.C3A,
+                  "keeps every value when requests come concurrently",
+                  new Guide(
+                          "Many clients send requests at the same time%s. Even then, keep every value, and"
+                              + " answer each read with a complete list.",
+                          List.of(
+                              "Which fields do two handlers both use, and what happens if both are in the"
+                                  + " middle of a line?",
+                              "While one handler goes through a list from start to end, who else can change"
+                                  + " it?"))
+                      .inJava(
+                          "Look up synchronized, and the collections of java.util.concurrent. Which lines"
+                              + " belong together?"),
+                  Check.All.of(
+                      MistakeCheck.race(Sharing.CLIENTS),
+                      new ScenarioCheck(
+                          0,
+                          seed -> Scenarios.rush(),
+                          List.of(RealRun.of(Scenarios.rush()).with(Trait.ALONE))),
+                      MistakeCheck.order(Sharing.CLIENTS)))
+              .about(FindingKind.DATA_RACE)
+              .beyond("its only client sends one request at a time"),
+          Step.solving(
+              Challenge.C3A,
+              new Guide(
+                  "This is the challenge itself: one node, and ten requests a second. The last"
+                      + " read must show every value that was acknowledged.",
+                  List.of(
+                      "It worked for a second or two. What in your program grows or changes over"
+                          + " time?",
+                      "Run the command with the seed, and read the first thing that it says.")),
+              RealRun.of(Scenarios.shortly(Challenge.C3A, 5))),
+          new Step(
+                  "peers",
+                  Challenge.C3B,
+                  "tells its peers",
+                  new Guide(
+                          "There are several nodes, and a client sends a value to only one of them. Pass it on,"
+                              + " so that every node shows it.",
+                          List.of(
+                              "Who are the other nodes? init lists them, and arrives after start; topology"
+                                  + " lists only some of them.",
+                              "What does a node do with a value that another node sent, not a client?"))
+                      .inJava(
+                          "node.peers() names the other nodes, and node.send(name, body) sends a message to"
+                              + " one."),
+                  Check.All.of(
+                      MistakeCheck.race(Sharing.PEERS),
+                      check(20, Scenarios::peers, Scenarios.peers(5)),
+                      MistakeCheck.orderBesides(FindingKind.DUPLICATE_IN_READ, Sharing.PEERS)))
+              .about(FindingKind.SENDS_TO_ITSELF),
+          new Step(
+                  "lines",
+                  Challenge.C3B,
+                  "reads a long line that comes in pieces",
+                  new Guide(
+                      "A message with many values is a long line, and one read of STDIN may return only a"
+                          + " part of it. Join the parts until a newline arrives.",
+                      List.of(
+                          "What does one read of STDIN give you: a line, or a number of bytes?",
+                          "If a read ends in the middle of a line, where could your program keep that part"
+                              + " until the rest arrives?")),
+                  new ProcessCheck(List.of(RealRun.of(Scenarios.atOnce()).with(Trait.LONG_LINES))))
+              .beyond("lines are that long only if your nodes write them"),
+          new Step(
+                  "duplicates",
+                  Challenge.C3B,
+                  "shows each value once",
+                  new Guide(
+                          "The same value can arrive more than once, from clients and from nodes. Show it once,"
+                              + " and do not send it back to the node that sent it.",
+                          List.of(
+                              "The same value can arrive twice: from a client that tries again, or from a"
+                                  + " network that delivers a message twice.",
+                              "What does your program do with a value that it already has?",
+                              "Does the node that sent you a value need to get it back?"))
+                      .inJava("What does Set.add return? And who is request.src()?"),
+                  Check.All.of(
+                      check(
+                          20,
+                          Scenarios::twice,
+                          Scenarios.twice(0),
+                          Scenarios.twice(4),
+                          Scenarios.twice(5)),
+                      new EchoCheck(),
+                      MistakeCheck.sameValues(),
+                      MistakeCheck.order(Sharing.PEERS)))
+              .about(FindingKind.DUPLICATE_IN_READ)
+              .beyond(
+                  "its network copies no messages, its clients repeat no requests, and it accepts"
+                      + " a read that shows a value twice"),
+          new Step(
+                  "storm",
+                  Challenge.C3B,
+                  "makes no message storm",
+                  new Guide(
+                          "A message to a node can cause more messages. For each value, your nodes must stop"
+                              + " sending at some point.",
+                          List.of(
+                              "Draw three nodes, and follow one value from node to node. When does it stop?",
+                              "How does a node know that it has already passed a value on?",
+                              "If a node repeats a message until it is acknowledged: how long does it wait"
+                                  + " between two attempts?"))
+                      .inJava("What does Set.add return, and for which values?"),
+                  check(
+                      20,
+                      Scenarios::storm,
+                      Scenarios.storm(2),
+                      Scenarios.storm(Scenarios.SLOW_STORM)))
+              .about(FindingKind.MESSAGE_STORM, FindingKind.TOO_MUCH_UNDER_WAY)
+              .beyond("it does not limit messages as long as clients get their replies"),
+          Step.solving(
+              Challenge.C3B,
+              new Guide(
+                  "This is the challenge itself: five nodes, and ten requests a second. At the"
+                      + " end, every node must show every value that was acknowledged.",
+                  List.of(
+                      "It works with a few values, but not with many. Is anything in your messages too"
+                          + " small for them?",
+                      "Run the command with the seed, and read what became of the first lost value.")),
+              RealRun.of(Scenarios.shortly(Challenge.C3B, 5))),
+          new Step(
+              "partition",
+              Challenge.C3C,
+              "survives a partition",
+              new Guide(
+                      "For a few seconds, the network loses all messages between two groups of nodes. When"
+                          + " that is over, every value must still reach every node.",
+                      List.of(
+                          "How can a sender find out that a message has arrived?",
+                          "What must a node remember for each value, and for each peer, until then?"))
+                  .inJava(
+                      "The stage that node.rpc returns tells you whether a reply arrived. node.runLater"
+                          + " runs a task after a delay."),
+              Check.All.of(
+                  MistakeCheck.race(Sharing.TIMERS),
+                  check(40, Scenarios::partition, Scenarios.partition(0), Scenarios.partition(30)),
+                  MistakeCheck.order(Sharing.TIMERS))),
+          new Step(
+                  "quiet",
+                  Challenge.C3C,
+                  "sends at most steady gossip when nothing is new",
+                  new Guide(
+                          "When every node has every value, there is nothing left to send. Stop then, even if a"
+                              + " reply takes longer than a second.",
+                          List.of(
+                              "When all nodes have all values, what do your nodes still send, and why?",
+                              "How could a node know that it can stop sending a value?",
+                              "If a reply arrives later than you expect, does it still count?"))
+                      .inJava(
+                          "What timeout do you pass to node.rpc, and what does your callback do?"),
+                  check(20, Scenarios::quiet, Scenarios.quietOfThree(), Scenarios.quiet(6)))
+              .about(FindingKind.NOT_QUIET, FindingKind.IGNORES_REPLY)
+              .beyond("it counts messages, but does not limit them"),
+          new Step(
+                  "faults",
+                  Challenge.C3C,
+                  "survives loss, duplication, one-way cuts and pauses",
+                  new Guide(
+                      "The network loses some messages, delivers others twice, and can work in one"
+                          + " direction only, and nodes pause. Every value must still reach every"
+                          + " node.",
+                      List.of(
+                          "A reply can get lost, too. It can also arrive twice.",
+                          "A node may hear from a peer that does not hear from it.",
+                          "A paused node does not notice the pause. When it continues, what does it believe"
+                              + " that is no longer true?")),
+                  check(40, Scenarios::faults, Scenarios.faultsShortly()))
+              .beyond("partitions are its only faults"),
+          Step.solving(
+              Challenge.C3C,
+              new Guide(
+                  "This is the challenge itself: five nodes, ten requests a second for 20 s, and"
+                      + " partitions that come and go. At the end, every node must show every value"
+                      + " that was acknowledged.",
+                  List.of(
+                      "Here, a partition can last for more than ten seconds.",
+                      "Does your program ever give up?")),
+              // The seed has a partition of 14 s, whose end a growing backoff may miss.
+              RealRun.of(Scenarios.challenge(Challenge.C3C, 6)).with(Trait.SILENT)),
+          targets(
+              Challenge.C3D,
+              new Guide(
+                  "25 nodes, and each message takes 100 ms. Send fewer than 30 messages per"
+                      + " operation. Half of the values must reach every node in 400 ms, and all in 600"
+                      + " ms.",
+                  List.of(
+                      "Count: how many messages does one value cost? The minimum is 24, one for each"
+                          + " other node.",
+                      "How many hops does a value need to reach the last node, and how long is a"
+                          + " hop?"))),
+          targets(
+              Challenge.C3E,
+              new Guide(
+                      "25 nodes, and each message takes 100 ms. Send fewer than 20 messages per"
+                          + " operation. Half of the values must reach every node in 1 s, and all in 2"
+                          + " s.",
+                      List.of(
+                          "Fewer messages than values times nodes: can one message carry more than one"
+                              + " value?",
+                          "The targets allow a second. What could a node do with that time?"))
+                  .inJava("node.runLater runs a task after a delay.")));
+
+  private GlomersSteps() {}
+
+  private static Step targets(Challenge challenge, Guide guide) {
+    return new Step(
+        "targets-" + challenge.id(),
+        challenge,
+        "meets the targets of challenge " + challenge.id(),
+        guide,
+        new ScenarioCheck(
+            2,
+            seed -> Scenarios.targets(challenge, seed),
+            List.of(RealRun.of(Scenarios.targets(challenge, 0)).with(Trait.ALONE))));
+  }
+
+  private static ScenarioCheck check(int runs, LongFunction<Scenario> simulated, Scenario... real) {
+    return new ScenarioCheck(runs, simulated, Stream.of(real).map(RealRun::of).toList());
+  }
+}

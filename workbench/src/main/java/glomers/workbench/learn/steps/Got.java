@@ -1,0 +1,89 @@
+package glomers.workbench.learn.steps;
+
+import glomers.workbench.cluster.LoggedException;
+import glomers.workbench.explain.ThrownText;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.history.Operation;
+import glomers.workbench.program.SourceLines;
+import glomers.workbench.run.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Says what a step got instead of what it expected. If the program threw an exception, that comes
+ * first, since it often explains the rest. Lines of the source that the words name are quoted.
+ */
+public final class Got {
+  private static final int MOST_LINES = 3;
+
+  /** Findings that may explain a failure of another kind. */
+  private static final List<FindingKind> POSSIBLE_CAUSES =
+      List.of(FindingKind.STILL_WAITS, FindingKind.ROUNDED_ID);
+
+  private Got() {}
+
+  static String of(Finding against, Outcome outcome, Subject subject) {
+    List<String> words = new ArrayList<>();
+    first(outcome).map(ThrownText::of).ifPresent(words::add);
+    if (!against.is(FindingKind.EXCEPTION)) { // else said already
+      words.add(against.message());
+    }
+    if (against.is(FindingKind.NO_ANSWER) && onlyRepeatsLackAnswers(outcome.history())) {
+      words.add("Each broadcast without a reply had a value that a client had broadcast before.");
+    }
+    for (FindingKind cause : POSSIBLE_CAUSES) {
+      outcome.findings().stream()
+          .filter(finding -> finding.is(cause) && !against.is(cause))
+          .limit(1)
+          .forEach(finding -> words.add(finding.message()));
+    }
+    if (against.is(FindingKind.NOT_QUIET) && subject.inProcess().isPresent()) {
+      words.addAll(
+          ExpiredRpcs.words(subject.program(), subject.inProcess().get(), outcome.scenario()));
+    }
+    SourceLines.of(subject.program()).in(String.join("\n", words)).stream()
+        .filter(line -> !words.contains(line))
+        .limit(MOST_LINES)
+        .forEach(words::add);
+    return String.join("\n", words);
+  }
+
+  /** The kind of mistake to think of: an exception often explains the rest, but no race. */
+  public static FindingKind cause(FindingKind kind, Outcome outcome) {
+    boolean isExplained = kind == FindingKind.DATA_RACE || outcome.exceptions().isEmpty();
+    return isExplained ? kind : FindingKind.EXCEPTION;
+  }
+
+  /** Whether broadcasts got no answer, but only if their value was not new. */
+  private static boolean onlyRepeatsLackAnswers(List<Operation> history) {
+    Set<Long> values = new HashSet<>();
+    Set<Integer> repeating = new HashSet<>(); // processes
+    boolean some = false;
+    for (Operation operation : history) {
+      if (operation.isBroadcast() && operation.type() == Operation.Type.INVOKE) {
+        if (!values.add(operation.broadcastValue())) {
+          repeating.add(operation.process());
+        }
+      } else if (operation.byClient()) {
+        boolean repeats = repeating.remove(operation.process());
+        if (operation.error().equals(Optional.of(Operation.NO_ANSWER))) {
+          if (!repeats) {
+            return false;
+          }
+          some = true;
+        }
+      }
+    }
+    return some;
+  }
+
+  /** The exception that says most: one that ended a timer task for good, or else the first. */
+  private static Optional<LoggedException> first(Outcome outcome) {
+    return outcome.exceptions().stream().min(Comparator.comparing(thrown -> !thrown.ended()));
+  }
+}

@@ -1,0 +1,149 @@
+package glomers.workbench.learn.steps;
+
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.learn.steps.RealRun.Trait;
+import glomers.workbench.scenario.Challenge;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The steps to the solution of a challenge, in order. A chapter's ladder has the steps of the
+ * chapters before it, too. Immutable.
+ *
+ * @param challenge the challenge at the top
+ * @param skipped the names of steps that are not tried
+ */
+public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped) {
+  /** The number of seeds of a ladder, all steps together. */
+  public static final int SEEDS = 200;
+
+  private static final List<Step> ALL =
+      Stream.concat(GlomersSteps.ALL.stream(), CrashSteps.ALL.stream()).toList();
+
+  public Ladder {
+    steps = List.copyOf(steps);
+    skipped = Set.copyOf(skipped);
+  }
+
+  /** A ladder of which all steps are tried. */
+  public Ladder(Challenge challenge, List<Step> steps) {
+    this(challenge, steps, Set.of());
+  }
+
+  /** The ladder to a challenge, for programs that run in this process. */
+  public static Ladder to(Challenge challenge) {
+    Ladder all = ofProcesses(challenge);
+    return new Ladder(
+        challenge, all.steps.stream().filter(step -> !step.check().isForProcesses()).toList());
+  }
+
+  /**
+   * The ladder to a challenge, for programs whose nodes are processes. A program for 3e may miss
+   * the targets of 3d, which is no step to it.
+   */
+  public static Ladder ofProcesses(Challenge challenge) {
+    List<Step> steps =
+        ALL.stream()
+            .filter(step -> step.challenge().compareTo(challenge) <= 0)
+            .filter(step -> step.challenge() == challenge || step.challenge().targets().isEmpty())
+            .toList();
+    return new Ladder(challenge, atTop(steps));
+  }
+
+  /**
+   * The same ladder without some steps.
+   *
+   * @param ids their names; those of steps to other challenges have no effect
+   * @throws IllegalArgumentException if no step with that name can be skipped
+   */
+  public Ladder skipping(Collection<String> ids) {
+    for (String id : ids) {
+      if (!optional().contains(id)) {
+        throw new IllegalArgumentException(
+            "there is no step '%s' that can be skipped: choose one of %s"
+                .formatted(id, String.join(", ", optional())));
+      }
+    }
+    return new Ladder(challenge, steps, Set.copyOf(ids));
+  }
+
+  /** The names of all steps that people can skip, because they ask for more than a challenge. */
+  public static List<String> optional() {
+    return ALL.stream().filter(step -> step.extra().isPresent()).map(Step::id).toList();
+  }
+
+  /** Whether a missing sync goes unnoticed, because the nodes that crash are processes. */
+  public boolean missesSyncs() {
+    return challenge == Challenge.CRASH
+        && steps.stream().anyMatch(step -> step.check().isForProcesses());
+  }
+
+  public boolean skips(Step step) {
+    return skipped.contains(step.id());
+  }
+
+  /** The steps to all challenges. */
+  public static List<Step> all() {
+    return ALL;
+  }
+
+  /** The number of seeds of all steps. */
+  public int seeds() {
+    return seeds(steps.stream().filter(step -> !skips(step)).toList());
+  }
+
+  /**
+   * What counts at a step: everything that no later or skipped step is about. What only a later
+   * challenge asks for is remarked on.
+   */
+  public StepJudge judge(Step step) {
+    Set<FindingKind> others = new LinkedHashSet<>();
+    Map<FindingKind, Challenge> later = new EnumMap<>(FindingKind.class);
+    for (Step next : ALL.subList(1 + ids().indexOf(step.id()), ALL.size())) {
+      others.addAll(next.kinds());
+      if (next.challenge().compareTo(challenge) > 0) {
+        next.kinds().forEach(kind -> later.putIfAbsent(kind, next.challenge()));
+      }
+    }
+    ALL.stream().filter(this::skips).forEach(next -> others.addAll(next.kinds()));
+    return new StepJudge(others, later);
+  }
+
+  private static List<String> ids() {
+    return ALL.stream().map(Step::id).toList();
+  }
+
+  /**
+   * Gives the challenge of the last chapter the seeds that the other steps leave. One run of each
+   * ladder waits ten seconds before the last reads: that of challenge 3c, or else one of its own.
+   */
+  private static List<Step> atTop(List<Step> steps) {
+    List<Step> all = new ArrayList<>(steps);
+    int last = all.size() - 1;
+    Step top = all.get(last);
+    if (top.check() instanceof ScenarioCheck check && top.challenge().targets().isEmpty()) {
+      ScenarioCheck more = check.withRuns(check.runs() + Math.max(0, SEEDS - seeds(steps)));
+      boolean isSilent =
+          steps.stream()
+              .flatMap(step -> step.check().real().stream())
+              .anyMatch(run -> run.has(Trait.SILENT));
+      all.set(
+          last,
+          top.with(
+              isSilent
+                  ? more
+                  : more.with(RealRun.of(Scenarios.silence(top.challenge())).with(Trait.SILENT))));
+    }
+    return all;
+  }
+
+  private static int seeds(List<Step> steps) {
+    return steps.stream().mapToInt(step -> step.check().seeds()).sum();
+  }
+}

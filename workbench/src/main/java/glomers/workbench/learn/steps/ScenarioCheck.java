@@ -1,0 +1,87 @@
+package glomers.workbench.learn.steps;
+
+import glomers.workbench.finding.Finding;
+import glomers.workbench.journal.Journal;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Sweep;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.SeedRange;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Runs the program in many scenarios, small ones first, and judges each run. In this process, it
+ * runs a scenario for each seed, and shrinks the first failure. Processes run in real time, so
+ * there are fewer scenarios for them. Immutable.
+ *
+ * @param runs the number of seeds
+ * @param simulated the scenario for a seed
+ * @param real the runs of processes
+ */
+public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<RealRun> real)
+    implements Check {
+  public ScenarioCheck {
+    real = List.copyOf(real);
+  }
+
+  /** The same check with another number of seeds. */
+  ScenarioCheck withRuns(int number) {
+    return new ScenarioCheck(number, simulated, real);
+  }
+
+  /** The same check with one more run of processes. */
+  ScenarioCheck with(RealRun run) {
+    return new ScenarioCheck(
+        runs, simulated, Stream.concat(real.stream(), Stream.of(run)).toList());
+  }
+
+  @Override
+  public int seeds() {
+    return runs;
+  }
+
+  @Override
+  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+      throws IOException, InterruptedException {
+    AtomicReference<StepResult.Passed> passed = new AtomicReference<>(new StepResult.Passed());
+    AtomicReference<Optional<Suspect>> first = new AtomicReference<>(Optional.empty());
+    if (runs > 0) {
+      Sweep.runWhile(
+          SeedRange.count(runs),
+          seed -> run(subject, judge, simulated.apply(seed)),
+          run -> {
+            passed.set(passed.get().and(run.shows));
+            first.set(run.suspect);
+            return run.suspect.isEmpty();
+          });
+    }
+    Optional<Suspect> suspect = first.get();
+    return suspect.isEmpty()
+        ? passed.get()
+        : new StepResult.Failed(
+            new Counterexamples(subject, files)
+                .ofSimulation(suspect.get().outcome, suspect.get().against, judge));
+  }
+
+  private static Judged run(Subject subject, StepJudge judge, Scenario scenario) {
+    try {
+      Outcome outcome = subject.run(scenario, Journal.NONE);
+      return new Judged(
+          judge.against(outcome).map(against -> new Suspect(outcome, against)),
+          new StepResult.Passed(judge.remarks(outcome), Figures.of(outcome)));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Judged(Optional.empty(), new StepResult.Passed()); // the sweep was abandoned
+    }
+  }
+
+  /** What is kept of a run: its outcome only if it fails. */
+  private record Judged(Optional<Suspect> suspect, StepResult.Passed shows) {}
+
+  /** A run that fails. */
+  private record Suspect(Outcome outcome, Finding against) {}
+}

@@ -1,0 +1,103 @@
+package glomers.workbench.learn.steps;
+
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.scenario.Challenge;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A step of the ladder. Immutable.
+ *
+ * @param id an identifier for programs
+ * @param challenge the challenge whose chapter has the step
+ * @param sentence what the program does, as a predicate without a subject
+ * @param guide its task and hints
+ * @param check how it is judged
+ * @param kinds the kinds of findings that this step is about; earlier steps ignore them
+ * @param extra why it asks for more than the challenge; empty if it does not. People can skip a
+ *     step that does
+ */
+public record Step(
+    String id,
+    Challenge challenge,
+    String sentence,
+    Guide guide,
+    Check check,
+    Set<FindingKind> kinds,
+    Optional<Extra> extra) {
+  /** Until then, a run is the same as in Maelstrom. */
+  private static final Set<FindingKind> AT_THE_START =
+      Set.of(
+          FindingKind.NOT_STARTABLE,
+          FindingKind.NO_INIT_OK,
+          FindingKind.NEVER_INIT_OK,
+          FindingKind.NO_TOPOLOGY_OK,
+          FindingKind.NEVER_TOPOLOGY_OK);
+
+  public Step {
+    kinds = Set.copyOf(kinds);
+  }
+
+  /** A step that asks for what its challenge asks for. */
+  Step(String id, Challenge challenge, String sentence, Guide guide, Check check) {
+    this(id, challenge, sentence, guide, check, Set.of(), Optional.empty());
+  }
+
+  /** The last step of a chapter: the challenge itself. */
+  static Step solving(Challenge challenge, Guide guide, RealRun real) {
+    return new Step(
+        "challenge-" + challenge.id(),
+        challenge,
+        "solves challenge " + challenge.id(),
+        guide,
+        new ScenarioCheck(20, seed -> Scenarios.challenge(challenge, seed), List.of(real)));
+  }
+
+  /** The same step, which is about some kinds of findings. */
+  Step about(FindingKind... own) {
+    return new Step(id, challenge, sentence, guide, check, Set.of(own), extra);
+  }
+
+  /**
+   * Why Maelstrom passes programs that fail a step.
+   *
+   * @param because the reason, as the end of a sentence
+   * @param butNot kinds of failures that can happen in Maelstrom, too
+   */
+  public record Extra(String because, Set<FindingKind> butNot) {
+    public Extra {
+      butNot = Set.copyOf(butNot);
+    }
+  }
+
+  /** The same step, which asks for more than the challenge. */
+  Step beyond(String because, FindingKind... butNot) {
+    return new Step(
+        id,
+        challenge,
+        sentence,
+        guide,
+        check,
+        kinds,
+        Optional.of(new Extra(because, Set.of(butNot))));
+  }
+
+  /** The same step with another check. */
+  public Step with(Check other) {
+    return new Step(id, challenge, sentence, guide, other, kinds, extra);
+  }
+
+  /**
+   * Says why Maelstrom would not notice this failure; empty if it could. The later steps have not
+   * been tried, so the program may still fail its challenge.
+   */
+  public Optional<String> whyMaelstromPasses(FindingKind kind) {
+    return extra
+        .filter(more -> !AT_THE_START.contains(kind) && !more.butNot.contains(kind))
+        .map(
+            more ->
+                "If the other steps pass, Maelstrom would pass this program in challenge %s, because %s."
+                    .formatted(challenge.id(), more.because));
+  }
+}

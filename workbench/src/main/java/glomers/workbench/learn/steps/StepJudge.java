@@ -1,0 +1,173 @@
+package glomers.workbench.learn.steps;
+
+import glomers.workbench.checker.SetFull;
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.FindingKind.Trait;
+import glomers.workbench.history.Operation;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.TargetsResult;
+import glomers.workbench.run.watch.Refusals;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a run fails a step. Every finding counts, except those that another step is
+ * about, those that say nothing against the program, and habits, which are only remarked on.
+ * Immutable.
+ *
+ * @param others the kinds of findings that a later step is about, or one that is skipped
+ * @param later those of them that only a later challenge is about, with the challenge
+ */
+public record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> later) {
+  /** Habits that say why a client got no reply. */
+  private static final Set<FindingKind> WRONG_REPLIES =
+      Set.of(FindingKind.REPLY_TO_NO_REQUEST, FindingKind.REPLY_WITHOUT_IN_REPLY_TO);
+
+  /** What a program gets if its clients only wait too long. */
+  private static final Set<FindingKind> LATE =
+      Set.of(FindingKind.NO_ANSWER, FindingKind.LATE_ANSWER, FindingKind.NEVER_OK_BROADCAST);
+
+  public StepJudge {
+    others = Set.copyOf(others);
+    later = Map.copyOf(later);
+  }
+
+  /** What speaks against the program in a run; empty if nothing does. */
+  public Optional<Finding> against(Outcome outcome) {
+    return first(outcome, finding -> finding.is(FindingKind.DATA_RACE))
+        .or(() -> missed(outcome).filter(missed -> isWasteful(outcome))) // explains missing answers
+        .or(() -> first(outcome, finding -> !finding.has(Trait.LESSER)))
+        .map(finding -> finding.is(FindingKind.NO_ANSWER) ? reason(outcome, finding) : finding)
+        .or(() -> refused(outcome))
+        .or(() -> lost(outcome))
+        .or(() -> first(outcome, finding -> true))
+        .or(() -> missed(outcome));
+  }
+
+  /**
+   * The habits that a run shows, each of which costs messages, and nothing else; and what a later
+   * challenge asks for.
+   */
+  List<Finding> remarks(Outcome outcome) {
+    return Stream.concat(
+            counting(outcome).filter(finding -> finding.has(Trait.HABIT)),
+            outcome.findings().stream()
+                .filter(finding -> later.containsKey(finding.what()))
+                .map(this::announced))
+        .toList();
+  }
+
+  private Finding announced(Finding finding) {
+    FindingKind kind = finding.what();
+    return new Finding(
+        kind,
+        finding.node(),
+        "%s. A step to challenge %s expects %s"
+            .formatted(finding.message(), later.get(kind).id(), kind.due()));
+  }
+
+  private Finding reason(Outcome outcome, Finding missingAnswer) {
+    return counting(outcome)
+        .filter(finding -> WRONG_REPLIES.contains(finding.what()))
+        .findFirst()
+        .orElse(missingAnswer);
+  }
+
+  /** Why a run says nothing about the program; empty if it does say something. */
+  static Optional<String> doubt(Outcome outcome) {
+    return outcome
+        .targets()
+        .filter(targets -> targets.status() == TargetsResult.Status.IN_DOUBT)
+        .map(targets -> "the machine was too busy to deliver messages in time");
+  }
+
+  private Optional<Finding> first(Outcome outcome, Predicate<Finding> which) {
+    return counting(outcome).filter(finding -> !finding.has(Trait.HABIT)).filter(which).findFirst();
+  }
+
+  private Stream<Finding> counting(Outcome outcome) {
+    return outcome.findings().stream()
+        .filter(finding -> finding.isAgainstProgram() && !finding.has(Trait.STRICT))
+        .filter(finding -> !others.contains(finding.what()))
+        .filter(finding -> !(LATE.contains(finding.what()) && waitsForSlowService(outcome)));
+  }
+
+  /**
+   * Some runs slow the network down to see what nodes send again. That slows services down, too, so
+   * a correct program that asks one several times for a request can't reply in time.
+   */
+  private static boolean waitsForSlowService(Outcome outcome) {
+    return outcome.scenario().latency().meanNanos() >= Scenario.millis(Scenarios.SLOW_MILLIS)
+        && !outcome.net().services().isEmpty();
+  }
+
+  /** A request that a node can't refuse for good: it has no handler, or the handler failed. */
+  private static Optional<Finding> refused(Outcome outcome) {
+    return outcome.history().stream()
+        .filter(operation -> operation.byClient() && isRefusal(operation))
+        .findFirst()
+        .map(
+            operation -> {
+              List<?> error = List.copyOf((Collection<?>) operation.error().orElseThrow());
+              String node = outcome.scenario().nodeOf(operation.process());
+              return new Finding(
+                  FindingKind.REFUSED,
+                  Optional.of(node),
+                  Refusals.text(node, operation.function(), error.get(0), error.get(1)));
+            });
+  }
+
+  private static boolean isRefusal(Operation operation) {
+    return operation.error().orElse("") instanceof Collection<?> error
+        && error.size() > 1
+        && Refusals.FATAL.contains(String.valueOf(error.iterator().next()));
+  }
+
+  private static Optional<Finding> lost(Outcome outcome) {
+    SetFull.Result values = outcome.workload();
+    if (!outcome.completed() || values.verdict() != Verdict.INVALID) {
+      return Optional.empty();
+    }
+    List<Long> lost = values.lost();
+    String more =
+        lost.size() == 1
+            ? ""
+            : " (and " + (lost.size() - 1) + " more of " + values.attempts() + " values)";
+    return Optional.of(
+        new Finding(
+            isAcknowledged(lost.get(0), outcome) ? FindingKind.LOST : FindingKind.LOST_AFTER_READ,
+            "value " + lost.get(0) + " is lost: the read that began last does not show it" + more));
+  }
+
+  private static boolean isAcknowledged(long value, Outcome outcome) {
+    return outcome.history().stream()
+        .filter(operation -> operation.isBroadcast() && operation.type() == Operation.Type.OK)
+        .anyMatch(operation -> operation.broadcastValue() == value);
+  }
+
+  private static boolean isWasteful(Outcome outcome) {
+    return outcome
+        .scenario()
+        .targets()
+        .filter(targets -> targets.areFarExceededBy(outcome.messagesPerOperation()))
+        .isPresent();
+  }
+
+  private static Optional<Finding> missed(Outcome outcome) {
+    return outcome
+        .targets()
+        .filter(targets -> targets.status() == TargetsResult.Status.MISSED)
+        .map(
+            targets ->
+                new Finding(FindingKind.TARGETS_MISSED, String.join("; ", targets.reasons())));
+  }
+}

@@ -1,0 +1,19 @@
+package glomers.workbench.learn.watch;
+
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.scenario.Challenge;
+import java.util.List;
+
+/** The chapter of the manual on a challenge. */
+public final class Chapter {
+  private Chapter() {}
+
+  /** The command that opens it. */
+  public static String command(Challenge challenge) {
+    String page =
+        challenge.isOwn()
+            ? challenge.id()
+            : challenge.targets().isEmpty() ? "part-" + challenge.id() : "beyond";
+    return RepeatCommand.of(List.of("manual", page), List.of());
+  }
+}

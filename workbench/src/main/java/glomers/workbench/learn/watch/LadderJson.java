@@ -1,0 +1,148 @@
+package glomers.workbench.learn.watch;
+
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.learn.Source;
+import glomers.workbench.learn.Status;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepFailure;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.report.Results;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes a climb for programs, as one JSON object. */
+public final class LadderJson {
+  private static final String NOT_REACHED = "not reached";
+
+  private LadderJson() {}
+
+  /**
+   * A climb.
+   *
+   * @param costs what the program costs, if all steps pass
+   * @param millis from the save to the verdict, in milliseconds
+   */
+  static String of(
+      Source source, Ladder ladder, List<StepReport> reports, Optional<Costs> costs, long millis) {
+    StepResult last = reports.get(reports.size() - 1).result();
+    Status status = status(last);
+    Map<String, Object> climb = begin(source.name(), ladder, status, reason(last));
+    source
+        .tested()
+        .ifPresent(path -> climb.put("program", path.toAbsolutePath().normalize().toString()));
+    climb.put("valid?", status == Status.TOO_BUSY ? "unknown" : status == Status.PASSED);
+    climb.put("passed", reports.stream().filter(StepReport::passed).count());
+    climb.put("seeds", ladder.seeds());
+    climb.put("millis", millis);
+    climb.put("steps", steps(source, ladder, reports));
+    costs.filter(Costs::isKnown).ifPresent(known -> climb.put("costs", known.json()));
+    return Results.json(climb);
+  }
+
+  /**
+   * A program that could not climb.
+   *
+   * @param name the program's
+   * @param reason why not, for people
+   */
+  public static String of(String name, Ladder ladder, Status status, String reason) {
+    Map<String, Object> climb = begin(name, ladder, status, reason);
+    climb.put("valid?", false);
+    climb.put("passed", 0);
+    climb.put("seeds", ladder.seeds());
+    climb.put("millis", 0);
+    climb.put("steps", ladder.steps().stream().map(step -> step(step, NOT_REACHED)).toList());
+    return Results.json(climb);
+  }
+
+  private static Map<String, Object> begin(
+      String name, Ladder ladder, Status status, String reason) {
+    Map<String, Object> climb = new LinkedHashMap<>();
+    climb.put("name", name);
+    climb.put("challenge", ladder.challenge().id());
+    climb.put("status", status.toString());
+    climb.put("reason", reason);
+    return climb;
+  }
+
+  private static Status status(StepResult last) {
+    if (last instanceof StepResult.Failed failed) {
+      StepFailure failure = failed.failure();
+      return failure.kind() == FindingKind.OUT_OF_MEMORY
+              || ProgramGuard.isOutOfMemory(failure.got())
+          ? Status.OUT_OF_MEMORY
+          : Status.FAILED;
+    }
+    return last instanceof StepResult.Undecided ? Status.TOO_BUSY : Status.PASSED;
+  }
+
+  private static String reason(StepResult last) {
+    if (last instanceof StepResult.Undecided undecided) {
+      return undecided.why();
+    }
+    return last instanceof StepResult.Failed failed ? failed.failure().got() : "";
+  }
+
+  /** All steps of a ladder; those after the reports were not reached. */
+  static List<Object> steps(Source source, Ladder ladder, List<StepReport> reports) {
+    List<Object> steps = new ArrayList<>();
+    for (int i = 0; i < ladder.steps().size(); i++) {
+      steps.add(
+          i < reports.size()
+              ? step(reports.get(i), source)
+              : step(ladder.steps().get(i), NOT_REACHED));
+    }
+    return steps;
+  }
+
+  private static Map<String, Object> step(StepReport report, Source source) {
+    Map<String, Object> step = step(report.step(), word(report.result()));
+    step.put("millis", report.millis());
+    report.figures().ifPresent(figures -> step.put("figures", figures));
+    if (!report.remarks().isEmpty()) {
+      step.put("remarks", report.remarks().stream().map(Finding::message).toList());
+    }
+    if (report.result() instanceof StepResult.Undecided undecided) {
+      step.put("why", undecided.why());
+    }
+    if (report.result() instanceof StepResult.Failed failed) {
+      StepFailure failure = failed.failure();
+      step.put("kind", failure.kind().toString());
+      step.put("due", failure.expected());
+      step.put("came", failure.got());
+      report
+          .step()
+          .whyMaelstromPasses(failure.kind())
+          .ifPresent(sentence -> step.put("optional", sentence));
+      step.put("counterexample", failure.counterexample());
+      step.put("seed", failure.seed());
+      step.put("command", failure.command());
+      failure.page().ifPresent(file -> step.put("page", file.toString()));
+      step.put("hints", Hints.of(report, source).texts());
+    }
+    return step;
+  }
+
+  private static Map<String, Object> step(Step step, String status) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    map.put("id", step.id());
+    map.put("sentence", step.sentence());
+    map.put("status", status);
+    return map;
+  }
+
+  private static String word(StepResult result) {
+    return result instanceof StepResult.Passed
+        ? "passes"
+        : result instanceof StepResult.Skipped
+            ? "skipped"
+            : result instanceof StepResult.Failed ? "fails" : "unknown";
+  }
+}

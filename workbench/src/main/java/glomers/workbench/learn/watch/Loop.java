@@ -1,0 +1,248 @@
+package glomers.workbench.learn.watch;
+
+import glomers.workbench.learn.LadderText;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.text.Line;
+import glomers.workbench.text.Lines;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Watches a program, climbs the ladder at each save, and answers keys. A save during a climb ends
+ * the climb and begins another. Used once, by one thread.
+ */
+public final class Loop {
+  /** How often the files are looked at, in milliseconds. */
+  private static final long LOOK_MILLIS = 50;
+
+  /** How long the end waits for a climb to end. */
+  private static final long END_SECONDS = 2;
+
+  private final PrintedClimb climb;
+  private final PrintStream out;
+  private final BlockingQueue<Character> keys;
+  private final List<Character> early = new ArrayList<>(); // pressed during a climb
+  private final ExecutorService climber = Executors.newSingleThreadExecutor(Loop::thread);
+  private volatile Optional<List<StepReport>> last = Optional.empty(); // empty if none was tried
+  private String watched = "";
+  private boolean immediate;
+  private boolean asked; // whether to show the solution
+
+  /** How a loop ends. */
+  public enum End {
+    /** With the key q, and a program that has climbed to the top. */
+    PASSED,
+    /** With the key q. */
+    FAILED,
+    /** With the key n: the learner goes on to what comes next. */
+    NEXT,
+    /** With the key s: the learner goes on without {@link Loop#optional}. */
+    SKIP
+  }
+
+  /**
+   * @param keys the keys that were pressed; what is left at the end is for the next loop
+   */
+  public Loop(PrintedClimb climb, BlockingQueue<Character> keys) {
+    this.climb = climb;
+    this.keys = keys;
+    out = climb.out();
+  }
+
+  /**
+   * Runs until the key q, or n after a green climb, or s after a step that can be skipped.
+   *
+   * @param immediate whether a key counts without Enter
+   */
+  public End run(boolean immediate) throws IOException, InterruptedException {
+    this.immediate = immediate;
+    SaveWatch watch = new SaveWatch(climb.source()::watched);
+    SaveWatch sources = new SaveWatch(climb.source()::sources);
+    watched = watch.words();
+    try {
+      Future<?> running = begin(Optional.empty());
+      boolean announced = false;
+      while (true) {
+        boolean isEdited = sources.saved();
+        if (watch.saved()) {
+          asked = false;
+          running.cancel(true);
+          running = begin(Optional.of(watch.newestMillis()));
+          announced = false;
+        } else if (isEdited && announced) {
+          out.println(
+              Lines.wrapped(
+                  climb.source().remark().orElse("The steps run again once it is built.")));
+        }
+        if (running.isDone() && !announced) {
+          announced = true;
+          requireEnd(running);
+          if (!isGreen()) {
+            String next = climb.source().isBuiltHere() ? "Edit and save" : "Edit, save and build";
+            out.println(next + ": then the steps run again.");
+          }
+          out.println(keysLine());
+          keys.addAll(early);
+          early.clear();
+        }
+        Optional<Character> key =
+            Optional.ofNullable(keys.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS));
+        if (key.filter(pressed -> pressed == 'q').isPresent()) {
+          running.cancel(true);
+          return isGreen() ? End.PASSED : End.FAILED;
+        } else if (key.filter(pressed -> pressed == 'n').isPresent()
+            && running.isDone()
+            && !asked
+            && isGreen()
+            && climb.next().hasKey()) {
+          return End.NEXT;
+        } else if (key.filter(pressed -> pressed == 's').isPresent()
+            && running.isDone()
+            && !asked
+            && optional().isPresent()) {
+          return End.SKIP;
+        } else if (key.filter(pressed -> pressed == 'r').isPresent()) {
+          asked = false;
+          running.cancel(true);
+          running = begin(Optional.empty());
+          announced = false;
+        } else if (key.isPresent() && running.isDone()) {
+          answer(key.get());
+        } else if (key.isPresent()) {
+          early.add(key.get());
+        }
+      }
+    } finally {
+      climber.shutdownNow();
+      climber.awaitTermination(END_SECONDS, TimeUnit.SECONDS); // it may be writing a file
+    }
+  }
+
+  /** Begins a climb, after the one before. */
+  private Future<?> begin(Optional<Long> saved) {
+    long begin = System.currentTimeMillis();
+    return climber.submit(
+        () -> {
+          try {
+            climb.clear();
+            if (saved.isEmpty()) {
+              out.println(Lines.wrapped(watched));
+            }
+            last = Optional.empty();
+            last =
+                climb.run(
+                    saved.orElse(begin),
+                    saved.isPresent() ? " after the save" : "",
+                    Optional.empty());
+          } catch (IOException e) {
+            if (!Thread.currentThread()
+                .isInterrupted()) { // otherwise the next climb writes the files
+              out.println(e.getMessage());
+            }
+          }
+          return null;
+        });
+  }
+
+  /** Throws what a climb threw: a mistake of the workbench. */
+  private static void requireEnd(Future<?> climb) throws InterruptedException {
+    try {
+      climb.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the steps ended early", e.getCause());
+    }
+  }
+
+  private boolean isGreen() {
+    return last.filter(climb::isTop).isPresent();
+  }
+
+  private void answer(char key) throws IOException, InterruptedException {
+    if (asked) {
+      asked = false;
+      if (key == 'y') {
+        climb.solution().orElseThrow().diff(climb.source().watched()).forEach(out::println);
+        return;
+      }
+      out.println("Not shown.");
+      if (key == 'n') {
+        return;
+      }
+    }
+    switch (key) {
+      case 'h' -> hint();
+      case 'p' -> page();
+      case 'd' -> ask();
+      default -> out.println(keysLine());
+    }
+  }
+
+  private void hint() throws IOException {
+    Optional<StepReport> failing = failing();
+    if (failing.isEmpty()) {
+      out.println(
+          last.isEmpty()
+              ? "No hint now: no step was tried. The lines above say why."
+              : "There is no hint now: no step fails.");
+      return;
+    }
+    Hints hints = Hints.of(failing.get(), climb.source());
+    int all = hints.texts().size();
+    int next = climb.progress().shown(hints) % all; // after the last, the first again
+    String label = "hint %d of %d: ".formatted(next + 1, all);
+    out.println(new Line(label, hints.texts().get(next)).wrapped());
+    climb.progress().hinted(hints);
+  }
+
+  private void page() {
+    out.println(
+        Lines.wrapped(
+            "The result of each save is on this page: " + climb.page().toAbsolutePath().toUri()));
+    failing().map(LadderText::pageOf).map(Lines::wrapped).ifPresent(out::println);
+  }
+
+  private void ask() {
+    if (climb.solution().isEmpty()) {
+      out.println("There is nothing to compare with: our solutions are in Java.");
+      return;
+    }
+    out.println("This shows our own solution. Show it? y/n");
+    asked = true;
+  }
+
+  private Optional<StepReport> failing() {
+    return last.map(reports -> reports.get(reports.size() - 1)).filter(StepReport::stops);
+  }
+
+  /** The name of the step that fails, if it asks for more than the challenge. */
+  public Optional<String> optional() {
+    return failing().map(StepReport::step).filter(step -> step.extra().isPresent()).map(Step::id);
+  }
+
+  private String keysLine() {
+    String offered =
+        "h hint, p page, "
+            + (climb.solution().isPresent() ? "d diff with ours, " : "")
+            + (isGreen() && climb.next().hasKey() ? "n " + climb.next().words() + ", " : "")
+            + (optional().isPresent() ? "s skip this step, " : "")
+            + "r again, q quit"
+            + (immediate ? "" : "; then Enter");
+    return new Line("keys: ", offered).wrapped();
+  }
+
+  private static Thread thread(Runnable task) {
+    Thread thread = new Thread(task, "climb");
+    thread.setDaemon(true);
+    return thread;
+  }
+}

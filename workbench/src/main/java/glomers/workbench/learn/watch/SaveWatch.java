@@ -1,0 +1,88 @@
+package glomers.workbench.learn.watch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Notices saves: it looks at the times and sizes of a few files, again and again. That works on
+ * every file system, and on macOS it is faster than the JDK's watch service, which looks every two
+ * seconds. Not thread-safe.
+ */
+final class SaveWatch {
+  private static final int NAMED = 5;
+
+  private final FileList files;
+  private Map<Path, List<Long>> seen;
+
+  /** The files to look at, some of which may be new. */
+  @FunctionalInterface
+  interface FileList {
+    List<Path> list() throws IOException;
+  }
+
+  SaveWatch(FileList files) throws IOException {
+    this.files = files;
+    seen = look();
+  }
+
+  /**
+   * Whether a file was saved, added, deleted or made executable since the last call, or since the
+   * beginning.
+   */
+  boolean saved() throws IOException {
+    Map<Path, List<Long>> now = look();
+    boolean changed = !now.equals(seen);
+    seen = now;
+    return changed;
+  }
+
+  /** When the newest file was saved, in milliseconds since the epoch; 0 if there is none. */
+  long newestMillis() {
+    return seen.values().stream().mapToLong(file -> file.get(0)).max().orElse(0);
+  }
+
+  /** Says which files these are. */
+  String words() {
+    List<Path> files =
+        seen.keySet().stream().map(file -> file.toAbsolutePath().normalize()).toList();
+    Path directory =
+        files.stream()
+            .map(Path::getParent)
+            .reduce(SaveWatch::common)
+            .orElse(Path.of("").toAbsolutePath());
+    String names =
+        files.stream()
+            .limit(NAMED)
+            .map(file -> directory.relativize(file).toString())
+            .collect(Collectors.joining(", "));
+    int more = files.size() - NAMED;
+    return "watching %s%s in %s"
+        .formatted(
+            files.isEmpty() ? "nothing" : names,
+            more > 0 ? " and " + more + " more" : "",
+            directory);
+  }
+
+  /** The directory that has both. */
+  private static Path common(Path one, Path other) {
+    return other.startsWith(one) ? one : common(one.getParent(), other);
+  }
+
+  private Map<Path, List<Long>> look() throws IOException {
+    Map<Path, List<Long>> found = new LinkedHashMap<>();
+    for (Path file : files.list()) {
+      try {
+        long saved = Files.getLastModifiedTime(file).toMillis();
+        found.put(file, List.of(saved, Files.size(file), Files.isExecutable(file) ? 1L : 0L));
+      } catch (IOException e) {
+        // The editor is replacing the file: the next look sees the new one.
+      }
+    }
+    return found;
+  }
+}

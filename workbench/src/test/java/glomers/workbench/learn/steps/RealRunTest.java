@@ -1,0 +1,153 @@
+package glomers.workbench.learn.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.node.NodeProgram;
+import glomers.workbench.correct.LibraryNode;
+import glomers.workbench.correct.Scripts;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.journal.Journal;
+import glomers.workbench.learn.CrashingNode;
+import glomers.workbench.learn.MistakenNode;
+import glomers.workbench.learn.ProgramSubject;
+import glomers.workbench.learn.Subjects;
+import glomers.workbench.lines.LineProcess;
+import glomers.workbench.loop.EventLoop;
+import glomers.workbench.network.Lateness;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.run.Timeouts;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RealRunTest {
+  /** The silence is shorter than Maelstrom's ten seconds. */
+  private static final Timeouts SHORT =
+      new Timeouts(
+          TimeUnit.SECONDS.toNanos(10), TimeUnit.SECONDS.toNanos(5), TimeUnit.SECONDS.toNanos(5));
+
+  private static final StepJudge JUDGE = new StepJudge(Set.of(), Map.of());
+
+  @TempDir private Path directory;
+
+  @Test
+  @Tag("slow")
+  void a_program_that_ends_when_nobody_asks_passes_only_without_the_silence() throws Exception {
+    Scripts.assumePython();
+    List<String> command = Scripts.python("mistakes", "mistaken.py ends-in-silence");
+    Subject subject =
+        new ProgramSubject(
+            SystemUnderTest.executable(
+                "node", Path.of(command.get(0)), command.subList(1, command.size())),
+            directory,
+            SHORT,
+            List.of());
+    RealRun run = RealRun.of(Scenarios.conversation());
+    assertThat(run.start(subject, own("short")).against(JUDGE)).isEmpty();
+    assertThat(run.with(RealRun.Trait.SILENT).start(subject, own("silent")).against(JUDGE))
+        .get()
+        .extracting(Finding::kind)
+        .isEqualTo("node-died");
+  }
+
+  @Test
+  void late_deliveries_leave_the_targets_undecided_but_excuse_no_wrong_value() throws Exception {
+    Lateness late = new Lateness();
+    late.add(Scenario.seconds(1));
+    Subject slow =
+        new Observed(() -> new MistakenNode("waits a second before it sends"), List.of(), late);
+    RealRun.Ended ended = RealRun.of(Scenarios.targets(Challenge.C3D, 0)).start(slow, own("3d"));
+    assertThat(ended.doubt(Optional.empty())).isPresent();
+    Finding wrong = new Finding(FindingKind.UNEXPECTED_VALUE, "n0 showed 424242");
+    assertThat(ended.doubt(Optional.of(wrong))).isEmpty();
+  }
+
+  /** A reader of lines, one of bytes, and a program of Java. */
+  @Test
+  @Tag("slow")
+  void right_programs_read_long_lines() throws Exception {
+    Scripts.assumePython();
+    RealRun run = RealRun.of(Scenarios.atOnce()).with(RealRun.Trait.LONG_LINES);
+    List<List<String>> commands =
+        List.of(
+            Scripts.python("correct", "untyped_bodies.py"),
+            Scripts.python("correct", "spelling.py spaced"),
+            LineProcess.command(LibraryNode.class));
+    for (List<String> command : commands) {
+      Subject subject =
+          new ProgramSubject(
+              SystemUnderTest.executable(
+                  "node", Path.of(command.get(0)), command.subList(1, command.size())),
+              directory,
+              SHORT,
+              List.of());
+      assertThat(run.start(subject, own("run" + commands.indexOf(command))).against(JUDGE))
+          .as(command.toString())
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void answers_before_a_crash_do_not_show_that_the_machine_was_idle_when_a_node_started_late()
+      throws Exception {
+    RealRun run = RealRun.of(CrashScenarios.restart(0));
+    assertThat(run.start(restarted(List.of()), own("in time")).isPrompt()).isTrue();
+    Finding late = new Finding(FindingKind.NO_INIT_OK, "n0 did not answer init");
+    assertThat(run.start(restarted(List.of(late)), own("late")).isPrompt()).isFalse();
+  }
+
+  /** A program that answers at once, and what is found when it starts again. */
+  private static Subject restarted(List<Finding> findings) {
+    return new Observed(() -> new CrashingNode("none"), findings, new Lateness());
+  }
+
+  /** A simulated program, with what only a run in real time could show. */
+  private record Observed(Supplier<NodeProgram> nodes, List<Finding> findings, Lateness lateness)
+      implements Subject {
+    @Override
+    public SystemUnderTest program() {
+      return Subjects.simulated("observed", nodes).program();
+    }
+
+    @Override
+    public EventLoop loop() {
+      return EventLoop.virtual();
+    }
+
+    @Override
+    public Outcome run(Scenario scenario, Journal journal, EventLoop loop) {
+      Outcome run = Simulation.run(scenario, nodes);
+      return new Outcome(
+          run.scenario(),
+          run.history(),
+          run.workload(),
+          run.stats(),
+          run.availability(),
+          run.net(),
+          lateness,
+          run.injectedFaults(),
+          run.quiescence(),
+          findings,
+          run.exceptions(),
+          run.completed(),
+          run.schedule());
+    }
+  }
+
+  private Path own(String name) throws Exception {
+    return Files.createDirectories(directory.resolve(name));
+  }
+}

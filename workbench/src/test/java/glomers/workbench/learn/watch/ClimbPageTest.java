@@ -1,0 +1,30 @@
+package glomers.workbench.learn.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.learn.FixedSource;
+import glomers.workbench.learn.MistakenNode;
+import glomers.workbench.learn.Source;
+import glomers.workbench.learn.Subjects;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.scenario.Challenge;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClimbPageTest {
+  @TempDir private Path directory;
+
+  @Test
+  void a_long_climb_shows_how_far_it_is_and_keeps_what_the_climb_before_it_said() throws Exception {
+    Source source = new FixedSource(Subjects.simulated("mine", () -> new MistakenNode("none")));
+    ClimbPage page =
+        new ClimbPage(source, Ladder.to(Challenge.C3A), LearnProgress.in(directory), directory);
+    page.broken(List.of("mine does not compile"));
+    page.climbing(3);
+    assertThat(directory.resolve("data.js"))
+        .content()
+        .contains("\"broken\":[\"mine does not compile\"]", "\"climbing\":3");
+  }
+}

@@ -1,0 +1,39 @@
+package glomers.workbench.learn.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.learn.MistakenNode;
+import glomers.workbench.learn.Subjects;
+import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.scenario.Challenge;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class CostsTest {
+  @Test
+  void a_program_whose_test_does_not_end_has_no_costs_but_a_reason() {
+    assertThat(costs("sends on for ever, but not back").lines())
+        .singleElement()
+        .asString()
+        .startsWith("What it costs is not known, because it fails with 100 ms for each message: ")
+        .contains("goes round");
+  }
+
+  @Test
+  void a_program_that_makes_no_value_stable_has_no_costs_but_a_reason() {
+    assertThat(costs("never stores").lines())
+        .singleElement()
+        .asString()
+        .startsWith("What it costs is not known, ");
+  }
+
+  @Test
+  void a_right_program_has_figures() {
+    assertThat(costs("none").lines().get(2)).startsWith("  yours ").contains(" ms ");
+  }
+
+  private static Costs costs(String mistake) {
+    Subject subject = Subjects.simulated("mine", () -> new MistakenNode(mistake));
+    return Costs.of(subject, Challenge.C3B, Optional.empty()).orElseThrow();
+  }
+}

@@ -1,0 +1,369 @@
+package glomers.workbench.learn.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.learn.Attempt;
+import glomers.workbench.learn.LadderText;
+import glomers.workbench.learn.MistakenNode;
+import glomers.workbench.learn.Source;
+import glomers.workbench.learn.Status;
+import glomers.workbench.learn.Subjects;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.scenario.Challenge;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.Help.Ansi;
+
+/** The loop, with a file that contains the name of a mistake in place of a program. */
+class LoopTest {
+  private static final String KEYS = "q quit; then Enter\n";
+
+  @TempDir private Path directory;
+  private final Screen screen = new Screen();
+  private Path program;
+  private final BlockingQueue<Character> keys = new LinkedBlockingQueue<>();
+  private long saves;
+
+  @BeforeEach
+  void save() throws IOException {
+    program = directory.resolve("program");
+    save("never stores");
+  }
+
+  @Test
+  void a_save_makes_it_climb_again_and_the_first_failing_step_is_explained() throws Exception {
+    Loop loop = loop(Optional.empty());
+    CompletableFuture<Loop.End> end = run(loop);
+    assertThat(screen.until(KEYS))
+        .startsWith("watching program in " + directory + "\n")
+        .contains(
+            "  passes  acknowledges topology ", "  fails   stores values and reads them back ")
+        .contains("expected ", "got       value 0 is lost", "[############", "Edit and save: ")
+        .contains("2 of 5 steps, ")
+        .doesNotContain("after the save");
+    save("does not compile");
+    assertThat(screen.until(KEYS))
+        .contains("line 1: what is this?")
+        .doesNotContain("passes", "watching");
+    keys.add('h');
+    assertThat(screen.until("\n")).startsWith("No hint now: no step was tried.");
+    save("none");
+    assertThat(screen.until(KEYS))
+        .contains(
+            "5 of 5 steps, ",
+            " s after the save\n",
+            "All steps pass. Attempts so far: 3.\n"
+                + "Look for races.\n"
+                + "What comes next:\n"
+                + "  ./glomers new 3b\n");
+    keys.add('q');
+    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
+  }
+
+  @Test
+  void processes_that_survive_crashes_are_told_that_a_missing_fsync_does_not_show()
+      throws Exception {
+    save("none");
+    List<Step> steps =
+        Ladder.ofProcesses(Challenge.CRASH).steps().stream()
+            .filter(step -> step.check().isForProcesses())
+            .limit(1)
+            .toList();
+    CompletableFuture<Loop.End> end =
+        run(loop(new NamedMistake(program), Optional.empty(), new Ladder(Challenge.CRASH, steps)));
+    assertThat(screen.until(KEYS))
+        .containsSubsequence("All steps pass.", "These steps can't see a missing fsync: ");
+    keys.add('q');
+    end.get(1, TimeUnit.MINUTES);
+  }
+
+  @Test
+  void a_save_that_is_not_built_is_not_ignored() throws Exception {
+    Path code = Files.writeString(directory.resolve("main.go"), "package main\n");
+    CompletableFuture<Loop.End> end =
+        run(loop(new NamedMistake(program, List.of(code)), Optional.empty()));
+    assertThat(screen.until(KEYS)).contains("Edit, save and build: then");
+    Files.writeString(code, "package main // edited\n");
+    assertThat(screen.until("build it again.\n")).startsWith("It is older than main.go: ");
+    save("none");
+    assertThat(screen.until(KEYS)).contains("All steps pass.");
+    keys.add('q');
+    end.get(1, TimeUnit.MINUTES);
+  }
+
+  @Test
+  void hints_come_one_at_a_time_and_are_remembered() throws Exception {
+    CompletableFuture<Loop.End> before = run(loop(Optional.empty()));
+    screen.until(KEYS);
+    keys.add('h');
+    assertThat(screen.until("\n")).startsWith("hint 1 of 4: ");
+    keys.add('r');
+    screen.until(KEYS);
+    keys.add('q');
+    before.get(1, TimeUnit.MINUTES);
+    Loop later = loop(Optional.empty());
+    CompletableFuture<Loop.End> end = run(later);
+    screen.until(KEYS);
+    keys.add('h');
+    assertThat(screen.until("hint 2 of 4: ")).doesNotContain("hint 1 of 4: ");
+    keys.add('h');
+    keys.add('h');
+    keys.add('h');
+    assertThat(screen.until("hint 1 of 4: ")).contains("hint 3 of 4: ", "hint 4 of 4: ");
+    keys.add('p');
+    assertThat(screen.until("counterexample.html\n")).contains("file:///");
+    keys.add('q');
+    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.FAILED);
+  }
+
+  @Test
+  void the_solution_is_shown_only_after_a_question() throws Exception {
+    Path solution = Files.writeString(directory.resolve("solution"), "implements NodeProgram 3a\n");
+    Loop loop = loop(Optional.of(new Solution(solution)));
+    CompletableFuture<Loop.End> end = run(loop);
+    screen.until(KEYS);
+    keys.add('d');
+    keys.add('n');
+    assertThat(screen.until("Not shown.\n")).contains("Show it? y/n").doesNotContain("3a\n+");
+    Files.writeString(program, "implements NodeProgram\n");
+    screen.until(KEYS);
+    keys.add('d');
+    keys.add('y');
+    assertThat(screen.until("+implements NodeProgram 3a\n")).contains("-implements NodeProgram\n");
+    keys.add('q');
+    end.get(1, TimeUnit.MINUTES);
+  }
+
+  @Test
+  void a_save_or_another_key_answers_the_question_too() throws Exception {
+    Path solution = Files.writeString(directory.resolve("solution"), "implements NodeProgram 3a\n");
+    Loop loop = loop(Optional.of(new Solution(solution)));
+    CompletableFuture<Loop.End> end = run(loop);
+    screen.until(KEYS);
+    keys.add('d');
+    screen.until("Show it? y/n");
+    save("none");
+    screen.until(KEYS);
+    keys.add('y');
+    assertThat(screen.until(KEYS)).doesNotContain("NodeProgram");
+    keys.add('d');
+    screen.until("Show it? y/n");
+    keys.add('p');
+    assertThat(screen.until("The result of each save is")).contains("Not shown.\n");
+    keys.add('d');
+    assertThat(screen.until("Show it? y/n")).as("nothing failed").doesNotContain("no page");
+    keys.add('q');
+    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
+  }
+
+  @Test
+  void a_key_goes_on_when_all_steps_pass() throws Exception {
+    Loop loop = loop(Optional.empty());
+    CompletableFuture<Loop.End> end = run(loop);
+    assertThat(screen.until(KEYS)).doesNotContain("next: 3b");
+    keys.add('n');
+    screen.until(KEYS); // it only says which keys there are
+    save("none");
+    assertThat(screen.until(KEYS)).contains(", n next: 3b, ");
+    keys.add('n');
+    keys.add('h');
+    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.NEXT);
+    assertThat(keys).as("the next loop's").containsExactly('h');
+  }
+
+  @Test
+  void a_key_skips_a_step_that_asks_for_more_than_the_challenge() throws Exception {
+    save("answers a client only once for each value");
+    Ladder ladder = Ladder.to(Challenge.C3B);
+    Loop loop = loop(new NamedMistake(program), Optional.empty(), ladder);
+    CompletableFuture<Loop.End> end = run(loop);
+    assertThat(screen.until(KEYS))
+        .contains(
+            "fails   shows each value once",
+            "          If the other steps pass, Maelstrom would pass this program in challenge 3b, because its network"
+                + " copies no messages",
+            "to skip it: press s, or use --skip duplicates\n",
+            ", s skip this step, ");
+    keys.add('s');
+    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.SKIP);
+    assertThat(loop.optional()).contains("duplicates");
+    Loop next =
+        loop(new NamedMistake(program), Optional.empty(), ladder.skipping(List.of("duplicates")));
+    CompletableFuture<Loop.End> nextEnd = run(next);
+    assertThat(screen.until(KEYS))
+        .contains(
+            "skips   shows each value once\n", "8 of 9 steps, 1 skipped, ", "All other steps pass.")
+        .doesNotContain("s skip this step");
+    keys.add('q');
+    nextEnd.get(1, TimeUnit.MINUTES);
+  }
+
+  @Test
+  void no_key_skips_what_the_challenge_asks_for() throws Exception {
+    CompletableFuture<Loop.End> end = run(loop(Optional.empty()));
+    assertThat(screen.until(KEYS)).contains("fails   stores").doesNotContain("skip");
+    keys.add('s');
+    screen.until(KEYS); // it only says which keys there are
+    keys.add('q');
+    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.FAILED);
+  }
+
+  @Test
+  void a_mistake_of_the_workbench_ends_the_loop_and_is_not_hidden() {
+    Source broken =
+        new Source() {
+          @Override
+          public String name() {
+            return "mine";
+          }
+
+          @Override
+          public Attempt attempt() {
+            throw new NoClassDefFoundError("org/w3c/dom/Node");
+          }
+
+          @Override
+          public List<Path> watched() {
+            return List.of();
+          }
+        };
+    assertThat(run(loop(broken, Optional.empty())))
+        .failsWithin(1, TimeUnit.MINUTES)
+        .withThrowableThat()
+        .withStackTraceContaining("org/w3c/dom/Node");
+  }
+
+  @Test
+  void a_key_that_is_pressed_during_a_climb_counts_after_it() throws Exception {
+    Loop loop = loop(Optional.empty());
+    keys.add('h');
+    CompletableFuture<Loop.End> end = run(loop);
+    assertThat(screen.until("hint 1 of 4: ")).contains(KEYS);
+    keys.add('q');
+    end.get(1, TimeUnit.MINUTES); // until then, it writes to the directory
+  }
+
+  private Loop loop(Optional<Solution> solution) {
+    return loop(new NamedMistake(program), solution);
+  }
+
+  private Loop loop(Source source, Optional<Solution> solution) {
+    return loop(source, solution, Ladder.to(Challenge.C3A));
+  }
+
+  private Loop loop(Source source, Optional<Solution> solution, Ladder ladder) {
+    PrintedClimb climb =
+        new PrintedClimb(
+            source,
+            ladder,
+            directory.resolve("learn"),
+            new LadderText(ladder, Ansi.OFF),
+            new Next("next: 3b", List.of("./glomers new 3b")),
+            solution,
+            new PrintStream(screen, true, StandardCharsets.UTF_8));
+    return new Loop(climb, keys);
+  }
+
+  private static CompletableFuture<Loop.End> run(Loop loop) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return loop.run(false);
+          } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        });
+  }
+
+  /** Saves a program, later than the one before, even if the clock of the file system is coarse. */
+  private void save(String mistake) throws IOException {
+    Files.writeString(program, mistake);
+    Files.setLastModifiedTime(program, FileTime.fromMillis(++saves * 1000));
+  }
+
+  /** A program with the mistake that a file names. */
+  private record NamedMistake(Path path, List<Path> sources) implements Source {
+    NamedMistake(Path path) {
+      this(path, List.of(path));
+    }
+
+    @Override
+    public Optional<String> remark() {
+      return sources.contains(path)
+          ? Optional.empty()
+          : Optional.of("It is older than main.go: build it again.");
+    }
+
+    @Override
+    public Optional<Path> file() {
+      return Optional.of(path);
+    }
+
+    @Override
+    public String name() {
+      return "mine";
+    }
+
+    @Override
+    public Attempt attempt() throws IOException {
+      String mistake = Files.readString(path);
+      return mistake.equals("does not compile")
+          ? new Attempt.Broken(Status.DOES_NOT_COMPILE, List.of("line 1: what is this?"))
+          : new Attempt.Ready(Subjects.simulated("mine", () -> new MistakenNode(mistake)));
+    }
+
+    @Override
+    public Optional<String> raceAdvice() {
+      return Optional.of("Look for races.");
+    }
+
+    @Override
+    public List<Path> watched() {
+      return List.of(path);
+    }
+  }
+
+  /** What is printed, for a test that waits for some text. */
+  private static final class Screen extends OutputStream {
+    private static final long MOST_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    @Override
+    public synchronized void write(int next) {
+      printed.write(next);
+      notifyAll();
+    }
+
+    /** Waits until a text is printed. Returns all that was printed since the last call. */
+    synchronized String until(String text) throws InterruptedException, TimeoutException {
+      long begin = System.nanoTime();
+      while (!printed.toString(StandardCharsets.UTF_8).contains(text)) {
+        if (System.nanoTime() - begin > MOST_NANOS) {
+          throw new TimeoutException("no '" + text + "' in " + printed);
+        }
+        wait(1000);
+      }
+      String all = printed.toString(StandardCharsets.UTF_8);
+      printed.reset();
+      return all;
+    }
+  }
+}

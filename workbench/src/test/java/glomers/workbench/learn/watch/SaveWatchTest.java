@@ -1,0 +1,52 @@
+package glomers.workbench.learn.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.learn.FixedSource;
+import glomers.workbench.learn.ProgramSubject;
+import glomers.workbench.learn.Source;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Timeouts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SaveWatchTest {
+  @TempDir private Path directory;
+
+  @Test
+  void the_files_are_named_by_their_directory_and_many_are_counted() throws Exception {
+    Path main = Files.writeString(directory.resolve("main.py"), "#!/usr/bin/env python3\n");
+    assertThat(words(main)).isEqualTo("watching main.py in " + directory);
+    Files.createDirectories(directory.resolve("more"));
+    for (String name : new String[] {"a", "b", "c", "d", "e", "f"}) {
+      Files.writeString(directory.resolve("more/" + name + ".py"), "");
+    }
+    assertThat(words(main))
+        .isEqualTo(
+            "watching main.py, more/a.py, more/b.py, more/c.py, more/d.py and 2 more in "
+                + directory);
+  }
+
+  @Test
+  void to_make_a_file_executable_is_to_save_it() throws Exception {
+    Path main = Files.writeString(directory.resolve("main.py"), "#!/usr/bin/env python3");
+    SaveWatch watch = watch(main);
+    assertThat(watch.saved()).isFalse();
+    assertThat(main.toFile().setExecutable(true)).isTrue();
+    assertThat(watch.saved()).isTrue();
+  }
+
+  private String words(Path program) throws Exception {
+    return watch(program).words();
+  }
+
+  private SaveWatch watch(Path program) throws Exception {
+    SystemUnderTest system = SystemUnderTest.executable("node", program, List.of());
+    Source source =
+        new FixedSource(new ProgramSubject(system, directory, Timeouts.MAELSTROM, List.of()));
+    return new SaveWatch(source::watched);
+  }
+}
