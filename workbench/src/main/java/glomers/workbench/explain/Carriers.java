@@ -42,12 +42,9 @@ final class Carriers {
     while (messages.next()) {
       Transmission message = messages.message();
       rejectedAny |=
-          messages.rejectUnless(number -> possession.has(message.src(), number, message.sent()));
-      if (message.isDelivered()) {
-        for (long value : messages.values()) {
-          possession.received(message.dest(), value, message.arrived());
-        }
-      }
+          messages.rejectUnless(
+              number -> possession.mayKnow(message.src(), number, message.sent()));
+      possession.learn(message, messages.values());
     }
     return rejectedAny;
   }

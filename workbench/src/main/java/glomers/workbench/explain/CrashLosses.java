@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the nodes that had a value, crashed, and came back without it. Not thread-safe. */
+/** Explains how nodes had a value, crashed, and came back without it. Not thread-safe. */
 final class CrashLosses {
   private static final int MOST_LINES = 5;
 
@@ -34,44 +34,22 @@ final class CrashLosses {
     this.crashes = crashes;
   }
 
-  /** Whether a crash took the value from a node that did not have it in time. */
-  boolean isOf(String node) {
-    return of(node).isPresent();
-  }
-
-  /** The first crash after the last time at which the records show that the node had the value. */
-  private Optional<InjectedFault> of(String node) {
-    long last =
-        Stream.of(
-                calls.broadcastsOf(question.value()).stream()
-                    .filter(broadcast -> broadcast.node().equals(node))
-                    .mapToLong(broadcast -> broadcast.begin().time()),
-                calls.readsOf(node).stream()
-                    .filter(read -> read.shows(question.value()))
-                    .mapToLong(read -> read.begin().time()),
-                dissemination.lastArrival(node).stream())
-            .flatMapToLong(times -> times)
-            .filter(time -> time < question.before())
-            .max()
-            .orElse(Possession.NEVER);
-    return crashes.firstSince(node, last).filter(crash -> crash.begin() < question.before());
-  }
-
   /**
    * What the crashes took from some nodes, and who sent it to them again.
    *
-   * @param nodes those of which {@link #isOf} is true
+   * @param nodes nodes from which a crash took the value
    * @param all all nodes of the cluster
    * @param unseen whether values also come in ways that the messages do not show
    */
   List<Fact> facts(List<String> nodes, List<String> all, boolean unseen) {
     Map<InjectedFault, List<String>> byCrash = new LinkedHashMap<>();
     nodes.stream()
-        .sorted(Comparator.comparingLong(node -> of(node).orElseThrow().begin()))
+        .sorted(Comparator.comparingLong(node -> dissemination.takenBy(node).orElseThrow().begin()))
         .forEach(
             node ->
                 byCrash
-                    .computeIfAbsent(of(node).orElseThrow(), crash -> new ArrayList<>())
+                    .computeIfAbsent(
+                        dissemination.takenBy(node).orElseThrow(), crash -> new ArrayList<>())
                     .add(node));
     List<Fact> facts = new ArrayList<>();
     byCrash.forEach(
@@ -86,11 +64,16 @@ final class CrashLosses {
           crashed.stream().flatMap(node -> unsynced(crash, node).stream()).forEach(facts::add);
           List<String> others = all.stream().filter(node -> !crashed.contains(node)).toList();
           List<String> holders =
-              others.stream().filter(node -> dissemination.hadAt(node) <= crash.begin()).toList();
-          if (!unseen) {
-            holders(holders, crash, !others.isEmpty()).ifPresent(facts::add);
+              others.stream().filter(node -> dissemination.holds(node, crash.begin())).toList();
+          // A node that had it before a crash of its own may have it on its disk.
+          boolean nobody =
+              others.stream().allMatch(node -> dissemination.hadAt(node) > crash.begin());
+          if (!unseen && !holders.isEmpty()) {
+            facts.add(Fact.of(names(holders) + " had it then."));
+          } else if (!unseen && nobody && !others.isEmpty()) {
+            facts.add(Fact.of("No other node had it then."));
           }
-          facts.addAll(sentAgain(crash, crashed, unseen || holders.isEmpty()));
+          facts.addAll(sentAgain(crash, crashed, unseen || nobody));
         });
     return facts;
   }
@@ -140,23 +123,6 @@ final class CrashLosses {
                     .formatted(node, Phrases.some(lines, MOST_LINES))));
   }
 
-  /** Who had the value at a crash. A node that had crashed before may have lost it by then. */
-  private Optional<Fact> holders(List<String> got, InjectedFault crash, boolean hasOthers) {
-    if (got.isEmpty()) {
-      return hasOthers ? Optional.of(Fact.of("No other node had it then.")) : Optional.empty();
-    }
-    List<String> sure =
-        got.stream()
-            .filter(
-                node ->
-                    crashes
-                        .firstSince(node, dissemination.hadAt(node))
-                        .filter(own -> own.begin() <= crash.begin())
-                        .isEmpty())
-            .toList();
-    return sure.isEmpty() ? Optional.empty() : Optional.of(Fact.of(names(sure) + " had it then."));
-  }
-
   private static String sentence(InjectedFault crash, List<String> nodes) {
     // Only the first node of the fault was in a handler.
     String first = crash.fault().crashed().get(0);
@@ -197,7 +163,7 @@ final class CrashLosses {
    * {@link #facts} has it.
    */
   Optional<Fact> since(String node, long time) {
-    return isOf(node)
+    return dissemination.takenBy(node).isPresent()
         ? Optional.empty()
         : crashes
             .afterSending(node, time)

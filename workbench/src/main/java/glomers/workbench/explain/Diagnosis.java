@@ -14,8 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -41,7 +39,7 @@ final class Diagnosis {
   private final CrashLosses crashLosses;
   private final Set<String> suspects = new LinkedHashSet<>(); // had it, and did not pass it on
   private final List<Fact> facts = new ArrayList<>();
-  private final SortedSet<String> advice = new TreeSet<>();
+  private final Set<Advice> advice = new LinkedHashSet<>();
 
   /**
    * @param unseen whether nodes may have got the value in ways that the messages do not show. If
@@ -64,7 +62,8 @@ final class Diagnosis {
 
   /** Why these nodes did not have the value. */
   List<Fact> whyMissing(List<String> lacking) {
-    List<String> crashed = lacking.stream().filter(crashLosses::isOf).toList();
+    List<String> crashed =
+        lacking.stream().filter(node -> dissemination.takenBy(node).isPresent()).toList();
     facts.addAll(crashLosses.facts(crashed, outcome.scenario().nodeIds(), unseen));
     lacking.stream()
         .filter(node -> dissemination.had(node) && !crashed.contains(node))
@@ -79,7 +78,10 @@ final class Diagnosis {
       reportNotSent(untried, new LinkedHashSet<>(tried));
     }
     List<String> thrown = SuspectedExceptions.among(outcome.exceptions(), suspects, question);
-    (thrown.isEmpty() ? advice : thrown).forEach(this::say);
+    (thrown.isEmpty()
+            ? advice.stream().sorted(Comparator.comparing(Advice::kind)).map(Advice::text).toList()
+            : thrown)
+        .forEach(this::say);
     return facts;
   }
 

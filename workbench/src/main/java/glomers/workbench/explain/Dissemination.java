@@ -2,6 +2,7 @@ package glomers.workbench.explain;
 
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
+import glomers.workbench.network.InjectedFault;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -33,7 +33,6 @@ final class Dissemination {
       new LinkedHashMap<>(); // likewise, to nodes that got it in time
 
   private final Map<String, Transmission> lastTo = new LinkedHashMap<>(); // by receiver
-  private final Map<String, Long> lastArrival = new LinkedHashMap<>(); // likewise
   private final Map<String, Map<String, Transmission>> lastLost =
       new LinkedHashMap<>(); // by sender and receiver
 
@@ -91,7 +90,7 @@ final class Dissemination {
 
   /** Whether a node had the value in time. */
   boolean had(String node) {
-    return possession.has(node, question.value(), question.before() - 1);
+    return hadAt(node) < question.before();
   }
 
   /** When a node first had the value. */
@@ -99,10 +98,14 @@ final class Dissemination {
     return possession.had(node, question.value());
   }
 
-  /** When a message last brought the value to a node in time; empty if none did. */
-  OptionalLong lastArrival(String node) {
-    Long last = lastArrival.get(node);
-    return last == null ? OptionalLong.empty() : OptionalLong.of(last);
+  /** Whether a node had the value at a time. */
+  boolean holds(String node, long time) {
+    return possession.holds(node, question.value(), time);
+  }
+
+  /** The crash that took the value from a node that did not have it again in time. */
+  Optional<InjectedFault> takenBy(String node) {
+    return possession.takenBy(node, question.value(), question.before());
   }
 
   /** The last message with the value that was sent to a node in time. */
@@ -204,9 +207,6 @@ final class Dissemination {
           transmission.dest(),
           transmission,
           (last, next) -> next.sent() < last.sent() ? last : next);
-    }
-    if (transmission.isDelivered() && transmission.arrived() < question.before()) {
-      lastArrival.merge(transmission.dest(), transmission.arrived(), Math::max);
     }
     if (transmission.isDelivered()) {
       firstTo.putIfAbsent(transmission.dest(), transmission);

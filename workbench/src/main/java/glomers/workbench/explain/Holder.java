@@ -20,7 +20,7 @@ final class Holder {
   private final Optional<Transmission> first;
   private final List<ClientCall> reads;
   private final List<Fact> facts = new ArrayList<>();
-  private final List<String> advice = new ArrayList<>();
+  private final List<Advice> advice = new ArrayList<>();
 
   /**
    * @param first the message that brought it the value, if one did
@@ -52,7 +52,7 @@ final class Holder {
     return facts;
   }
 
-  List<String> advice() {
+  List<Advice> advice() {
     return advice;
   }
 

@@ -1,76 +1,162 @@
 package glomers.workbench.explain;
 
 import glomers.workbench.history.Operation;
+import glomers.workbench.history.ReadLog;
+import glomers.workbench.journal.Transmission;
+import glomers.workbench.network.Crashes;
+import glomers.workbench.network.InjectedFault;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.Optional;
 
 /**
- * Which node had which value, and when, according to the records: a client asked it to broadcast
- * the value, or a message brought it, or a read showed it. Takes two longs for each node and value.
- * Not thread-safe.
+ * From when to when each node had each value, according to the records. A node has a value from the
+ * first broadcast, message or read that shows it, until the node crashes. Not thread-safe.
  */
 public final class Possession {
   /** The time of an event that never happened. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  private final Map<String, Integer> nodes = new LinkedHashMap<>();
-  private final Map<Long, Integer> values = new LinkedHashMap<>();
   private final Calls calls;
-  private final long[][] received; // from a client or a message
-  private final long[][] shown; // in a read
+  private final Map<Long, Integer> columns = new LinkedHashMap<>(); // by value
+  private final Map<String, List<Life>> lives = new LinkedHashMap<>(); // by node, in order
+  private final Map<String, long[]> received = new LinkedHashMap<>(); // by node and column
 
-  Possession(List<String> nodeIds, Calls calls) {
-    this.calls = calls;
-    nodeIds.forEach(node -> nodes.put(node, nodes.size()));
-    calls.all().stream()
-        .map(ClientCall::begin)
-        .filter(Operation::isBroadcast)
-        .forEach(begin -> values.putIfAbsent(begin.broadcastValue(), values.size()));
-    received = new long[nodes.size()][values.size()];
-    shown = new long[nodes.size()][values.size()];
-    Arrays.stream(shown).forEach(times -> Arrays.fill(times, NEVER));
-    nodeIds.forEach(this::learnFromReads);
-    forgetMessages();
-  }
+  /**
+   * An interval in which a node had a value.
+   *
+   * @param until the time of the crash that ended it, or {@link #NEVER}
+   */
+  public record Holding(long from, long until) {}
 
-  /** Forgets the values from messages, and keeps those from clients' broadcasts and reads. */
-  void forgetMessages() {
-    Arrays.stream(received).forEach(times -> Arrays.fill(times, NEVER));
-    calls.all().stream()
-        .filter(call -> call.begin().isBroadcast())
-        .forEach(call -> received(call.node(), call.begin().broadcastValue(), call.begin().time()));
-  }
+  /** The time from a start of a node to its next crash. */
+  private final class Life {
+    final long begin;
+    final Optional<InjectedFault> crash;
+    final long end;
+    final long[] since = new long[columns.size()];
 
-  /** Records that a node got a value, from a message or a client's broadcast. */
-  void received(String node, long value, long time) {
-    Integer column = values.get(value);
-    if (column != null) {
-      long[] times = received[nodes.get(node)];
-      times[column] = Math.min(times[column], time);
+    Life(long begin, Optional<InjectedFault> crash) {
+      this.begin = begin;
+      this.crash = crash;
+      end = crash.map(InjectedFault::begin).orElse(NEVER);
+    }
+
+    boolean isRestart() {
+      return begin != Long.MIN_VALUE;
+    }
+
+    long since(long value) {
+      Integer column = columns.get(value);
+      return column == null ? NEVER : since[column];
     }
   }
 
-  /** When a node first got a value from a message or a client's broadcast. */
+  Possession(List<String> nodes, Calls calls, Crashes crashes) {
+    this.calls = calls;
+    calls.all().stream()
+        .map(ClientCall::begin)
+        .filter(Operation::isBroadcast)
+        .forEach(begin -> columns.putIfAbsent(begin.broadcastValue(), columns.size()));
+    for (String node : nodes) {
+      List<Life> own = new ArrayList<>();
+      long begin = Long.MIN_VALUE;
+      for (InjectedFault crash : crashes.of(node)) {
+        own.add(new Life(begin, Optional.of(crash)));
+        begin = crash.end().orElse(NEVER);
+      }
+      own.add(new Life(begin, Optional.empty()));
+      lives.put(node, own);
+      received.put(node, new long[columns.size()]);
+    }
+    forgetMessages();
+  }
+
+  /** Keeps only what the clients' broadcasts and reads show. */
+  void forgetMessages() {
+    received.values().forEach(times -> Arrays.fill(times, NEVER));
+    lives.values().forEach(own -> own.forEach(life -> Arrays.fill(life.since, NEVER)));
+    lives.keySet().forEach(this::learnFromReads);
+    for (ClientCall call : calls.all()) {
+      if (call.begin().isBroadcast()) {
+        long value = call.begin().broadcastValue();
+        long time = call.begin().time();
+        lower(received.get(call.node()), value, time);
+        // A node that is starting again may miss a request, and then does not acknowledge it.
+        lifeAt(call.node(), time)
+            .filter(life -> call.worked() || !life.isRestart())
+            .ifPresent(life -> lower(life.since, value, time));
+      }
+    }
+  }
+
+  /** Records a message that carried some values. */
+  void learn(Transmission message, long[] values) {
+    // Only what it sends shows that a node got a value back from its disk.
+    Life sender = lifeAt(message.src(), message.sent()).filter(Life::isRestart).orElse(null);
+    Life receiver =
+        message.isDelivered() ? lifeAt(message.dest(), message.arrived()).orElse(null) : null;
+    for (long value : values) {
+      if (sender != null) {
+        lower(sender.since, value, message.sent());
+      }
+      if (receiver != null) {
+        lower(receiver.since, value, message.arrived());
+      }
+      if (message.isDelivered()) {
+        lower(received.get(message.dest()), value, message.arrived());
+      }
+    }
+  }
+
+  /** When a node had a value, in order; empty if it never had it for any length of time. */
+  public List<Holding> of(String node, long value) {
+    return lives.get(node).stream()
+        .filter(life -> life.since(value) < life.end)
+        .map(life -> new Holding(life.since(value), life.end))
+        .toList();
+  }
+
+  /** When a node first had a value. */
+  long had(String node, long value) {
+    for (Life life : lives.get(node)) {
+      long since = life.since(value);
+      if (since != NEVER) {
+        return since;
+      }
+    }
+    return NEVER;
+  }
+
+  /** Whether a node had a value at a time, and did not crash at that moment. */
+  boolean holds(String node, long value, long time) {
+    return of(node, value).stream().anyMatch(held -> held.from <= time && time < held.until);
+  }
+
+  /** The crash that took a value from a node, if the node did not have it again before a time. */
+  Optional<InjectedFault> takenBy(String node, long value, long before) {
+    return lives.get(node).stream()
+        .filter(life -> life.since(value) < before)
+        .reduce((earlier, last) -> last)
+        .filter(life -> life.end < before)
+        .flatMap(life -> life.crash);
+  }
+
+  /**
+   * When a message or a client's broadcast first brought a value to a node, even if it was down.
+   */
   long received(String node, long value) {
-    Integer column = values.get(value);
-    return column == null ? NEVER : received[nodes.get(node)][column];
+    Integer column = columns.get(value);
+    return column == null ? NEVER : received.get(node)[column];
   }
 
-  /** Whether the records show that a node had a value at a time. */
-  boolean has(String node, long value, long time) {
-    return had(node, value) <= time;
-  }
-
-  /** The earliest time at which the records show that a node had a value. */
-  public long had(String node, long value) {
-    Integer column = values.get(value);
-    return column == null
-        ? NEVER
-        : Math.min(received[nodes.get(node)][column], shown[nodes.get(node)][column]);
+  /** Whether a node can have known a value at a time. */
+  boolean mayKnow(String node, long value, long time) {
+    return received(node, value) <= time || had(node, value) <= time;
   }
 
   /**
@@ -79,45 +165,67 @@ public final class Possession {
    * by the program, such as the zeros of a list that was created with a length.
    */
   public boolean hasUnseenArrivals() {
-    long unseen = values.keySet().stream().filter(this::cameUnseen).limit(2).count();
-    return unseen > 1 || (unseen == 1 && values.keySet().stream().noneMatch(this::cameInMessage));
+    long unseen = columns.keySet().stream().filter(this::cameUnseen).limit(2).count();
+    return unseen > 1 || (unseen == 1 && columns.keySet().stream().noneMatch(this::cameInMessage));
   }
 
   /** Whether a node showed a value before any recorded message or broadcast brought it. */
   boolean cameUnseen(long value) {
-    int column = values.get(value);
-    return IntStream.range(0, nodes.size())
-        .anyMatch(node -> shown[node][column] < received[node][column]);
+    return lives.keySet().stream().anyMatch(node -> had(node, value) < received(node, value));
   }
 
   /** Whether a message brought a value to a node that no client had asked to broadcast it. */
   private boolean cameInMessage(long value) {
-    return nodes.keySet().stream()
+    return lives.keySet().stream()
         .filter(node -> received(node, value) != NEVER)
         .anyMatch(
             node -> calls.broadcastsOf(value).stream().noneMatch(call -> call.node().equals(node)));
   }
 
-  /**
-   * The values that a read is the first to show come in the log after all values of earlier reads.
-   * So one pass over the log finds the first read of each value.
-   */
+  /** Each read shows a prefix of its log, so only the values after the last prefix are new. */
   private void learnFromReads(String node) {
-    long[] times = shown[nodes.get(node)];
-    List<Operation> ends =
+    List<ClientCall> reads =
         calls.readsOf(node).stream()
             .filter(ClientCall::isReadThatWorked)
-            .map(read -> read.end().orElseThrow())
-            .sorted(Comparator.comparingLong(Operation::index))
+            .sorted(Comparator.comparingLong(read -> read.end().orElseThrow().index()))
             .toList();
-    int known = 0; // all logs of a node have a value at the same position
-    for (Operation end : ends) {
+    ReadLog log = null;
+    Life last = null;
+    int known = 0;
+    for (ClientCall read : reads) {
+      Operation end = read.end().orElseThrow();
+      Life life = lifeAt(node, read.begin().time()).orElse(null);
+      if (life == null || end.time() > life.end) {
+        continue; // which life of the node replied is not known
+      }
+      // Before a restart, the values that a log misses were in an earlier read.
+      if (life != last || (life.isRestart() && end.reading().log() != log)) {
+        known = 0;
+      }
+      last = life;
+      log = end.reading().log();
       for (; known < end.reading().end(); known++) {
-        Integer column = values.get(end.reading().log().valueAt(known));
-        if (column != null) {
-          times[column] = Math.min(times[column], end.time());
+        if (log.has(known)) {
+          lower(life.since, log.valueAt(known), end.time());
         }
       }
+    }
+  }
+
+  /** Empty if the node was down. */
+  private Optional<Life> lifeAt(String node, long time) {
+    List<Life> own = lives.get(node);
+    int last = own.size() - 1;
+    while (own.get(last).begin > time) {
+      last--;
+    }
+    return time <= own.get(last).end ? Optional.of(own.get(last)) : Optional.empty();
+  }
+
+  private void lower(long[] times, long value, long time) {
+    Integer column = columns.get(value);
+    if (column != null) {
+      times[column] = Math.min(times[column], time);
     }
   }
 }

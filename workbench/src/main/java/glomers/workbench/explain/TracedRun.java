@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param calls the operations of clients
  * @param messages the messages between nodes
  * @param possession which node had which value, and when
- * @param crashes what took values from nodes: {@link Holdings}
+ * @param crashes what took values from nodes
  */
 public record TracedRun(
     List<String> nodes,
@@ -25,8 +25,8 @@ public record TracedRun(
     Possession possession,
     Crashes crashes) {
   /**
-   * Limit on nodes times values. Above it, messages are not followed, because that would take too
-   * much memory.
+   * Limit on starts of nodes times values. Above it, messages are not followed, because that would
+   * take too much memory.
    */
   private static final long MAX_POSSESSIONS = 5_000_000;
 
@@ -58,14 +58,15 @@ public record TracedRun(
   public static Optional<TracedRun> of(Outcome outcome, Path journal, long most)
       throws IOException {
     List<String> nodes = outcome.scenario().nodeIds();
-    if ((long) nodes.size() * outcome.workload().attempts() > MAX_POSSESSIONS) {
+    Crashes crashes = new Crashes(outcome.injectedFaults());
+    long starts = nodes.stream().mapToLong(node -> 1 + crashes.of(node).size()).sum();
+    if (starts * outcome.workload().attempts() > MAX_POSSESSIONS) {
       return Optional.empty();
     }
     Calls calls = Calls.of(outcome.history(), outcome.failures());
     MessageColumns messages = new MessageColumns(journal, new LinkedHashSet<>(nodes), most);
-    Possession possession = new Possession(nodes, calls);
+    Possession possession = new Possession(nodes, calls, crashes);
     Carriers.find(messages, possession);
-    Crashes crashes = new Crashes(outcome.injectedFaults());
     return Optional.of(new TracedRun(nodes, calls, messages, possession, crashes));
   }
 }

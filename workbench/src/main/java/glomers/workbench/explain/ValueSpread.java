@@ -1,6 +1,6 @@
 package glomers.workbench.explain;
 
-import glomers.workbench.explain.Holdings.Holding;
+import glomers.workbench.explain.Possession.Holding;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import glomers.workbench.journal.MessageColumns;
@@ -104,11 +104,10 @@ public record ValueSpread(
         outcome.injectedFaults());
   }
 
-  private static Map<String, List<Holding>> held(TracedRun traced, long value) throws IOException {
-    Holdings holdings = Holdings.of(traced, List.of(value));
+  private static Map<String, List<Holding>> held(TracedRun traced, long value) {
     Map<String, List<Holding>> held = new LinkedHashMap<>();
     for (String node : traced.nodes()) {
-      List<Holding> own = holdings.of(node, value);
+      List<Holding> own = traced.possession().of(node, value);
       if (!own.isEmpty()) {
         held.put(node, own);
       }

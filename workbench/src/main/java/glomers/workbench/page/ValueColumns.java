@@ -2,9 +2,8 @@ package glomers.workbench.page;
 
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.SetFull.ValueFate;
-import glomers.workbench.explain.Holdings;
-import glomers.workbench.explain.Holdings.Holding;
 import glomers.workbench.explain.Possession;
+import glomers.workbench.explain.Possession.Holding;
 import glomers.workbench.explain.TracedRun;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Column;
@@ -75,12 +74,11 @@ final class ValueColumns {
     map.put("known", fates.stream().map(fate -> RunData.micros(fate.known())).toList());
     map.put("latency", fates.stream().map(fate -> fate.latencyMillis().orElse(-1)).toList());
     if (run.isPresent()) {
-      Holdings holdings = Holdings.of(run.get(), fates.stream().map(ValueFate::value).toList());
       List<List<Long>> had = new ArrayList<>();
       Map<Integer, List<List<long[]>>> held = new LinkedHashMap<>();
       for (String node : nodes) {
         List<List<Holding>> own =
-            fates.stream().map(fate -> holdings.of(node, fate.value())).toList();
+            fates.stream().map(fate -> run.get().possession().of(node, fate.value())).toList();
         if (!run.get().crashes().of(node).isEmpty()) {
           held.put(had.size(), own.stream().map(ValueColumns::times).toList());
         }

@@ -1,7 +1,7 @@
 package glomers.workbench.report;
 
 import glomers.workbench.explain.ClientCall;
-import glomers.workbench.explain.Holdings.Holding;
+import glomers.workbench.explain.Possession.Holding;
 import glomers.workbench.explain.ValueSpread;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Operation;

@@ -2,7 +2,7 @@ package glomers.workbench.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.explain.Holdings.Holding;
+import glomers.workbench.explain.Possession.Holding;
 import glomers.workbench.journal.Transmission;
 import java.nio.file.Path;
 import java.util.ArrayList;

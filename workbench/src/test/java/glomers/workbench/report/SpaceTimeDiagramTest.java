@@ -2,7 +2,7 @@ package glomers.workbench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.explain.Holdings.Holding;
+import glomers.workbench.explain.Possession.Holding;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.explain.ValueSpread;
 import glomers.workbench.journal.Transmission;
