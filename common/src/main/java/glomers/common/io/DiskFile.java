@@ -5,6 +5,7 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -20,9 +21,24 @@ final class DiskFile {
 
   DiskFile(Path directory) throws IOException {
     this(new RandomAccessFile(directory.resolve("records").toFile(), "rwd")); // "d" syncs
+    boolean interrupted = Thread.interrupted(); // an interrupt would close the channel
     try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
       names.force(true); // else a power failure may take the whole file
+    } catch (IOException e) {
+      // Network shares can't sync a directory. The lines themselves are still synced.
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
+  }
+
+  /** A file without a name, which ends with this process. */
+  static DiskFile temporary() throws IOException {
+    Path path = Files.createTempFile("disk", "");
+    DiskFile disk = new DiskFile(new RandomAccessFile(path.toFile(), "rwd"));
+    Files.delete(path);
+    return disk;
   }
 
   String read() throws IOException {

@@ -6,7 +6,6 @@ import glomers.common.protocol.MessageCodec;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
@@ -79,7 +78,7 @@ final class ProcessEnvironment implements Environment {
   public String stored() {
     String path = System.getenv("GLOMERS_DISK"); // null under Maelstrom
     try {
-      disk = new DiskFile(path == null ? Files.createTempDirectory("disk") : Path.of(path));
+      disk = path == null ? DiskFile.temporary() : new DiskFile(Path.of(path));
       return disk.read();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -2,6 +2,7 @@ package glomers.common.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -46,6 +47,24 @@ class DiskFileTest {
     files.add("13");
     files.sync();
     assertThat(new DiskFile(directory).read()).isEqualTo("12\n13\n");
+  }
+
+  @Test
+  void an_interrupted_thread_opens_the_disk_and_stays_interrupted() throws Exception {
+    Thread.currentThread().interrupt();
+    DiskFile files = new DiskFile(directory);
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(files.read()).isEmpty();
+  }
+
+  @Test
+  void a_directory_that_can_not_be_synced_still_keeps_the_lines() throws Exception {
+    directory.toFile().setReadable(false, false);
+    assumeFalse(Files.isReadable(directory), "this user can open any directory");
+    DiskFile files = new DiskFile(directory);
+    files.add("7");
+    files.sync();
+    assertThat(new DiskFile(directory).read()).isEqualTo("7\n");
   }
 
   /** A file on a disk that has no room for the whole of the first write. */

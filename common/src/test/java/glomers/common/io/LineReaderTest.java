@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,6 +100,7 @@ class LineReaderTest {
     assertThat(lines.get(0)).hasSizeGreaterThan(5).startsWith("12345");
   }
 
+  @Tag("slow")
   @Test
   void of_a_line_over_the_limit_only_the_start_is_kept_and_reading_continues() throws IOException {
     List<byte[]> lines = new ArrayList<>();
