@@ -35,11 +35,16 @@
     <main.class/>
     <!-- Where a jar finds its libraries, from its own place: one directory has them for all modules. -->
     <libraries>../../workbench/target/lib/</libraries>
-    <if.warned>-Werror</if.warned>
+    <!-- A newer JDK may have new warnings, and a formatter that does not run on it. So only -Pall, which contributors run, has these gates. -->
+    <if.warned>-Xlint:all</if.warned>
     <!-- The tag of the tests that run with -Pall only. -->
     <excludedGroups>slow</excludedGroups>
+    <!-- How many seeds the parts' simulation tests run. -->
+    <seeds>100</seeds>
     <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down. -->
     <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80</argLine>
+    <!-- Environment variables that would change what the tests see. -->
+    <users.settings>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,GLOMERS_HEAP,GLOMERS_DISK,MAELSTROM,PYTHONUNBUFFERED,COLUMNS</users.settings>
     <!-- The JVM option that makes an archive of a program's classes. A profile below replaces it for newer JDKs. -->
     <archive.option>-XX:ArchiveClassesAtExit</archive.option>
     <!-- When the build began, to the millisecond: see the execution "built". -->
@@ -336,6 +341,19 @@
               </configuration>
             </execution>
             <execution>
+              <!-- Maven keeps a class that is newer than its source, although that source may be an old file that was moved back. -->
+              <id>old-classes</id>
+              <phase>process-sources</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target>
+                  <delete dir="${project.build.outputDirectory}/glomers" quiet="true"/>
+                </target>
+              </configuration>
+            </execution>
+            <execution>
               <id>class-data-archive</id>
               <phase>package</phase>
               <goals>
@@ -343,15 +361,18 @@
               </goals>
               <configuration>
                 <target>
-                  <!-- With the source of the jar beside it, the workbench sees whether a part was edited since. -->
+                  <!-- With the source of the jar beside it, the workbench and the script node see whether a part was edited since. Unlike
+                       Ant, cp keeps the exact times. -->
                   <delete dir="${project.build.directory}/built-source" quiet="true"/>
-                  <copy todir="${project.build.directory}/built-source/src/main/java">
-                    <fileset dir="${project.basedir}/src/main/java"/>
-                  </copy>
+                  <mkdir dir="${project.build.directory}/built-source/src/main"/>
+                  <exec executable="cp" dir="${project.basedir}" failifexecutionfails="false">
+                    <arg line="-pR src/main/java target/built-source/src/main"/>
+                  </exec>
                   <delete file="${project.build.directory}/node.jsa" quiet="true"/>
                   <exec executable="${java.home}/bin/java" failonerror="false"
                         output="${project.build.directory}/archive.log"
                         input="${project.basedir}/../common/src/main/build/first-messages.jsonl">
+                    <env key="JAVA_TOOL_OPTIONS" value=""/>
                     <arg value="${archive.option}=${project.build.directory}/node.jsa"/>
                     <arg value="-XX:+UseSerialGC"/>
                     <arg value="-XX:TieredStopAtLevel=1"/>
@@ -370,6 +391,10 @@
           <configuration>
             <trimStackTrace>true</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
+            <systemPropertyVariables>
+              <seeds>${seeds}</seeds>
+            </systemPropertyVariables>
             <properties>
               <configurationParameters>${junit.configuration}</configurationParameters>
             </properties>
@@ -382,6 +407,7 @@
           <configuration>
             <trimStackTrace>true</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
             <properties>
               <configurationParameters>${junit.configuration}</configurationParameters>
             </properties>
@@ -396,7 +422,7 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- With `mvn install`, the jars have their sources and Javadoc beside them. -->
+          <!-- With `mvn install`, the jars have their sources beside them, and with -Pall their Javadoc. -->
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
           <executions>
@@ -498,22 +524,38 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
-      <plugin>
-        <groupId>com.spotify.fmt</groupId>
-        <artifactId>fmt-maven-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- mvn -Pall verify: all tests, the slow ones included. -->
+      <!-- mvn -Pall verify: all tests, the slow ones included, the code format, warnings and the Javadoc. -->
       <id>all</id>
       <modules>
         <module>workbench/dist</module>
       </modules>
       <properties>
         <excludedGroups/>
+        <seeds>1000</seeds>
+        <if.warned>-Werror</if.warned>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.spotify.fmt</groupId>
+            <artifactId>fmt-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The formatter needs a class that javac 27 lacks. -->
+      <id>no-formatter</id>
+      <activation>
+        <jdk>[27,)</jdk>
+      </activation>
+      <properties>
+        <fmt.skip>true</fmt.skip>
       </properties>
     </profile>
     <profile>
@@ -529,10 +571,6 @@
     <profile>
       <!-- For .ci/lint: Error Prone checks the sources whose paths don't match the property lint.excluded. -->
       <id>lint</id>
-      <properties>
-        <!-- Not -Werror, which ends the compilation at the first finding. -->
-        <if.warned>-Xlint:all</if.warned>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -610,6 +648,8 @@
                   <targetClasses>${mutated}</targetClasses>
                   <targetTests>${mutated}</targetTests>
                   <excludedGroups>slow</excludedGroups>
+    <!-- How many seeds the parts' simulation tests run. -->
+    <seeds>100</seeds>
                   <failWhenNoMutations>false</failWhenNoMutations>
                   <!-- In ms. A test that is slow because the machine is busy has not noticed the change. -->
                   <timeoutConstant>15000</timeoutConstant>

@@ -57,6 +57,10 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <id>old-classes</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
             <id>class-data-archive</id>
             <phase>none</phase>
           </execution>

@@ -12,9 +12,25 @@ if [ ! -f "$jar" ]; then
   exit 1
 fi
 name=${jar##*/part-}
-# To here, the workbench compiles an edited part, where there is no Maven.
-classes=$jar
-[ ! -d "$part/target/edited" ] || classes=$part/target/edited:$jar
+# Whether the copy of the source in a directory of target is the same as the source. A file with the time of its copy is not read.
+isCurrent() {
+  for file in "$part"/src/main/java/glomers/*/*.java "$part"/src/main/java/glomers/*/*/*.java; do
+    [ -f "$file" ] || continue
+    copy=$part/target/$1${file#"$part"}
+    [ -f "$copy" ] || return 1
+    [ "$file" -nt "$copy" ] || [ "$file" -ot "$copy" ] || continue
+    [ "$(cat "$file")" = "$(cat "$copy")" ] || return 1
+  done
+}
+# The workbench compiles an edited part without Maven.
+if [ -d "$part/target/edited" ] && isCurrent edited; then
+  classes=$part/target/edited:$jar
+elif isCurrent built-source; then
+  classes=$jar
+else
+  echo "$file has changed since it was compiled: run 'glomers simulate ${name%.jar}' once, which compiles it." >&2
+  exit 1
+fi
 main=glomers.part${name%.jar}.Main
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 if ! command -v "$java" >/dev/null; then
@@ -26,5 +42,9 @@ case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; e
 # STDOUT is the wire, so the JVM's own messages go to STDERR. The node starts from an archive of its classes, or from an ahead-of-time
 # cache if JDK 25.0.4 or later built it; a JVM ignores an archive of another JVM. With a class path instead of -jar, the JVM doesn't even
 # open the jar. A small young generation is reused often and stays in the processor's cache; a large one would only take memory.
-exec "$java" -XX:VMOptionsFile="$part/../common/hotspot.options" -XX:+DisplayVMOutputToStderr \
-  -XX:SharedArchiveFile="$part/target/node.jsa" -XX:+UseSerialGC -Xms32m -Xmn4m -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$classes" "$main" "$@"
+set -- -XX:VMOptionsFile="$part/../common/hotspot.options" -XX:+DisplayVMOutputToStderr -XX:SharedArchiveFile="$part/target/node.jsa" \
+  -XX:+UseSerialGC -Xms32m -Xmn4m -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$classes" "$main" "$@"
+# Options that are meant for every JVM on this machine may contradict these, for example with another garbage collector.
+[ -z "${JAVA_TOOL_OPTIONS-}${JDK_JAVA_OPTIONS-}${_JAVA_OPTIONS-}" ] || "$java" --dry-run "$@" >/dev/null 2>&1 </dev/null ||
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+exec "$java" "$@"

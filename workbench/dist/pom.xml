@@ -83,6 +83,10 @@
             <phase>none</phase>
           </execution>
           <execution>
+            <id>old-classes</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
             <id>class-data-archive</id>
             <phase>none</phase>
           </execution>

@@ -1,6 +1,6 @@
 # Builds what is missing or stale, quietly. The launcher sources this file in a clone; an installation has neither this nor Maven.
 # shellcheck shell=bash
-lock=${home:?}/target/build.lock
+lock=${home:?}/target/build.pid
 # A directory that Maven does not know, such as the copy of a part, is no part.
 parts=$(sed -n 's|.*<module>\(part-.*\)</module>.*|\1|p' "$home/pom.xml")
 
@@ -17,8 +17,9 @@ stale() {
     [ -f "$home/$module/target/$module.jar" ] || { echo "$module/target/$module.jar is not there"; return; }
     if [ -z "$oldest" ] || [ "$built" -ot "$oldest" ]; then oldest=$built; fi
   done
-  # Names a file if one is newer. Otherwise a directory is newer, because a file in it was deleted.
-  newer=$(find "$home"/pom.xml "$home"/{common,workbench,part-*}/{pom.xml,src/main} -newer "$oldest" -print 2>/dev/null |
+  # Names a file if one is newer. Otherwise a directory is newer, because a file in it was deleted. The workbench compiles an edited part
+  # itself, which is quicker.
+  newer=$(find "$home"/pom.xml "$home"/{common,workbench}/{pom.xml,src/main} "$home"/part-*/{pom.xml,src/main/resources} -newer "$oldest" 2>/dev/null |
     while read -r path; do [ -f "$path" ] && echo "0 $path" || echo "1 $path"; done | sort | head -n 1 | cut -c 3-)
   [ -z "$newer" ] || echo "${newer#"$home/"} is newer than the last build"
 }
@@ -53,15 +54,29 @@ compiler_messages() {
   ' "$1"
 }
 
+# Reads Maven's output. On a terminal, shows the module that is built, and counts the seconds.
+progress() {
+  [ -t 2 ] || { cat >/dev/null; return; }
+  SECONDS=0
+  local line module=starting pattern='Building ([a-z0-9-]+) .*(\[[0-9]+/[0-9]+\])'
+  # In bash 3.2, which macOS has, read can't tell a timeout from the end of its input, so a second process sends the ticks.
+  { (while sleep 0.25; do echo || exit; done) & cat; kill $!; } 2>/dev/null | while IFS= read -r line; do
+    [[ ! $line =~ $pattern ]] || module="${BASH_REMATCH[2]} ${BASH_REMATCH[1]}"
+    printf '\r\033[K%s, %s s' "$module" "$SECONDS"
+  done
+  printf '\r\033[K'
+}
+
 build() {
   command -v mvn >/dev/null || die "no mvn on the PATH: install Maven, 3.8 or later, which builds the workbook."
   echo "glomers: building, because $1" >&2
   log=$home/target/build.log
   # Maven compiles a file that is newer than its class. One that was moved back may be older, so all of its module is compiled.
-  for module in common workbench $parts; do
+  for module in common workbench; do
     [ -z "$(find "$home/$module/src/main" -type d -newer "$home/workbench/target/built" 2>/dev/null)" ] || rm -rf "$home/$module/target/classes"
   done
-  if ! (cd "$home" && mvn -B package -Dmaven.test.skip=true) >"$log" 2>&1 </dev/null; then
+  (cd "$home" && mvn -B package -Dmaven.test.skip=true) 2>&1 </dev/null | tee "$log" | progress >&2
+  if [ "${PIPESTATUS[0]}" != 0 ]; then
     messages=$(compiler_messages "$log")
     # For any other failure, prints Maven's error without its hints on how to run Maven.
     [ -n "$messages" ] || messages=$(sed -n -e '/-> \[Help 1\]$/{s/ -> \[Help 1\]$//;s/^\[ERROR\] //p;q;}' -e 's/^\[ERROR\] //p' "$log")
@@ -72,9 +87,11 @@ build() {
 
 if [ -n "$(stale)" ]; then
   { mkdir -p "$home/target" && [ -w "$home/target" ]; } 2>/dev/null || die "$home/target can't be written."
-  # One build at a time. The lock is a link whose target is its owner's process, so that it never lacks one; it is stale if that no longer runs.
-  until ln -s $$ "$lock" 2>/dev/null; do
-    owner=$(readlink "$lock") && ! kill -0 "$owner" 2>/dev/null && rm -f "$lock"
+  # One build at a time. The lock names its owner's process, and is stale if that no longer runs. Shared folders may not allow links.
+  waits=0
+  until (set -C && echo $$ >"$lock") 2>/dev/null; do
+    [ $((++waits)) != 5 ] || echo "glomers: waiting for another build, which holds $lock" >&2
+    owner=$(cat "$lock" 2>/dev/null) && [ -n "$owner" ] && ! kill -0 "$owner" 2>/dev/null && rm -f "$lock"
     sleep 0.2
   done
   trap 'rm -f "$lock"' EXIT

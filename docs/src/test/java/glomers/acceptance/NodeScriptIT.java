@@ -10,9 +10,11 @@ import java.io.BufferedReader;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +91,38 @@ class NodeScriptIT {
     assertThat(told.err()).contains("Picked up JAVA_TOOL_OPTIONS: -Dsome=thing");
     String warning = "-XX:SharedArchiveFile=/nonexistent -Xlog:cds -Xlog:class+path=info";
     assertRuns(run(dir, Map.of("JDK_JAVA_OPTIONS", warning), script()));
+  }
+
+  @Test
+  void it_runs_although_every_jvm_is_told_to_use_another_collector() throws Exception {
+    assertRuns(run(dir, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC"), script()));
+  }
+
+  @Test
+  void it_runs_only_classes_that_were_compiled_from_the_current_source() throws Exception {
+    Path copy = copyOfTheScript(dir);
+    Path target = Files.createDirectory(copy.resolveSibling("target"));
+    String jar = part.directoryName() + ".jar";
+    Files.createSymbolicLink(target.resolve(jar), part.directory().resolve("target").resolve(jar));
+    String source = "src/main/java/glomers/part/Node.java";
+    write(target.resolve("built-source").resolve(source), "built", 1);
+    write(copy.resolveSibling(source), "edited", 0);
+    Outcome refused = run(dir, Map.of(), copy.toString());
+    assertThat(refused.err()).contains("Node.java has changed since it was compiled");
+    assertThat(refused.status()).isEqualTo(1);
+
+    write(target.resolve("edited").resolve(source), "edited", 2);
+    write(target.resolve("edited/glomers/part" + part.name() + "/Main.class"), "no class", 2);
+    assertThat(run(dir, Map.of(), copy.toString()).err()).contains("ClassFormatError");
+
+    write(copy.resolveSibling(source), "built", 3); // the edit is undone
+    assertRuns(run(dir, Map.of(), copy.toString()));
+  }
+
+  private static void write(Path file, String text, int day) throws Exception {
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text);
+    Files.setLastModifiedTime(file, FileTime.from(day, TimeUnit.DAYS));
   }
 
   /** From JDK 28 on, a JVM refuses the tag that earlier ones have for their archives. */

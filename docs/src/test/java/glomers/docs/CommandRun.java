@@ -52,13 +52,13 @@ public record CommandRun(int status, String output) {
     return command;
   }
 
-  /** The archive of the workbench's classes, which the launcher makes. */
+  /** The archive of the workbench's classes, which the launcher makes for {@code learn}. */
   private static final class Archive {
     static final Path FILE = make();
 
     private static Path make() {
       try {
-        new ProcessBuilder(PagesTest.HOME.resolve("glomers").toString(), "--version")
+        new ProcessBuilder(PagesTest.HOME.resolve("glomers").toString(), "learn", "--help")
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start()

@@ -6,8 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher of this workbook, after the current Maven build. */
 class LauncherIT {
@@ -15,14 +18,27 @@ class LauncherIT {
 
   @Test
   void after_a_build_with_maven_the_launcher_builds_nothing() throws Exception {
+    assertThat(version(Map.of())).startsWith("glomers ").hasLineCount(1).doesNotContain("build");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:+UseG1GC", "-Xms1g"})
+  void options_for_every_jvm_do_not_stop_the_workbench(String option) throws Exception {
+    assertThat(version(Map.of("JAVA_TOOL_OPTIONS", option)))
+        .startsWith("glomers: ignoring JAVA_TOOL_OPTIONS")
+        .hasLineCount(2);
+  }
+
+  private String version(Map<String, String> environment) throws Exception {
     Path mvn = Files.writeString(directory.resolve("mvn"), "#!/bin/sh\necho a build; exit 1\n");
     Files.setPosixFilePermissions(mvn, PosixFilePermissions.fromString("rwxr-xr-x"));
     ProcessBuilder builder =
         new ProcessBuilder(PagesTest.HOME.resolve("glomers").toString(), "--version");
     builder.environment().merge("PATH", directory + ":", (path, first) -> first + path);
+    builder.environment().putAll(environment);
     Process process = builder.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
-    assertThat(output).startsWith("glomers ").hasLineCount(1).doesNotContain("build");
+    return output;
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher in a small workbook of its own, with scripts in place of Maven and Java. */
@@ -24,7 +25,7 @@ class LauncherTest {
 
   private static final String BUILD = "workbench/src/main/build/build.sh";
 
-  private static final String SOURCE = "part-3b/src/main/java/Node.java";
+  private static final String SOURCE = "workbench/src/main/java/Node.java";
 
   /** Replaces Maven: creates the files of a build, and compiles nothing. */
   private static final String MAVEN =
@@ -81,22 +82,49 @@ class LauncherTest {
     assertThat(launch().output()).doesNotContain("building");
   }
 
+  @Test
+  void an_edited_part_needs_no_maven() throws Exception {
+    launch();
+    letTimePass();
+    Files.writeString(home.resolve("part-3b/src/main/java/Node.java"), "class Node {}");
+    assertThat(launch().output()).doesNotContain("building");
+  }
+
+  @Test
+  void only_learn_waits_for_an_archive_and_the_other_commands_use_it() throws Exception {
+    script(
+        "jdk/bin/java",
+        "case $1 in *AtExit=*) echo classes >\"${1#*=}\" ;; *) printf '%s\\n' \"$@\" ;; esac\n");
+    assertThat(launch("compare").output()).doesNotContain("SharedArchiveFile");
+    assertThat(launch("learn").output()).contains("SharedArchiveFile");
+    assertThat(launch("compare").output()).contains("SharedArchiveFile");
+  }
+
+  @Test
+  void a_lock_whose_owner_is_gone_does_not_hold_up_the_build() throws Exception {
+    Files.createDirectory(home.resolve("target"));
+    Files.writeString(home.resolve("target/build.pid"), "2147483647\n");
+    script("bin/ln", "exit 1\n"); // as in a shared folder
+    assertThat(launch().output()).contains("building, because ").contains("\n-cp\n");
+  }
+
   /** Maven would keep the class of the version that it replaces, since that is newer. */
   @Test
   void a_file_that_was_moved_back_is_compiled_again() throws Exception {
     launch();
-    Path edited = Files.createDirectories(home.resolve("part-3b/target/classes"));
-    Path other = Files.createDirectories(home.resolve("part-3c/target/classes"));
+    Path edited = Files.createDirectories(home.resolve("workbench/target/classes"));
+    Path other = Files.createDirectories(home.resolve("common/target/classes"));
     letTimePass();
     touch(home.resolve(SOURCE).getParent(), Duration.ZERO);
-    assertThat(launch().output()).contains("because part-3b/src/main/java is newer");
+    assertThat(launch().output()).contains("because workbench/src/main/java is newer");
     assertThat(edited).doesNotExist();
     assertThat(other).exists();
   }
 
   @Test
   void the_launcher_builds_nothing_after_any_build() throws Exception {
-    assertThat(new ProcessBuilder("bin/mvn").directory(home.toFile()).start().waitFor()).isZero();
+    assertThat(new ProcessBuilder("sh", "bin/mvn").directory(home.toFile()).start().waitFor())
+        .isZero();
     assertThat(launch().output()).doesNotContain("building");
   }
 
@@ -171,19 +199,19 @@ class LauncherTest {
         [INFO] Scanning for projects...
         [WARNING] COMPILATION WARNING :\s
         [INFO] -------------------------------------------------------------
-        [WARNING] HOME/part-3b/src/main/java/Node.java:[1,1] found raw type: java.util.List
+        [WARNING] HOME/workbench/src/main/java/Node.java:[1,1] found raw type: java.util.List
           missing type arguments for generic class java.util.List<E>
         [INFO] 1 warning
         [INFO] -------------------------------------------------------------
         [ERROR] COMPILATION ERROR :\s
         [INFO] -------------------------------------------------------------
-        [ERROR] HOME/part-3b/src/main/java/Node.java:[2,17] cannot find symbol
+        [ERROR] HOME/workbench/src/main/java/Node.java:[2,17] cannot find symbol
           symbol:   class Nod
         [INFO] 1 error
         [INFO] ------------------------------------------------------------------------
         [INFO] BUILD FAILURE
         [ERROR] Failed to execute goal org.apache.maven.plugins:maven-compiler-plugin: failure:\s
-        [ERROR] HOME/part-3b/src/main/java/Node.java:[2,17] cannot find symbol
+        [ERROR] HOME/workbench/src/main/java/Node.java:[2,17] cannot find symbol
         [ERROR]   symbol:   class Nod
         [ERROR] -> [Help 1]
         [ERROR] Re-run Maven using the -X switch to enable full debug logging.
@@ -195,11 +223,11 @@ class LauncherTest {
     assertThat(run.output())
         .endsWith(
             """
-            part-3b/src/main/java/Node.java:1: warning: found raw type: java.util.List
+            workbench/src/main/java/Node.java:1: warning: found raw type: java.util.List
             class Node {
             ^
               missing type arguments for generic class java.util.List<E>
-            part-3b/src/main/java/Node.java:2: error: cannot find symbol
+            workbench/src/main/java/Node.java:2: error: cannot find symbol
                     private Nod node;
                             ^
               symbol:   class Nod
@@ -233,7 +261,9 @@ class LauncherTest {
     assertThat(launch().output())
         .contains("-Dglomers.terminal=false\n-Dglomers.stdout.terminal=false\n");
     // On Linux, script(1) runs a command on a terminal.
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")) && Files.exists(Path.of("/proc")));
+    assumeTrue(
+        Files.isExecutable(Path.of("/usr/bin/script")) && OS.LINUX.isCurrentOs(),
+        "needs the script(1) of Linux");
     String launcher = "'" + home.resolve("glomers") + "'";
     assertThat(start("script", "-qec", launcher, "/dev/null").output())
         .contains("-Dglomers.terminal=true\r\n-Dglomers.stdout.terminal=true\r\n");
@@ -241,8 +271,9 @@ class LauncherTest {
         .contains("-Dglomers.terminal=true\r\n-Dglomers.stdout.terminal=false\r\n");
   }
 
-  private Run launch() throws IOException, InterruptedException {
-    return start(home.resolve("glomers").toString());
+  private Run launch(String... words) throws IOException, InterruptedException {
+    return start(
+        Stream.concat(Stream.of("bash", "glomers"), Stream.of(words)).toArray(String[]::new));
   }
 
   private Run start(String... command) throws IOException, InterruptedException {

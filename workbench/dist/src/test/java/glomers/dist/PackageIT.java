@@ -30,7 +30,7 @@ class PackageIT {
 
   /** The commands that the scripts need. */
   private static final List<String> TOOLS =
-      List.of("bash", "dirname", "find", "head", "readlink", "sh", "tr");
+      List.of("bash", "cat", "dirname", "find", "head", "readlink", "sh", "tr");
 
   @TempDir private Path directory;
 

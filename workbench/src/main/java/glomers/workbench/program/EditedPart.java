@@ -12,9 +12,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A part after a reader has edited its source, where no Maven has compiled it: in an installation,
- * or if the file has an old time. Beside the part's jar is the source that it was made of, and
- * contents are compared: who undoes an edit may get the old time back.
+ * A part whose source a reader has edited since Maven built it. Each set of classes has a copy of
+ * its source beside it, and contents are compared, because undoing an edit may restore an old time.
  */
 public final class EditedPart {
   /** The source of the part's jar. */
@@ -40,7 +39,6 @@ public final class EditedPart {
     Path classes = directory.resolve(CLASSES);
     JavaProject project = JavaProject.of(directory);
     if (texts(project).equals(texts(JavaProject.of(built)))) {
-      delete(classes);
       return Optional.empty();
     }
     Compilation compilation = ProgramCompiler.ofThisJdk().compile(project);
@@ -50,6 +48,7 @@ public final class EditedPart {
     }
     Compiled compiled = (Compiled) compilation;
     compiled.write(classes);
+    copy(project, classes);
     return Optional.of(LoadedProgram.load(compiled));
   }
 
@@ -63,16 +62,16 @@ public final class EditedPart {
     return texts;
   }
 
-  private static void delete(Path classes) throws ProgramException {
-    if (!Files.isDirectory(classes)) {
-      return;
-    }
-    try (var files = Files.walk(classes)) {
-      for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
-        Files.delete(file);
+  /** With the copy, the script {@code node} can tell whether the classes are current. */
+  private static void copy(JavaProject project, Path classes) throws ProgramException {
+    try {
+      for (SourceFile file : project.read()) {
+        Path copy = classes.resolve(project.relative(file.path()));
+        Files.createDirectories(copy.getParent());
+        Files.write(copy, Files.readAllBytes(file.path()));
       }
     } catch (IOException e) {
-      throw new ProgramException(classes + " can't be deleted: " + FileError.text(e));
+      throw new ProgramException(classes + " can't be written: " + FileError.text(e));
     }
   }
 }

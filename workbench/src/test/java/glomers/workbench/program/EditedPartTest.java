@@ -35,9 +35,9 @@ class EditedPartTest {
         .hasValueSatisfying(nodes -> assertThat(nodes.get().name()).isEqualTo("edited"));
     Path classes = directory.resolve("target/edited");
     assertThat(classes.resolve("Mine.class")).exists();
+    assertThat(classes.resolve("src/main/java/Mine.java")).hasSameBinaryContentAs(source);
     Files.writeString(source, BUILT);
     assertThat(EditedPart.of(directory)).isEmpty();
-    assertThat(classes).doesNotExist();
   }
 
   @Test
