@@ -1,4 +1,3 @@
-# .ci/run installs Debian packages, so it runs as root in a Debian container.
 name: CI
 on:
   push:
@@ -6,9 +5,34 @@ on:
 permissions:
   contents: read
 jobs:
-  ci:
+  # The README's two commands.
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-latest, jdk: 17 }
+          - { os: ubuntu-latest, jdk: 21 }
+          - { os: ubuntu-latest, jdk: 25 }
+          - { os: macos-latest, jdk: 21 }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.jdk }}
+          cache: maven
+      - run: ./glomers compare
+      - run: mvn -B -ntp verify
+
+  # .ci/run installs Debian packages, so it runs as root in a Debian container.
+  all:
     runs-on: ubuntu-latest
-    container: debian:bookworm
+    container:
+      image: debian:bookworm
+      options: --init
     timeout-minutes: 60
     steps:
       # With git, the checkout has the history, from which the linters tell the new files.
@@ -17,4 +41,17 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # Debian's Node.js is too old for ESLint.
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      # The last one is the default.
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
       - run: .ci/run
+        env:
+          LANG: C.UTF-8

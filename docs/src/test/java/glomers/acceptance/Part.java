@@ -1,10 +1,8 @@
 package glomers.acceptance;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A part of the workbook: a directory with the script that runs it.
@@ -16,15 +14,11 @@ record Part(Path directory) {
 
   private static final String PREFIX = "part-";
 
-  /** All parts. A new part is found by its directory's name, and tested. */
-  static List<Part> all() throws IOException {
-    try (Stream<Path> files = Files.list(HOME)) {
-      return files
-          .filter(file -> file.getFileName().toString().startsWith(PREFIX))
-          .sorted()
-          .map(Part::new)
-          .toList();
-    }
+  /** All parts. A learner's copy of one is not a part. */
+  static List<Part> all() {
+    return Challenge.parts().stream()
+        .map(part -> new Part(HOME.resolve(PREFIX + part.id())))
+        .toList();
   }
 
   /** The part's challenge, such as {@code 3a}. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -71,7 +72,7 @@ class GradeScriptTest {
 
   @Test
   void a_submission_that_has_the_name_of_a_part_is_not_taken_for_the_part() throws Exception {
-    assumeTrue(isRoot());
+    assumeNamespaces();
     Grade grade = grade("anna/3a", "3b", "root");
     assertThat(grade.text("arguments")).isEqualTo("learn ./3a --challenge 3b --once --json");
     assertThat(grade.status).isZero();
@@ -79,20 +80,20 @@ class GradeScriptTest {
 
   @Test
   void a_submission_may_have_a_name_like_an_option() throws Exception {
-    assumeTrue(isRoot());
+    assumeNamespaces();
     Files.createDirectory(submissions.resolve("-c"));
     assertThat(grade("-c", "3a", "root").text("arguments")).startsWith("learn ./-c --challenge");
   }
 
   @Test
   void a_submission_gets_no_terminal() throws Exception {
-    assumeTrue(isRoot());
+    assumeNamespaces();
     assertThat(grade("anna/3a", "3a", "root").text("terminals")).isEmpty();
   }
 
   @Test
   void a_submission_that_ends_the_workbench_fails() throws Exception {
-    assumeTrue(isRoot());
+    assumeNamespaces();
     workbench("#!/bin/sh\n[ \"$1\" = --version ] || exit 137\n");
     Grade grade = grade("anna/3a", "3a", "root");
     assertThat(grade.text("status")).isEqualTo("failed");
@@ -102,13 +103,13 @@ class GradeScriptTest {
 
   @Test
   void a_user_that_does_not_exist_is_no_fault_of_the_student() throws Exception {
-    assumeTrue(isRoot());
+    assumeNamespaces();
     assertNotGraded(grade("anna/3a", "3a", "no-such-user"), "invalid user");
   }
 
   @Test
   void a_workbook_that_the_user_may_not_read_is_no_fault_of_the_student() throws Exception {
-    assumeTrue(isRoot());
+    assumeNamespaces();
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx------"));
     assertNotGraded(grade("anna/3a", "3a", "nobody"), "ermission denied");
   }
@@ -116,13 +117,13 @@ class GradeScriptTest {
   @Test
   void a_teacher_who_may_not_contain_the_program_grades_nothing() throws Exception {
     List<String> command =
-        isRoot() ? List.of("setpriv", "--bounding-set=-all", "--inh-caps=-all") : List.of();
+        mayUnshare() ? List.of("setpriv", "--bounding-set=-all", "--inh-caps=-all") : List.of();
     assertNotGraded(grade(command, "anna/3a", "3a", "nobody"), "unshare");
   }
 
   @Test
   void a_mistake_in_the_command_is_no_fault_of_the_student() throws Exception {
-    assumeTrue(isRoot());
+    assumeNamespaces();
     assertNotGraded(grade("berta", "3a", "root"), "berta");
     workbench(
         "#!/bin/sh\n[ \"$1\" != --version ] || exec echo 1.0\necho no \\\"9z\\\" >&2; exit 254\n");
@@ -143,8 +144,16 @@ class GradeScriptTest {
         home.resolve("glomers"), PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  private static boolean isRoot() throws IOException {
-    return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+  private static void assumeNamespaces() throws Exception {
+    assumeTrue(mayUnshare(), "it needs root, and a system that allows unshare");
+  }
+
+  private static boolean mayUnshare() throws Exception {
+    Process trial =
+        new ProcessBuilder("unshare", "--mount", "--net", "--pid", "--fork", "--mount-proc", "true")
+            .redirectError(Redirect.DISCARD)
+            .start();
+    return trial.waitFor() == 0;
   }
 
   private Grade grade(String... arguments) throws Exception {

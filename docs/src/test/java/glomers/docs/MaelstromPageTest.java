@@ -2,6 +2,7 @@ package glomers.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.program.RepeatCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,8 @@ class MaelstromPageTest {
       words.add(2, "--dry-run");
       CommandRun run = CommandRun.of(directory, words.toArray(String[]::new));
       assertThat(run.status()).as(command).isZero();
-      made.add(run.output().replace(PagesTest.HOME + "/part", "/home/you/glomers/part"));
+      String node = RepeatCommand.quoted(PagesTest.HOME.resolve("part-3c/node").toString());
+      made.add(run.output().replace(node, "/home/you/glomers/part-3c/node"));
     }
     assertThat(made).hasSize(6);
     assertThat(page).contains("\n```sh\n" + made.get(2) + "```\n");

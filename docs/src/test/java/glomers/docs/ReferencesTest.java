@@ -122,13 +122,13 @@ class ReferencesTest {
   }
 
   private static Path source(String program) throws IOException {
-    try (Stream<Path> files = Files.walk(PagesTest.HOME)) {
+    try (Stream<Path> files = sources("src")) {
       return files.filter(file -> file.endsWith(program + ".java")).findFirst().orElseThrow();
     }
   }
 
   private static Set<String> testClasses() throws IOException {
-    try (Stream<Path> files = sources()) {
+    try (Stream<Path> files = sources("src/test")) {
       return files
           .map(file -> file.getFileName().toString().replace(".java", ""))
           .collect(Collectors.toSet());
@@ -137,7 +137,7 @@ class ReferencesTest {
 
   private static List<String> resources() throws IOException {
     List<String> texts = new ArrayList<>();
-    try (Stream<Path> files = sources()) {
+    try (Stream<Path> files = sources("src/test")) {
       for (Path file : files.filter(file -> file.toString().endsWith(".json")).toList()) {
         texts.add(Files.readString(file));
       }
@@ -145,13 +145,15 @@ class ReferencesTest {
     return texts;
   }
 
-  /** The test files of all modules. */
-  private static Stream<Path> sources() throws IOException {
+  /** The files in a directory of each module. A learner's projects may lie beside the modules. */
+  private static Stream<Path> sources(String directory) throws IOException {
     List<Path> found = new ArrayList<>();
-    try (Stream<Path> modules = Files.list(PagesTest.HOME)) {
-      for (Path tests :
-          modules.map(module -> module.resolve("src/test")).filter(Files::exists).toList()) {
-        try (Stream<Path> files = Files.walk(tests)) {
+    String pom = Files.readString(PagesTest.HOME.resolve("pom.xml"));
+    for (MatchResult module :
+        Pattern.compile("<module>(.+)</module>").matcher(pom).results().toList()) {
+      Path root = PagesTest.HOME.resolve(module.group(1)).resolve(directory);
+      if (Files.exists(root)) {
+        try (Stream<Path> files = Files.walk(root)) {
           files.filter(Files::isRegularFile).forEach(found::add);
         }
       }
