@@ -2,6 +2,7 @@ package glomers.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.program.RepeatCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,6 +73,7 @@ class CompareTest {
     assertThat(good.status()).isZero();
   }
 
+  @Tag("slow")
   @Test
   void without_flags_each_part_runs_in_each_challenge_and_the_seed_is_1() throws Exception {
     CommandRun run = compare("--json");
@@ -110,7 +112,10 @@ class CompareTest {
     assertThat(run.status()).isZero();
     CommandRun json = compare("--json", "--program", own.toString(), "--challenge", "3c");
     assertThat(new JsonMapper().readTree(json.output()).get(4).at("/results/command").asString())
-        .startsWith("./glomers simulate --program " + own.toRealPath() + " --node-count 5 ");
+        .startsWith(
+            "./glomers simulate --program "
+                + RepeatCommand.quoted(own.toRealPath().toString())
+                + " --node-count 5 ");
     assertThat(json.status()).isEqualTo(1);
   }
 

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,6 +59,7 @@ class ExercisesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void a_disk_keeps_every_value_whatever_fails_beside_the_nodes() {
     Fault.Kind[] all = Fault.Kind.all().toArray(Fault.Kind[]::new);

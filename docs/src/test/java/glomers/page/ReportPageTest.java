@@ -1,6 +1,7 @@
 package glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.docs.CommandRun;
 import glomers.workbench.scenario.Fault;
@@ -229,6 +230,8 @@ class ReportPageTest {
 
   @Test
   void what_a_node_says_stays_text() throws Exception {
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", "python3 -c ''").start().waitFor() == 0, "it needs python3");
     Path node = directory.resolve("<b>node.py");
     Files.writeString(node, HOSTILE);
     Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -35,9 +35,8 @@ class ConcurrencyTest {
         .filteredOn(message -> message.body() instanceof BroadcastOk)
         .hasSize(THREADS * VALUES);
     sent.forEach(this::assertReadsOwnWrites);
-    assertThat(read())
-        .containsExactlyInAnyOrderElementsOf(
-            LongStream.range(0, THREADS * VALUES).boxed().toList());
+    assertThat(read().stream().sorted().toList())
+        .isEqualTo(LongStream.range(0, THREADS * VALUES).boxed().toList());
   }
 
   /** Each thread is a client. A read's id is the number of values that its client has sent. */
@@ -54,8 +53,8 @@ class ConcurrencyTest {
   private void assertReadsOwnWrites(Message answer) {
     if (answer.body() instanceof ReadOk read) {
       int thread = Integer.parseInt(answer.dest().substring(1));
-      assertThat(read.messages().stream().filter(value -> value / VALUES == thread))
-          .hasSize(Math.toIntExact(answer.inReplyTo().orElseThrow()));
+      assertThat(read.messages().stream().filter(value -> value / VALUES == thread).count())
+          .isEqualTo(answer.inReplyTo().orElseThrow());
     }
   }
 

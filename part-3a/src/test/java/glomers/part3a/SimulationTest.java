@@ -13,12 +13,16 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the part in virtual time. A failure names its seed, and the seed reproduces it. */
 class SimulationTest {
+  private static final int SEEDS = Integer.getInteger("seeds", 100); // 1,000 with -Pall
+
   @Test
-  void a_single_node_passes_its_challenge_with_a_thousand_seeds() {
+  void a_single_node_passes_its_challenge_with_many_seeds() {
     assertThat(
             Simulation.runSeeds(
-                ScenarioBuilder.of(Challenge.C3A).strict().build(), 1000, SingleNodeBroadcast::new))
-        .hasSize(1000)
+                ScenarioBuilder.of(Challenge.C3A).strict().build(),
+                SEEDS,
+                SingleNodeBroadcast::new))
+        .hasSize(SEEDS)
         .filteredOn(result -> result.verdict() != Verdict.VALID)
         .isEmpty();
   }

@@ -11,6 +11,7 @@ import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Message;
 import glomers.common.testing.ConcurrentEnvironment;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.RepeatedTest;
@@ -40,9 +41,8 @@ class ConcurrencyTest {
         .filteredOn(message -> message.body() instanceof Broadcast)
         .hasSize(THREADS / 2 * VALUES * node.peers().size()); // only from clients
     sent.forEach(this::assertReadsOwnWrites);
-    assertThat(read())
-        .containsExactlyInAnyOrderElementsOf(
-            LongStream.range(0, THREADS / 2 * VALUES).boxed().toList());
+    assertThat(read().stream().sorted().toList())
+        .isEqualTo(LongStream.range(0, THREADS / 2 * VALUES).boxed().toList());
   }
 
   /** A thread is a client or a node. A read's id is the number of values that it has sent. */
@@ -60,9 +60,10 @@ class ConcurrencyTest {
   private void assertReadsOwnWrites(Message answer) {
     if (answer.body() instanceof ReadOk read) {
       int thread = Integer.parseInt(answer.dest().substring(1));
-      assertThat(read.messages().stream().filter(value -> value / VALUES == thread / 2))
-          .hasSizeGreaterThanOrEqualTo(Math.toIntExact(answer.inReplyTo().orElseThrow()))
-          .doesNotHaveDuplicates();
+      List<Long> own =
+          read.messages().stream().filter(value -> value / VALUES == thread / 2).toList();
+      assertThat(new HashSet<>(own).size()).isEqualTo(own.size());
+      assertThat((long) own.size()).isGreaterThanOrEqualTo(answer.inReplyTo().orElseThrow());
     }
   }
 

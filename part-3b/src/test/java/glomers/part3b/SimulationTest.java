@@ -14,12 +14,14 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the part in virtual time. A failure names its seed, and the seed reproduces it. */
 class SimulationTest {
+  private static final int SEEDS = Integer.getInteger("seeds", 100); // 1,000 with -Pall
+
   @Test
-  void it_passes_on_a_healthy_network_with_a_thousand_seeds() {
+  void it_passes_on_a_healthy_network_with_many_seeds() {
     assertThat(
             Simulation.runSeeds(
-                ScenarioBuilder.of(Challenge.C3B).strict().build(), 1000, MultiNodeBroadcast::new))
-        .hasSize(1000)
+                ScenarioBuilder.of(Challenge.C3B).strict().build(), SEEDS, MultiNodeBroadcast::new))
+        .hasSize(SEEDS)
         .filteredOn(result -> result.verdict() != Verdict.VALID)
         .isEmpty();
   }

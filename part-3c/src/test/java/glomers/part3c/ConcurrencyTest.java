@@ -10,6 +10,7 @@ import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Message;
 import glomers.common.testing.ConcurrentEnvironment;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.RepeatedTest;
@@ -34,14 +35,15 @@ class ConcurrencyTest {
     assertThat(sent)
         .filteredOn(message -> message.body() instanceof BroadcastOk)
         .hasSize(THREADS * VALUES);
-    assertThat(sent)
-        .filteredOn(message -> message.body() instanceof Broadcast)
-        .extracting(Message::dest, Message::body)
-        .doesNotHaveDuplicates();
+    List<String> relayed =
+        sent.stream()
+            .filter(message -> message.body() instanceof Broadcast)
+            .map(message -> message.dest() + " " + message.body())
+            .toList();
+    assertThat(new HashSet<>(relayed)).hasSameSizeAs(relayed);
     sent.forEach(this::assertReadsOwnWrites);
-    assertThat(read())
-        .containsExactlyInAnyOrderElementsOf(
-            LongStream.range(0, THREADS / 2 * VALUES).boxed().toList());
+    assertThat(read().stream().sorted().toList())
+        .isEqualTo(LongStream.range(0, THREADS / 2 * VALUES).boxed().toList());
     assertQuiescent();
   }
 
@@ -60,9 +62,10 @@ class ConcurrencyTest {
   private void assertReadsOwnWrites(Message answer) {
     if (answer.body() instanceof ReadOk read) {
       int thread = Integer.parseInt(answer.dest().substring(1));
-      assertThat(read.messages().stream().filter(value -> value / VALUES == thread / 2))
-          .hasSizeGreaterThanOrEqualTo(Math.toIntExact(answer.inReplyTo().orElseThrow()))
-          .doesNotHaveDuplicates();
+      List<Long> own =
+          read.messages().stream().filter(value -> value / VALUES == thread / 2).toList();
+      assertThat(new HashSet<>(own).size()).isEqualTo(own.size());
+      assertThat((long) own.size()).isGreaterThanOrEqualTo(answer.inReplyTo().orElseThrow());
     }
   }
 

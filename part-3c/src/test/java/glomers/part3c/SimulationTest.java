@@ -14,14 +14,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the part in virtual time. A failure names its seed, and the seed reproduces it. */
 class SimulationTest {
+  private static final int SEEDS = Integer.getInteger("seeds", 100); // 1,000 with -Pall
+
   @ParameterizedTest
   @EnumSource
-  void it_survives_every_fault_with_a_thousand_seeds(FaultKind fault) {
+  void it_survives_every_fault_with_many_seeds(FaultKind fault) {
     assertSurvives(fault);
   }
 
   @Test
-  void it_survives_all_faults_at_once_with_a_thousand_seeds() {
+  void it_survives_all_faults_at_once_with_many_seeds() {
     assertSurvives(FaultKind.values());
   }
 
@@ -61,7 +63,7 @@ class SimulationTest {
         .isNotEqualTo(first.history());
   }
 
-  /** Shorter than the challenge, so that a thousand runs take about a second. */
+  /** Shorter than the challenge, so that the runs are quick. */
   private static void assertSurvives(FaultKind... faults) {
     assertThat(
             Simulation.runSeeds(
@@ -71,9 +73,9 @@ class SimulationTest {
                     .interval(1.5)
                     .strict()
                     .build(),
-                1000,
+                SEEDS,
                 FaultTolerantBroadcast::new))
-        .hasSize(1000)
+        .hasSize(SEEDS)
         .filteredOn(result -> result.verdict() != Verdict.VALID || result.affected() == 0)
         .isEmpty();
   }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class FullDiskTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void results_that_are_cut_off_on_stdout_are_an_error() throws Exception {
     Files.writeString(directory.resolve("stdout"), "x".repeat(BLOCKS * 1024));

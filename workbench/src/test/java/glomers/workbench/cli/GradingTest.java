@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class GradingTest {
     assertThat(costs.get("half-ms").asLong()).isLessThanOrEqualTo(costs.get("all-ms").asLong());
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -99,6 +101,7 @@ class GradingTest {
     assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"values.add(value);", "this.node = node;"})
   void a_submission_that_takes_all_memory_is_named_so(String line) throws Exception {

@@ -241,6 +241,7 @@ class LearnCommandTest {
         .isEqualTo(254);
   }
 
+  @Tag("slow")
   @Test
   void a_climb_is_counted_and_leaves_of_the_failure_before_only_what_repeats_it() throws Exception {
     Path kept = program.resolve("target/learn");
@@ -272,6 +273,7 @@ class LearnCommandTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void a_project_of_the_next_challenge_that_exists_is_what_comes_next() throws Exception {
     Path next = Files.createDirectory(directory.resolve("my 3b"));

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class MaelstromCommandTest {
     assertThat(run.status()).isEqualTo(FAKE_STATUS);
   }
 
+  @Tag("slow")
   @Test
   void flags_are_passed_to_maelstrom() throws Exception {
     String flags =
@@ -64,6 +66,7 @@ class MaelstromCommandTest {
         .isEqualTo("test -w broadcast --bin " + home.resolve("part-3c/node") + " " + flags);
   }
 
+  @Tag("slow")
   @Test
   void without_a_nemesis_maelstrom_gets_none() throws Exception {
     maelstrom(fake, "3c", "--nemesis", "none");
@@ -82,6 +85,7 @@ class MaelstromCommandTest {
     assertThat(found.out()).startsWith(fake + " test ");
   }
 
+  @Tag("slow")
   @Test
   void a_dry_run_runs_nothing_and_needs_no_maelstrom() throws Exception {
     CommandLineRun run =
@@ -100,6 +104,7 @@ class MaelstromCommandTest {
     assertThat(run.status()).isEqualTo(Glomers.INTERNAL_ERROR);
   }
 
+  @Tag("slow")
   @Test
   void a_maelstrom_that_is_not_where_it_should_be_is_named() throws Exception {
     CommandLineRun run = maelstrom(home.resolve("part-3c"), "3c");
@@ -137,6 +142,7 @@ class MaelstromCommandTest {
     assertThat(home.resolve("arguments")).doesNotExist();
   }
 
+  @Tag("slow")
   @Test
   void maelstroms_own_flags_are_passed_to_it_too() throws Exception {
     maelstrom(fake, "3c", "--nodes=a,b", "--test-count=3", "--leave-db-running", "--logging-json");
@@ -158,6 +164,7 @@ class MaelstromCommandTest {
     assertThat(home.resolve("arguments")).content().doesNotContain(word);
   }
 
+  @Tag("slow")
   @Test
   void a_seed_is_left_out_and_a_note_says_so() throws Exception {
     CommandLineRun run = maelstrom(fake, "3c", "--seed", "4");

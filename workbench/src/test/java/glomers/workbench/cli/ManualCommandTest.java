@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualCommandTest {
   @TempDir private Path home;
 
+  @Tag("slow")
   @Test
   void a_package_opens_a_web_page_and_prints_where_it_is() throws Exception {
     write("manual/index.html", "manual/part-3a.html", "manual/part-3b.html");
@@ -32,6 +34,7 @@ class ManualCommandTest {
     assertThat(manual("3a").out()).isEqualTo(home.resolve("docs/part-3a.md") + "\n");
   }
 
+  @Tag("slow")
   @Test
   void every_page_that_is_listed_has_its_name_whatever_its_letters_and_its_ending()
       throws Exception {
@@ -45,6 +48,7 @@ class ManualCommandTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void the_help_promises_a_browser_only_where_one_opens() throws Exception {
     write("docs/README.md");

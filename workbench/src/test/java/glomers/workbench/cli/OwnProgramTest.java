@@ -49,6 +49,7 @@ class OwnProgramTest {
     write(SOURCE);
   }
 
+  @Tag("slow")
   @Test
   void simulate_runs_it_and_the_command_repeats_it() throws Exception {
     CommandLineRun run =

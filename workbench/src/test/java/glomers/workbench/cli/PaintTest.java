@@ -18,6 +18,7 @@ class PaintTest {
 
   @TempDir private Path directory;
 
+  @Tag("slow")
   @Test
   void on_a_terminal_the_verdict_and_the_names_of_findings_are_in_colour() throws Exception {
     String out = simulate(List.of(TERMINAL), Map.of("TERM", "xterm"), "--nemesis=loss");

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class PictureFlagsTest {
     assertThat(Files.readString(file)).contains("How value 2 spread");
   }
 
+  @Tag("slow")
   @Test
   void pictures_and_results_have_the_same_digits_in_every_locale() throws Exception {
     simulate("--seed", "1", "--svg", directory.resolve("own.svg").toString());

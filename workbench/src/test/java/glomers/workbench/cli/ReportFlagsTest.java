@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ class ReportFlagsTest {
         .isEqualTo(directory.resolve(pages().get(0)));
   }
 
+  @Tag("slow")
   @Test
   void a_browser_that_is_not_there_is_named_and_the_run_stands() throws Exception {
     CommandLineRun run = open("no-such");

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ class SeedSweepTest {
   @TempDir private Path directory;
 
   /** It would take days to the end. */
+  @Tag("slow")
   @Test
   @Timeout(value = 2, unit = TimeUnit.MINUTES)
   void it_ends_when_nobody_reads_its_lines_any_more() throws Exception {

@@ -15,6 +15,7 @@ import glomers.workbench.scenario.Topology;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,6 +45,7 @@ class SimulatedCorrectProgramsTest {
         small().latency(200));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("programs")
   void nothing_is_found_in_partitions(CorrectProgram program) {

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -155,6 +156,7 @@ class CrashTest {
     assertThat(requests).hasSizeGreaterThan(100).doesNotHaveDuplicates();
   }
 
+  @Tag("slow")
   @Test
   void the_schedule_of_a_run_repeats_it() {
     for (Outcome outcome : runs(weather().build(), 30, () -> new DiskNode(Mistake.REPLIES_FIRST))) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -34,6 +35,7 @@ class NemesisTest {
   }
 
   /** Few links of a program that talks to its neighbours only are in a fault's way. */
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void later_starts_and_stops_come_after_up_to_two_intervals_and_on_average_one(FaultKind fault) {

@@ -65,6 +65,7 @@ class ValuesInStoreTest {
   }
 
   /** Without latency, virtual time would stand still. */
+  @Tag("slow")
   @Test
   void a_node_that_asks_a_service_again_at_every_reply_ends_the_simulation() {
     Scenario scenario = ScenarioBuilder.of(Challenge.C3B).seed(1).build();

@@ -111,6 +111,7 @@ class GuardedProgramTest {
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
   }
 
+  @Tag("slow")
   @Test
   void a_handler_that_loops_for_ever_is_named_with_its_message_and_line() throws Exception {
     Outcome outcome = simulate("while (value == 3) { }", "");

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,6 +166,7 @@ class RacesTest {
   }
 
   /** Each program in a line: its state, then what broadcast, read and a callback do. */
+  @Tag("slow")
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',

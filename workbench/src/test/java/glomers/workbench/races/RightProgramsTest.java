@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,12 +56,13 @@ class RightProgramsTest {
     }
   }
 
+  static Stream<Program> parts() {
+    return Stream.of("3a", "3b", "3c").map(part -> Program.of(Path.of("../part-" + part + "/src")));
+  }
+
   static Stream<Program> programs() {
     return Stream.concat(
         Stream.of(
-            Program.of(Path.of("../part-3a/src")),
-            Program.of(Path.of("../part-3b/src")),
-            Program.of(Path.of("../part-3c/src")),
             Program.of(Path.of("../part-3c/src"), "--relay", "origin"),
             Program.of(EXERCISES.resolve("antientropy")),
             Program.of(EXERCISES.resolve("backoff")),
@@ -71,6 +73,13 @@ class RightProgramsTest {
         CorrectProgram.all().stream().map(Program::of));
   }
 
+  @ParameterizedTest
+  @MethodSource("parts")
+  void nothing_is_said_of_a_part_until_its_locks_are_gone(Program part) throws Exception {
+    nothing_is_said_of_a_right_program_until_its_locks_are_gone(part);
+  }
+
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("programs")
   void nothing_is_said_of_a_right_program_until_its_locks_are_gone(Program program)

@@ -3,6 +3,7 @@ package glomers.workbench.races;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SharedReadsTest {
   @TempDir private Path directory;
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(
       strings = {
