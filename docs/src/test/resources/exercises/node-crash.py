@@ -5,8 +5,8 @@ lock = threading.Lock()
 node_id, peers = None, []
 unacked = set()  # pairs of a peer and a value that it may lack
 
-directory = os.environ.get("GLOMERS_DISK") or tempfile.mkdtemp()
-disk = open(os.path.join(directory, "values"), "a+")
+directory = os.environ.get("GLOMERS_DISK")
+disk = open(os.path.join(directory, "values"), "a+") if directory else tempfile.TemporaryFile("a+")
 disk.seek(0)
 whole = "".join(line for line in disk if line.endswith("\n"))  # a crash may cut the last line
 disk.truncate(len(whole))

@@ -159,6 +159,20 @@ class CompareTest {
 
   @Test
   @Tag("slow")
+  void our_program_with_a_disk_also_runs_as_a_process() throws Exception {
+    Files.writeString(
+        directory.resolve("crash.json"),
+        """
+        {"node-count": 1, "operations": [{"at": "0 s", "node": "n0", "broadcast": 7}],
+         "faults": [{"fault": "crash", "from": "1 s", "to": "1.1 s", "nodes": ["n0"]}]}
+        """);
+    assertThat(compare("--real", "--scenario", "crash.json").output())
+        .containsPattern("\ndisk +valid +0 ")
+        .containsPattern("\n3a +invalid ");
+  }
+
+  @Test
+  @Tag("slow")
   void a_program_of_the_user_is_compared_with_the_parts_and_all_run_as_processes()
       throws Exception {
     Path own = PagesTest.HOME.resolve("part-3b/node");

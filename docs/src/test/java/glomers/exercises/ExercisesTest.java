@@ -10,10 +10,12 @@ import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Message;
 import glomers.common.testing.ConcurrentEnvironment;
+import glomers.docs.CommandRun;
 import glomers.exercises.antientropy.AntiEntropyBroadcast;
 import glomers.exercises.backoff.BackoffBroadcast;
 import glomers.exercises.batch.BatchBroadcast;
 import glomers.exercises.disk.DiskBroadcast;
+import glomers.exercises.group.GroupCommitBroadcast;
 import glomers.exercises.peers.PeersBroadcast;
 import glomers.exercises.queue.QueueBroadcast;
 import glomers.exercises.topology.TopologyBroadcast;
@@ -30,13 +32,18 @@ import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Topology;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The solutions of the exercises on the pages do what the pages say. */
@@ -64,6 +71,54 @@ class ExercisesTest {
   void a_disk_keeps_every_value_whatever_fails_beside_the_nodes() {
     Fault.Kind[] all = Fault.Kind.all().toArray(Fault.Kind[]::new);
     assertThat(verdicts(DiskBroadcast::new, all)).containsOnly(Verdict.VALID);
+    assertThat(verdicts(GroupCommitBroadcast::new, all)).containsOnly(Verdict.VALID);
+  }
+
+  static List<Supplier<NodeProgram>> solutionsThatRetry() {
+    return List.of(
+        BackoffBroadcast::new,
+        BatchBroadcast::new,
+        DiskBroadcast::new,
+        PeersBroadcast::new,
+        GroupCommitBroadcast::new);
+  }
+
+  /** The lesson of chapter 5: a reply counts even if it arrives after the next attempt. */
+  @ParameterizedTest
+  @MethodSource("solutionsThatRetry")
+  void a_solution_stops_sending_even_if_replies_are_slow(Supplier<NodeProgram> solution) {
+    Scenario slow =
+        ScenarioBuilder.of(Challenge.C3B)
+            .nodes(3)
+            .seconds(2)
+            .latency(1100)
+            .seed(1)
+            .strict()
+            .build();
+    Outcome outcome = Simulation.run(slow, solution);
+    assertThat(outcome.workload().verdict()).isEqualTo(Verdict.VALID);
+    assertThat(outcome.quiescence().orElseThrow().quiet()).isTrue();
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({
+    "antientropy, 3c",
+    "backoff, 3c",
+    "batch, 3c",
+    "disk, crash",
+    "group, crash",
+    "store, crash"
+  })
+  void a_solution_passes_every_step(String solution, String challenge, @TempDir Path directory)
+      throws Exception {
+    try (Stream<Path> files = Files.list(Path.of("src/test/java/glomers/exercises", solution))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Files.copy(file, directory.resolve(file.getFileName()));
+      }
+    }
+    CommandRun run = CommandRun.of(directory, "learn", ".", "--challenge", challenge, "--once");
+    assertThat(run.status()).as(run.output()).isZero();
   }
 
   @Test
@@ -120,9 +175,8 @@ class ExercisesTest {
         .singleElement()
         .satisfies(
             answer ->
-                assertThat(((ReadOk) answer.body()).messages())
-                    .containsExactlyInAnyOrderElementsOf(
-                        LongStream.range(0, 4000).boxed().toList()));
+                assertThat(((ReadOk) answer.body()).messages().stream().sorted().toList())
+                    .isEqualTo(LongStream.range(0, 4000).boxed().toList()));
     assertThat(environment.log()).isEmpty();
   }
 

@@ -192,6 +192,7 @@ class ReportPageTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void a_history_of_maelstrom_has_a_page_without_messages() throws Exception {
     Path history = directory.resolve("history.edn");
@@ -228,6 +229,7 @@ class ReportPageTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void what_a_node_says_stays_text() throws Exception {
     assumeTrue(

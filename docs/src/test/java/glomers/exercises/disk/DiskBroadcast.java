@@ -1,6 +1,6 @@
 package glomers.exercises.disk;
 
-import glomers.common.node.Environment.Timer;
+import glomers.common.io.StdioNode;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
@@ -14,13 +14,23 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Nodes that crash: each value is on the disk before anybody learns that the node has it. */
 public final class DiskBroadcast implements NodeProgram {
-  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2); // longer than a slow reply
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration RPC_TIMEOUT = Duration.ofSeconds(10); // accepts a slow reply
 
   private final Set<Long> values = new LinkedHashSet<>(); // guarded by this
+  private final Set<Pending> unacked = ConcurrentHashMap.newKeySet();
   private Node node;
+
+  /** A value that a peer may not have. */
+  private record Pending(long value, String peer) {}
+
+  public static void main(String[] args) {
+    StdioNode.main(DiskBroadcast::new, args);
+  }
 
   @Override
   public String name() {
@@ -56,9 +66,16 @@ public final class DiskBroadcast implements NodeProgram {
   }
 
   private void sendUntilAcked(String peer, long value) {
-    Timer retry = node.runLater(RETRY_INTERVAL, () -> sendUntilAcked(peer, value));
-    node.rpc(peer, new Broadcast(value), BroadcastOk.class, RETRY_INTERVAL)
-        .thenAccept(ok -> retry.cancel());
+    unacked.add(new Pending(value, peer));
+    send(new Pending(value, peer));
+  }
+
+  private void send(Pending pending) {
+    if (unacked.contains(pending)) {
+      node.rpc(pending.peer, new Broadcast(pending.value), BroadcastOk.class, RPC_TIMEOUT)
+          .thenAccept(ok -> unacked.remove(pending));
+      node.runLater(RETRY_INTERVAL, () -> send(pending));
+    }
   }
 
   private synchronized List<Long> copy() {

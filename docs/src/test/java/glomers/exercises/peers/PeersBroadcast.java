@@ -1,6 +1,6 @@
 package glomers.exercises.peers;
 
-import glomers.common.node.Environment.Timer;
+import glomers.common.io.StdioNode;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
@@ -15,14 +15,20 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Nodes that crash, without a disk: a node that comes back reads the values of its peers. */
 public final class PeersBroadcast implements NodeProgram {
-  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2); // longer than a slow reply
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration RPC_TIMEOUT = Duration.ofSeconds(10); // accepts a slow reply
 
   private final Set<Long> values = new LinkedHashSet<>(); // guarded by this
   private Node node;
+
+  public static void main(String[] args) {
+    StdioNode.main(PeersBroadcast::new, args);
+  }
 
   @Override
   public String name() {
@@ -60,14 +66,17 @@ public final class PeersBroadcast implements NodeProgram {
 
   private <R extends Body> void askUntilAnswered(
       String peer, Body request, Class<R> replyType, Consumer<R> then) {
-    Timer retry =
-        node.runLater(RETRY_INTERVAL, () -> askUntilAnswered(peer, request, replyType, then));
-    node.rpc(peer, request, replyType, RETRY_INTERVAL)
-        .thenAccept(
-            reply -> {
-              retry.cancel();
-              then.accept(reply);
-            });
+    CompletableFuture<R> reply = new CompletableFuture<>(); // the first one, to any attempt
+    reply.thenAccept(then);
+    ask(peer, request, replyType, reply);
+  }
+
+  private <R extends Body> void ask(
+      String peer, Body request, Class<R> replyType, CompletableFuture<R> reply) {
+    if (!reply.isDone()) {
+      node.rpc(peer, request, replyType, RPC_TIMEOUT).thenAccept(reply::complete);
+      node.runLater(RETRY_INTERVAL, () -> ask(peer, request, replyType, reply));
+    }
   }
 
   private synchronized List<Long> copy() {

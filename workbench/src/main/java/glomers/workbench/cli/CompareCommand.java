@@ -88,9 +88,8 @@ final class CompareCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     store.check(flags, Optional.empty());
     Map<String, Scenario> scenarios = scenarios();
-    boolean simulatesCrashes =
-        !isReal() && scenarios.values().stream().anyMatch(Scenario::hasCrashes);
-    List<SystemUnderTest> exercises = simulatesCrashes ? List.of(Programs.withDisk()) : List.of();
+    boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
+    List<SystemUnderTest> exercises = hasCrashes ? Programs.withDisk(!isReal()) : List.of();
     List<SystemUnderTest> own = own(exercises);
     if (!glomers.nodeArgs().isEmpty() && own.isEmpty()) {
       throw flags.bad(

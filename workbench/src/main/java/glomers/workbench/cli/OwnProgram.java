@@ -43,10 +43,10 @@ final class OwnProgram {
     }
   }
 
-  /** Loads an exercise's solution for a simulation. Its errors name no flag. */
-  static SystemUnderTest ofExercise(Path directory) throws UserException {
+  /** Loads an exercise's solution. Its errors name no flag. */
+  static SystemUnderTest ofExercise(Path directory, boolean simulated) throws UserException {
     try {
-      return load(compile(directory, true), List.of(), true);
+      return load(compile(directory, simulated), List.of(), simulated);
     } catch (ProgramException e) {
       throw UserException.badArgument(e.getMessage());
     }

@@ -82,7 +82,10 @@ final class Programs {
     String sources =
         challenge.isOwn() ? DISK : "part-%1$s/src/main/java/glomers/part%1$s".formatted(id);
     try (Stream<Path> files = Files.list(HOME.resolve(sources))) {
-      return files.filter(file -> !file.endsWith("Main.java")).sorted().findFirst();
+      return files
+          .filter(file -> Files.isRegularFile(file) && !file.endsWith("Main.java"))
+          .sorted()
+          .findFirst();
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -100,9 +103,12 @@ final class Programs {
     return parts;
   }
 
-  /** Our program that survives crashes. It can only be simulated, because it has no main method. */
-  static SystemUnderTest withDisk() throws UserException {
-    return OwnProgram.ofExercise(HOME.resolve(DISK).toAbsolutePath().normalize());
+  /** Our program that survives crashes; none if it needs class files that can't be written. */
+  static List<SystemUnderTest> withDisk(boolean simulated) throws UserException {
+    Path directory = HOME.resolve(DISK).toAbsolutePath().normalize();
+    return simulated || Files.isWritable(directory)
+        ? List.of(OwnProgram.ofExercise(directory, simulated))
+        : List.of();
   }
 
   /**

@@ -66,6 +66,7 @@ class BenchCommandTest {
     assertThat(run.out().lines()).allMatch(line -> line.length() <= 140);
   }
 
+  @Tag("slow")
   @Test
   void a_program_that_fails_is_named_and_the_status_says_so() throws Exception {
     program("dying", "dies-on-the-third");

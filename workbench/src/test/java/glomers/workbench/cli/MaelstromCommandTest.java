@@ -76,6 +76,7 @@ class MaelstromCommandTest {
         .doesNotContain("nemesis");
   }
 
+  @Tag("slow")
   @Test
   void its_directory_names_it_as_well_and_so_does_the_path() throws Exception {
     assertThat(maelstrom(fake.getParent(), "3c", "--dry-run").out()).startsWith(fake + " test ");
@@ -96,6 +97,7 @@ class MaelstromCommandTest {
     assertThat(home.resolve("arguments")).doesNotExist();
   }
 
+  @Tag("slow")
   @Test
   void without_a_maelstrom_two_lines_say_how_to_get_one() throws Exception {
     CommandLineRun run = CommandLineRun.ofProcess(home, withoutMaelstrom(), "maelstrom", "3c");
@@ -152,6 +154,7 @@ class MaelstromCommandTest {
         .doesNotContain("--node-count");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "--challenge 3d, does not check targets, target",

@@ -57,6 +57,7 @@ class ManualCommandTest {
         .contains("If you installed a package, it also opens");
   }
 
+  @Tag("slow")
   @Test
   void a_word_that_names_no_page_or_several_gets_the_list_of_them() throws Exception {
     write("manual/index.html", "manual/part-3a.html", "manual/part-3b.html");

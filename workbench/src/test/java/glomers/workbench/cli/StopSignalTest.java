@@ -103,6 +103,7 @@ class StopSignalTest {
         .endsWith("Stopped: no verdict.\n");
   }
 
+  @Tag("slow")
   @Test
   void a_node_that_the_signal_reached_first_gets_no_finding() throws Exception {
     CommandLineRun.script(

@@ -9,7 +9,6 @@ import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.Scenarios;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.Subject;
-import glomers.workbench.ownmessages.ValuesInStore;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
@@ -161,15 +160,7 @@ class CrashMistakesTest {
     assertThat(last.passed()).as(text(last)).isTrue();
   }
 
-  /** At the latencies of the steps storm and quiet, its clients wait in vain. */
   @Tag("slow")
-  @Test
-  void a_program_that_keeps_its_values_in_a_service_passes_every_step() throws Exception {
-    StepReport last =
-        last(Ladder.to(Challenge.CRASH), Subjects.simulated("in-store", ValuesInStore::new));
-    assertThat(last.passed()).as(text(last)).isTrue();
-  }
-
   @Test
   void a_program_with_a_disk_and_no_mistake_passes_every_step() throws Exception {
     StepReport last = last(Ladder.to(Challenge.CRASH), "none");

@@ -92,6 +92,7 @@ class MissingLocksTest {
     assertThat(last.result()).as(last.toString()).isInstanceOf(StepResult.Passed.class);
   }
 
+  @Tag("slow")
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',

@@ -1,4 +1,4 @@
-package glomers.workbench.ownmessages;
+package glomers.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,10 +6,11 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
+import glomers.docs.CommandRun;
+import glomers.exercises.store.ValuesInStore;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explainer;
 import glomers.workbench.journal.JournalWriter;
-import glomers.workbench.lines.LineProcess;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.Simulation;
@@ -17,6 +18,7 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.CrashKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -77,10 +79,12 @@ class ValuesInStoreTest {
   @Tag("slow")
   @Test
   void as_processes_its_nodes_share_a_store() throws Exception {
-    Scenario scenario = ScenarioBuilder.of(Challenge.C3B).nodes(3).seconds(4).build();
-    Outcome outcome = LineProcess.test(LineProcess.command(ValuesInStore.class), scenario, logs);
-    assertThat(outcome.workload().stableCount()).isPositive();
-    assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
+    Files.copy(
+        Path.of("src/test/java/glomers/exercises/store/ValuesInStore.java"),
+        logs.resolve("ValuesInStore.java"));
+    CommandRun run =
+        CommandRun.of(logs, "test --program . --node-count 3 --time-limit 4 --rate 10".split(" "));
+    assertThat(run.status()).as(run.output()).isZero();
   }
 
   @Test
