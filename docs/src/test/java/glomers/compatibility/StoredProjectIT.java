@@ -2,6 +2,7 @@ package glomers.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.program.RepeatCommand;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,8 @@ class StoredProjectIT {
     };
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, words)).isZero();
     Path script = project.resolve("node");
-    Files.writeString(script, Files.readString(script).replace("@workbook@", HOME));
+    Files.writeString(
+        script, Files.readString(script).replace("@workbook@", RepeatCommand.quoted(HOME)));
     Process node =
         new ProcessBuilder(script.toString())
             .redirectInput(new File("/dev/null"))
