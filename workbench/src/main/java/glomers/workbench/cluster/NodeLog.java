@@ -1,5 +1,7 @@
 package glomers.workbench.cluster;
 
+import glomers.common.protocol.Message;
+
 /** Receives the log entries of simulated nodes. Confined to the event-loop thread. */
 @FunctionalInterface
 public interface NodeLog {
@@ -12,6 +14,9 @@ public interface NodeLog {
    * @param now the time on the loop's clock, in nanoseconds
    */
   void add(String node, long now, String text);
+
+  /** A node sent a message while its disk had records that were not synced. */
+  default void sendsUnsynced(String node, long now, Message message) {}
 
   /** Whether it also takes entries of level {@code debug}. */
   default boolean wantsDebug() {

@@ -89,6 +89,10 @@ final class NodeOutputs {
     }
   }
 
+  boolean isSynced() {
+    return unsynced.isEmpty();
+  }
+
   /** What was stored and not synced. */
   List<String> unsynced() {
     return List.copyOf(unsynced);

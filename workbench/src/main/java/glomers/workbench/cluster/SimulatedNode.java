@@ -163,6 +163,9 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   @Override
   public void send(Message message) {
     outputs.sends();
+    if (!outputs.isSynced()) {
+      logFile.sendsUnsynced(id, loop.now(), message);
+    }
     listener.sent(id, Packet.of(message), loop.now());
   }
 

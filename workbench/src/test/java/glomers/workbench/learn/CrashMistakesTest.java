@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Help.Ansi;
 
@@ -56,7 +57,8 @@ class CrashMistakesTest {
           numbers its requests from 1              | replies  | Nobody sent it to n0 again.
           numbers the requests to each peer from 1 | replies  | Nobody sent it to n0 again.
           asks its peers                           | blackout | n0, n1 crashed
-          syncs every ten seconds, and asks its peers | blackout | without a sync.
+          never reads its disk, and asks its peers | blackout | n0, n1 crashed
+          syncs every ten seconds, and asks its peers | safe     | without a sync.
           """)
   void a_mistake_stops_a_program_at_its_step(String mistake, String step, String words)
       throws Exception {
@@ -133,6 +135,19 @@ class CrashMistakesTest {
     assertThat(last.step().id()).isEqualTo("safe");
     assertThat(text(last))
         .containsSubsequence("n0 sent it to n1", "n0 crashed", "without a sync.", "n1 had it");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_batch_must_be_synced_whichever_of_its_values_is_new(GossipingNode.Syncs syncs)
+      throws Exception {
+    Ladder safe =
+        new Ladder(
+            Challenge.CRASH,
+            LADDER.steps().stream().filter(step -> step.id().equals("safe")).toList());
+    StepReport last = last(safe, Subjects.simulated("gossiping", () -> new GossipingNode(syncs)));
+    assertThat(last.passed()).as(text(last)).isEqualTo(syncs == GossipingNode.Syncs.IF_ANY_IS_NEW);
+    assertThat(last.passed() || text(last).contains("without a sync")).as(text(last)).isTrue();
   }
 
   /** The read that began last lacks it, and began before the other one had shown it. */

@@ -59,6 +59,7 @@ public final class CrashingNode implements SampleProgram {
   public void start(Node started, List<String> args) {
     node = started;
     node.disk().records().stream()
+        .filter(record -> !is("never reads its disk, and asks its peers"))
         .limit(is("finds only fifty values") ? FIFTY : Long.MAX_VALUE)
         .forEach(record -> values.add(Long.valueOf(record)));
     if (is("syncs every ten seconds, and asks its peers")) {

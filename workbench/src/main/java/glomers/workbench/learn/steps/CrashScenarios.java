@@ -131,6 +131,23 @@ final class CrashScenarios {
             .build();
   }
 
+  /**
+   * Few nodes and many faults, so that messages carry values that are partly new. With latency, a
+   * node sends values again before their acknowledgement arrives.
+   */
+  static Scenario busy(long seed) {
+    return ScenarioBuilder.of(Challenge.C3B)
+        .strict()
+        .seed(seed)
+        .nodes(seed % 4 == 3 ? 3 : 2)
+        .seconds(4)
+        .latency(seed % 3 == 2 ? 150 : 0)
+        .repeatValues(0.2)
+        .nemesis(CrashKind.CRASH, FaultKind.PARTITION)
+        .interval(0.5)
+        .build();
+  }
+
   private static Scenario scenario(
       long nodes, List<ScheduledOperation> operations, List<ScheduledFault> faults) {
     return Scenarios.written((int) nodes, operations, faults).build();

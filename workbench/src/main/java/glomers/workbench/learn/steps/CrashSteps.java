@@ -2,6 +2,7 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.CrashKind;
 import glomers.workbench.scenario.Scenario;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -63,7 +64,10 @@ final class CrashSteps {
                           + " reply be sent?",
                       "A node that sends you a value takes your reply for a promise, too. A node that"
                           + " gets a value from you may never send it back.")),
-              Check.All.of(runs(18, CrashScenarios::atOnce), runs(2, CrashScenarios::beforeSync))),
+              Check.All.of(
+                  runs(18, CrashScenarios::atOnce),
+                  runs(2, CrashScenarios::beforeSync),
+                  new AimedCrashes(CrashKind.CRASH))),
           new Step(
                   "replies",
                   Challenge.CRASH,
@@ -91,7 +95,8 @@ final class CrashSteps {
                       "Where is a value when no node has it in memory?",
                       "If a node gets its values back from others, what happens when these have"
                           + " crashed, too?")),
-              runs(10, CrashScenarios::blackout)),
+              Check.All.of(
+                  runs(10, CrashScenarios::blackout), new AimedCrashes(CrashKind.BLACKOUT))),
           Step.solving(
               Challenge.CRASH,
               new Guide(
