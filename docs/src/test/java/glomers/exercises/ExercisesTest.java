@@ -108,7 +108,7 @@ class ExercisesTest {
     "batch, 3c",
     "disk, crash",
     "group, crash",
-    "store, crash"
+    "service, crash"
   })
   void a_solution_passes_every_step(String solution, String challenge, @TempDir Path directory)
       throws Exception {

@@ -52,7 +52,7 @@ final class Mutants {
           new Program(EXERCISES + "backoff/BackoffBroadcast.java", Challenge.C3C),
           new Program(EXERCISES + "batch/BatchBroadcast.java", Challenge.C3C),
           new Program(EXERCISES + "disk/DiskBroadcast.java", Challenge.CRASH),
-          new Program(EXERCISES + "store/ValuesInStore.java", Challenge.CRASH),
+          new Program(EXERCISES + "service/ValuesInStore.java", Challenge.CRASH),
           new Program(EXERCISES + "group/GroupCommitBroadcast.java", Challenge.CRASH));
 
   private static final List<Change> CHANGES =

@@ -7,7 +7,7 @@ import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
 import glomers.docs.CommandRun;
-import glomers.exercises.store.ValuesInStore;
+import glomers.exercises.service.ValuesInStore;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explainer;
 import glomers.workbench.journal.JournalWriter;
@@ -80,7 +80,7 @@ class ValuesInStoreTest {
   @Test
   void as_processes_its_nodes_share_a_store() throws Exception {
     Files.copy(
-        Path.of("src/test/java/glomers/exercises/store/ValuesInStore.java"),
+        Path.of("src/test/java/glomers/exercises/service/ValuesInStore.java"),
         logs.resolve("ValuesInStore.java"));
     CommandRun run =
         CommandRun.of(logs, "test --program . --node-count 3 --time-limit 4 --rate 10".split(" "));
