@@ -1,6 +1,7 @@
 package glomers.common.io;
 
 import glomers.common.node.Environment;
+import glomers.common.node.LogEntry;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import java.io.IOException;
@@ -105,7 +106,7 @@ final class ProcessEnvironment implements Environment {
     try {
       task.run();
     } catch (RuntimeException | Error e) {
-      log.println("a timer task threw an exception");
+      log.println(new LogEntry.TimerFailed(false).text());
       e.printStackTrace(log);
     }
   }

@@ -47,8 +47,7 @@ final class FailureLog {
     try {
       task.run();
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
-      String ended = HAS_SET_TIMER.get() ? "" : ", and had set no other timer";
-      add("a timer task threw an exception" + ended, e);
+      add(new LogEntry.TimerFailed(!HAS_SET_TIMER.get()).text(), e);
     }
     look();
   }
@@ -79,7 +78,7 @@ final class FailureLog {
     }
     boolean expected = cause instanceof RpcException || cause instanceof CancellationException;
     if (!expected && logged.add(cause)) {
-      add("a callback of an RPC threw an exception", cause);
+      add(new LogEntry.CallbackFailed().text(), cause);
     }
   }
 }

@@ -136,7 +136,7 @@ public final class NodeRuntime {
       }
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
       failures.add(
-          "a handler failed on " + MessageCodec.text(request.body()) + " from " + request.src(), e);
+          new LogEntry.HandlerFailed(MessageCodec.text(request.body()), request.src()).text(), e);
       node.reply(request, new Body.Error(ErrorCode.CRASH, e.toString()));
     }
   }

@@ -57,10 +57,7 @@ final class PendingRpcs {
       rpc.timer.cancel();
       rpc.complete(body);
     } else {
-      environment.debug(
-          () ->
-              "ignored a reply from %s to request %d, which expects none from it: %s"
-                  .formatted(src, id, MessageCodec.text(body)));
+      environment.debug(() -> new LogEntry.Ignored(src, id, MessageCodec.text(body)).text());
     }
   }
 
@@ -90,7 +87,7 @@ final class PendingRpcs {
     public void run() {
       if (pending.remove(id, this)) {
         Supplier<String> text = () -> "no reply from " + dest + " in " + timeout.toMillis() + " ms";
-        environment.debug(() -> "request " + id + " has expired: " + text.get());
+        environment.debug(() -> new LogEntry.Expired(id, dest, timeout.toMillis()).text());
         fail(ErrorCode.TIMEOUT.code(), text);
         failures.look();
       }

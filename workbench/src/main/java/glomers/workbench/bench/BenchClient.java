@@ -5,7 +5,6 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.MalformedMessageException;
 import glomers.common.protocol.Message;
 import glomers.workbench.cluster.process.ChildProcess;
-import glomers.workbench.cluster.process.ResourceUsage;
 import glomers.workbench.message.Packet;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.text.Printable;
@@ -128,7 +127,7 @@ final class BenchClient implements AutoCloseable {
     }
     reads.lazySet(reads.get() + 1);
     if (silent || line.isEmpty()) {
-      throw failure(whyNoLine(due, quoted(line.orElse(new byte[0]))) + process.lastWords());
+      throw failure(whyNoLine(due, quoted(line.orElse(new byte[0]))) + " " + process.lastWords());
     }
     return line.get();
   }
@@ -154,17 +153,17 @@ final class BenchClient implements AutoCloseable {
 
   /** The node's resident memory now; NaN if the system does not report it. */
   double residentMegabytes() {
-    return ResourceUsage.residentMegabytes(process.handle()).orElse(Double.NaN);
+    return process.tree().residentMegabytes().orElse(Double.NaN);
   }
 
   /** The node's peak resident memory; NaN if the system does not report it. */
   double peakMegabytes() {
-    return ResourceUsage.peakMegabytes(process.handle()).orElse(Double.NaN);
+    return process.tree().peakMegabytes().orElse(Double.NaN);
   }
 
   /** The node's processor time so far; NaN if the system does not report it. */
   double cpuNanos() {
-    return ResourceUsage.cpuNanos(process.handle()).orElse(Double.NaN);
+    return process.tree().cpuNanos().orElse(Double.NaN);
   }
 
   /** Kills the node. */

@@ -5,14 +5,13 @@ import glomers.workbench.cluster.process.ChildProcess;
 import glomers.workbench.cluster.process.ProcessGroup;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.ProgramFile;
+import glomers.workbench.text.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Starts the nodes of a bench, and kills them when it is closed. Not thread-safe. */
 final class NodeLauncher implements AutoCloseable {
@@ -84,10 +83,8 @@ final class NodeLauncher implements AutoCloseable {
   @Override
   public void close() {
     processes.close();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
+    try {
+      Directories.delete(directory);
     } catch (IOException e) {
       // The system cleans its temporary directory.
     }

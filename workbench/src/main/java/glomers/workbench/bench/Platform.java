@@ -1,6 +1,6 @@
 package glomers.workbench.bench;
 
-import glomers.workbench.cluster.process.ResourceUsage;
+import glomers.workbench.machine.ProcessTree;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,7 +22,7 @@ record Platform(String java, int cores, String system, double load, boolean repo
         Runtime.getRuntime().availableProcessors(),
         System.getProperty("os.name") + " " + System.getProperty("os.arch"),
         load < 0 ? Double.NaN : load,
-        ResourceUsage.reportsMemory());
+        ProcessTree.of(ProcessHandle.current()).residentMegabytes().isPresent());
   }
 
   Map<String, Object> toMap() {

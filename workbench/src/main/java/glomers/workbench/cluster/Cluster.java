@@ -1,13 +1,14 @@
 package glomers.workbench.cluster;
 
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingListener;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
-import glomers.workbench.program.language.Language;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The nodes of one test, as processes or simulated. Confined to the event-loop thread. */
 public interface Cluster {
@@ -63,92 +64,28 @@ public interface Cluster {
   }
 
   /** The races that the program's own detector reported, at most one for each node. */
-  default List<LoggedRace> races() {
+  default List<Finding> races() {
     return List.of();
   }
 
   /** What keeps the real Maelstrom waiting at the end; to be called after {@link #stop}. */
-  default Optional<LeftRunning> leftRunning() {
+  default Optional<Finding> leftRunning() {
     return Optional.empty();
   }
 
-  /** The process of a node; empty if the node is simulated. */
-  Optional<NodeProcess> process(String node);
-
-  /** Observes a node that is a process. Confined to the event-loop thread. */
-  interface NodeProcess {
-    /** Whether the process is running. */
-    boolean lives();
-
-    /** Whether it has written the beginning of a line to STDOUT, but not the end. */
-    boolean hasUnfinishedLine();
-
-    /**
-     * The processor time used so far by it and its descendants, in nanoseconds; 0 if the system
-     * does not report it.
-     */
-    long processorNanos();
-
-    /** For how long they have waited for a processor, likewise. */
-    long waitedNanos();
-
-    /** Whether it may wait for input: no if the system says that all of its threads sleep. */
-    default boolean awaitsInput() {
-      return true;
-    }
-
-    /**
-     * Whether each of its threads waits, and not for a processor, and it has started no process
-     * since this was last asked; no if that is not known.
-     */
-    default boolean isAsleep() {
-      return false;
-    }
-
-    /** The command of a process that its program has started and may wait for. */
-    default Optional<String> awaitedProcess() {
-      return Optional.empty();
-    }
-
-    /** Closes its STDIN, to see what it does then. From now on, its end is not a failure. */
-    void endInput();
-
-    /**
-     * Asks the process to write what its threads do, if programs of its language can. From now on,
-     * its output is no message. To be called after {@link #endInput}, or just before it if {@link
-     * #endsWithItsThreads}.
-     *
-     * @return whether it was asked
-     */
-    default boolean askThreads() {
-      return false;
-    }
-
-    /**
-     * Whether it ends when it is asked what its threads do, and has no buffer that the end of its
-     * input could empty; no if that is unknown.
-     */
-    default boolean endsWithItsThreads() {
-      return false;
-    }
-
-    /** Where its threads wait in its own code, as a part of a sentence; empty if unknown. */
-    default Optional<String> whereThreadsWait() {
-      return Optional.empty();
-    }
-
-    /** Whether its source shows that it leaves its output in a buffer; no if that is unknown. */
-    default boolean neverFlushes() {
-      return false;
-    }
-
-    /** The language of its program; empty if unknown. */
-    default Optional<Language> language() {
-      return Optional.empty();
-    }
-
-    /** Whether the process has ended and all of its output was read. */
-    boolean outputEnded();
+  /**
+   * Examines why nodes are silent, which ends the test: from now on, the listener hears nothing of
+   * the nodes. Only processes can be examined.
+   *
+   * @param nodes each with a sentence about the reply that it may wait for, or an empty one
+   * @param wasDue whether a message to a client is one of the missing replies
+   * @param whenDone gets what was found, by node
+   */
+  default void examine(
+      Map<String, String> nodes,
+      Predicate<Packet> wasDue,
+      Consumer<Map<String, Silence>> whenDone) {
+    whenDone.accept(Map.of());
   }
 
   /** Receives what nodes send, and findings about them. Confined to the event-loop thread. */

@@ -1,8 +1,10 @@
 package glomers.workbench.cluster;
 
+import glomers.common.node.LogEntry;
 import glomers.workbench.guard.ProgramFrames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -41,12 +43,14 @@ public record LoggedException(
     }
   }
 
-  /** The first line of an entry, as {@code glomers.common.node} writes it. */
-  private static final Pattern ENTRY =
-      Pattern.compile(
-          "a timer task threw an exception(?<ended>, and had set no other timer)?"
-              + "|(?<callback>a callback of an RPC threw an exception)"
-              + "|a handler failed on (?<message>.*) from \\S+");
+  private static final Map<Class<?>, Source> SOURCES =
+      Map.of(
+          LogEntry.TimerFailed.class,
+          Source.TIMER,
+          LogEntry.CallbackFailed.class,
+          Source.CALLBACK,
+          LogEntry.HandlerFailed.class,
+          Source.HANDLER);
 
   private static final Pattern FRAME =
       Pattern.compile("\\s+at (?:.*/)?([\\w.$]+)\\.([\\w$<>]+)\\((.+?)(?::(\\d+))?\\)");
@@ -78,36 +82,21 @@ public record LoggedException(
   public static List<LoggedException> in(List<String> log, String node, OptionalLong time) {
     List<LoggedException> exceptions = new ArrayList<>();
     for (int i = 0; i + 1 < log.size(); i++) {
-      Matcher entry = ENTRY.matcher(log.get(i));
-      if (entry.matches()) {
-        exceptions.add(of(entry, log.subList(i + 1, log.size()), node, time));
+      LogEntry entry = LogEntry.parse(log.get(i)).orElse(null);
+      Source source = entry == null ? null : SOURCES.get(entry.getClass());
+      if (source != null) {
+        String message = entry instanceof LogEntry.HandlerFailed failed ? failed.body() : "";
+        boolean ended = entry instanceof LogEntry.TimerFailed timer && timer.wasLast();
+        String name = log.get(i + 1).split(":", 2)[0].replaceFirst(".*[.$]", "");
+        Optional<String> place = place(log.subList(i + 2, log.size()));
+        exceptions.add(new LoggedException(node, time, source, message, name, place, ended));
       }
     }
     return exceptions;
   }
 
-  private static LoggedException of(
-      Matcher entry, List<String> trace, String node, OptionalLong time) {
-    Optional<String> message = Optional.ofNullable(entry.group("message"));
-    Source source = entry.group("callback") == null ? Source.TIMER : Source.CALLBACK;
-    return new LoggedException(
-        node,
-        time,
-        message.isPresent() ? Source.HANDLER : source,
-        message.orElse(""),
-        simpleName(trace.get(0).split(":", 2)[0]),
-        place(trace.subList(1, trace.size())),
-        entry.group("ended") != null);
-  }
-
-  /** The name of a class, without its package and the classes around it. */
-  static String simpleName(String className) {
-    return className.substring(
-        Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
-  }
-
   /** The innermost line of the program's source in the frames of a Java stack trace. */
-  static Optional<String> place(List<String> trace) {
+  private static Optional<String> place(List<String> trace) {
     List<StackTraceElement> frames = new ArrayList<>();
     for (String line : trace) {
       Matcher frame = FRAME.matcher(line);

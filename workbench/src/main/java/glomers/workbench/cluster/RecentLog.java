@@ -45,11 +45,11 @@ final class RecentLog {
     return exceptions;
   }
 
-  /** Quotes the last entries, in a sentence that begins with a space. */
+  /** Quotes the last entries. */
   String lastWords() {
     return last.isEmpty()
-        ? " It logged nothing."
-        : " The last it logged:\n  " + String.join("\n  ", last);
+        ? "It logged nothing."
+        : "The last it logged:\n  " + String.join("\n  ", last);
   }
 
   static String quoted(String text) {

@@ -9,7 +9,6 @@ import glomers.workbench.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -104,11 +103,6 @@ public final class SimulatedCluster implements Cluster {
   @Override
   public void resume(String node) {
     nodes.get(node).resume();
-  }
-
-  @Override
-  public Optional<NodeProcess> process(String node) {
-    return Optional.empty();
   }
 
   @Override

@@ -9,8 +9,9 @@ import java.util.Optional;
  * @param what its kind, with all that follows from it
  * @param node the node that it is about, if there is a single one
  * @param message a description for people
+ * @param excuse the delay that would explain it
  */
-public record Finding(FindingKind what, Optional<String> node, String message) {
+public record Finding(FindingKind what, Optional<String> node, String message, Excuse excuse) {
   /**
    * The maximum length of a message, in characters. It is limited because a message may quote a
    * node's output.
@@ -19,6 +20,11 @@ public record Finding(FindingKind what, Optional<String> node, String message) {
 
   public Finding {
     message = Printable.text(message, MAX_CHARS);
+  }
+
+  /** A finding with the excuse that its kind has. */
+  public Finding(FindingKind what, Optional<String> node, String message) {
+    this(what, node, message, what.excuse());
   }
 
   /** A finding that is about no single node. */

@@ -46,29 +46,20 @@ public enum FindingKind {
   SENDS_TO_ITSELF("sends-to-itself", "messages to other nodes only", HABIT),
 
   // Answers.
-  NO_INIT_OK("no-init-ok", "an init_ok reply to init within 10 s", ENDS, DEPENDS_ON_TIME),
-  /** The same of a node that replied wrongly, or has nothing left to do: no load explains that. */
-  NEVER_INIT_OK(NO_INIT_OK.id, NO_INIT_OK.due, ENDS),
-  NO_TOPOLOGY_OK(
-      "no-topology-ok", "a topology_ok reply to topology within 5 s", ENDS, DEPENDS_ON_TIME),
-  /** The same of such a node. */
-  NEVER_TOPOLOGY_OK(NO_TOPOLOGY_OK.id, NO_TOPOLOGY_OK.due, ENDS),
+  NO_INIT_OK("no-init-ok", "an init_ok reply to init within 10 s", ENDS),
+  NO_TOPOLOGY_OK("no-topology-ok", "a topology_ok reply to topology within 5 s", ENDS),
   NO_ANSWER(
       "no-answer",
       "a reply to each request within 5 s",
       List.of(
           "Which path through the handler ends without a reply?",
-          "Does the handler wait for something before it replies, such as another node?"),
-      DEPENDS_ON_TIME),
-  /** The same of a node that has nothing left to do. */
-  NEVER_ANSWER(NO_ANSWER.id, NO_ANSWER.due, NO_ANSWER.hints),
+          "Does the handler wait for something before it replies, such as another node?")),
   LATE_ANSWER(
       "late-answer",
       "a reply to each request within 5 s",
       List.of(
           "What does the handler do before it replies, and how long does that take?",
-          "Must the client wait until other nodes have the value?"),
-      DEPENDS_ON_TIME),
+          "Must the client wait until other nodes have the value?")),
   SILENCED(
       "silenced",
       "one reply to each request, at once",
@@ -79,14 +70,13 @@ public enum FindingKind {
       INVALID,
       DEPENDS_ON_TIME),
   NOT_FLUSHED("not-flushed", "a flush after each message"),
-  /** Like the one above, but the cause is not certain: a reply may arrive just then by chance. */
+  /** Like the one above, but the source does not show a missing flush. */
   HELD_BACK(
       "held-back",
       "a reply to each request, before more input arrives",
       List.of(
           "Is what your program writes flushed after each message?",
-          "When your program waits, has it handled every line that it has read?"),
-      DEPENDS_ON_TIME),
+          "When your program waits, has it handled every line that it has read?")),
   ANSWERED_AGAIN(
       "answered-again",
       "one reply to each request",
@@ -136,9 +126,6 @@ public enum FindingKind {
       ENDS),
   NOT_QUIET(
       "not-quiet", "silence or steady gossip, once every node has every value", DEPENDS_ON_TIME),
-  /** The same of a node that ignores a reply, which only the network made late. */
-  IGNORES_REPLY(NOT_QUIET.id, NOT_QUIET.due),
-
   // The program and its processes.
   NOT_STARTABLE("not-startable", "a program that starts", ENDS),
   PROGRAM_FAILED(
@@ -249,7 +236,7 @@ public enum FindingKind {
     HABIT,
     /** A step fails with it only if nothing else is wrong: a lost value says more. */
     LESSER,
-    /** A right program may get it if its nodes seldom have a processor. */
+    /** A noticeable delay at any time of the run may cause it. */
     DEPENDS_ON_TIME,
     /** The signal that stops a test may cause it, since it also goes to the nodes. */
     SIGNAL,
@@ -290,6 +277,11 @@ public enum FindingKind {
   /** What to think of, one hint at a time. No hint contains the solution. */
   public List<String> hints() {
     return hints;
+  }
+
+  /** The delay that would explain a finding of this kind, unless the finding knows better. */
+  Excuse excuse() {
+    return Excuse.anyTime(has(DEPENDS_ON_TIME) ? Excuse.NOTICEABLE : Excuse.NEVER);
   }
 
   public boolean has(Trait trait) {

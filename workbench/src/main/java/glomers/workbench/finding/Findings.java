@@ -20,11 +20,11 @@ public final class Findings {
   private long left;
 
   public void add(String node, FindingKind kind, String message) {
-    add(Optional.of(node), kind, message);
+    add(new Finding(kind, Optional.of(node), message));
   }
 
   public void add(FindingKind kind, String message) {
-    add(Optional.empty(), kind, message);
+    add(new Finding(kind, message));
   }
 
   public List<Finding> list() {
@@ -33,7 +33,9 @@ public final class Findings {
         (key, finding) -> {
           int more = counts.get(key) - 1;
           String times = more == 0 ? "" : " (and " + Phrases.count(more, "more time") + ")";
-          list.add(new Finding(finding.what(), finding.node(), finding.message() + times));
+          list.add(
+              new Finding(
+                  finding.what(), finding.node(), finding.message() + times, finding.excuse()));
         });
     if (left > 0) {
       String text = left + " more findings, of other kinds and nodes, are left out";
@@ -42,14 +44,14 @@ public final class Findings {
     return list;
   }
 
-  private void add(Optional<String> node, FindingKind kind, String message) {
-    List<Object> key = List.of(kind, node.orElse(""));
+  public void add(Finding finding) {
+    List<Object> key = List.of(finding.what(), finding.node());
     if (!first.containsKey(key)) {
       if (first.size() == MOST_KEPT) {
         left++;
         return;
       }
-      first.put(key, new Finding(kind, node, message));
+      first.put(key, finding);
     }
     counts.merge(key, 1, Integer::sum);
   }

@@ -3,10 +3,16 @@ package glomers.workbench.finding;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Collection;
+import java.util.stream.Stream;
 
 /** Phrases that many messages have in common. */
 public final class Phrases {
   private Phrases() {}
+
+  /** Sentences, with a blank between two of them; empty ones are left out. */
+  public static String sentences(String... sentences) {
+    return Stream.of(sentences).filter(one -> !one.isEmpty()).collect(joining(" "));
+  }
 
   /** A count with its noun, such as {@code 1 node} {@code 2 nodes} and {@code 2 replies}. */
   public static String count(long count, String noun) {

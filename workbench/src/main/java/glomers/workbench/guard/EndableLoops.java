@@ -1,6 +1,6 @@
 package glomers.workbench.guard;
 
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
@@ -48,7 +48,7 @@ public final class EndableLoops {
   }
 
   private static final class Checks extends MethodVisitor {
-    private final Set<Label> before = new HashSet<>();
+    private final Set<Label> before = new LinkedHashSet<>();
 
     Checks(MethodVisitor method) {
       super(Opcodes.ASM9, method);

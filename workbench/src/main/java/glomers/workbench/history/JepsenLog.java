@@ -1,7 +1,7 @@
 package glomers.workbench.history;
 
-import glomers.workbench.program.language.Language.Trait;
 import glomers.workbench.program.language.Languages;
+import glomers.workbench.program.language.Trait;
 import glomers.workbench.text.Printable;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -118,7 +118,7 @@ public final class JepsenLog {
             .filter(line -> !line.isBlank())
             .toList();
     return written.stream()
-        .filter(line -> Languages.anyMatches(Trait.ERROR, line))
+        .filter(line -> Languages.is(Trait.Line.ERROR, line))
         .findFirst()
         .or(() -> written.stream().reduce((earlier, later) -> later))
         .map(line -> ": " + Printable.text(line.strip(), MOST_CHARS))

@@ -9,7 +9,7 @@ import glomers.workbench.program.executable.BuiltFile;
 import glomers.workbench.program.executable.ProgramFile;
 import glomers.workbench.program.executable.ProgramSources;
 import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Language.Trait;
+import glomers.workbench.program.language.Trait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ public record FixedSource(Subject subject, Optional<BuildCommand> build) impleme
                     .races()
                     .map(
                         line -> "with --build " + RepeatCommand.quoted(line) + ", learn shows them")
-                    .or(() -> Language.of(file).flatMap(known -> known.text(Trait.RACE_ADVICE))))
+                    .or(() -> Language.of(file).flatMap(known -> known.advice(Trait.Topic.RACES))))
         .map(advice -> "These steps can miss races between threads: " + advice + ".");
   }
 

@@ -1,5 +1,7 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.machine.Daemon;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -34,11 +36,8 @@ final class RunThreads implements AutoCloseable {
   public void close() {
     together.shutdownNow();
     others.shutdownNow();
-    try {
-      together.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
-      others.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    for (ExecutorService threads : List.of(together, others)) {
+      Daemon.quietly(() -> threads.awaitTermination(END_SECONDS, TimeUnit.SECONDS)).run();
     }
   }
 

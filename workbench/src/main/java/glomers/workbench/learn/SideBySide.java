@@ -12,8 +12,11 @@ import glomers.workbench.learn.steps.StepJudge;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.machine.Processors;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.TargetsResult;
+import glomers.workbench.text.Directories;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs the processes of all steps of a ladder side by side, because they mostly wait. When a run
@@ -36,13 +39,17 @@ final class SideBySide implements AutoCloseable {
   /** So long, runs that were cancelled may still need the processors. */
   private static final long ENDING_MILLIS = 400;
 
+  private static final String TOO_BUSY =
+      "Other programs keep the processors busy, so this may not be the program's fault: try again"
+          + " when they are done. ";
+
   private final Ladder ladder;
   private final Subject subject;
   private final Path directory;
   private Optional<RealRun> failed = Optional.empty();
   private final List<PlannedRun> runs = new ArrayList<>(); // in the order of the steps
   private final RunThreads threads = new RunThreads();
-  private final MachineLoad load;
+  private final BooleanSupplier isBusy; // with other programs
   private final AtomicInteger count = new AtomicInteger(); // of the directories
 
   /**
@@ -52,15 +59,19 @@ final class SideBySide implements AutoCloseable {
    * @param before the run that failed before, which comes first
    */
   SideBySide(Ladder ladder, Subject subject, Path directory, Optional<RealRun> before) {
-    this(ladder, subject, directory, before, MeasuredLoad.start());
+    this(ladder, subject, directory, before, Processors::areTaken);
   }
 
   SideBySide(
-      Ladder ladder, Subject subject, Path directory, Optional<RealRun> before, MachineLoad load) {
+      Ladder ladder,
+      Subject subject,
+      Path directory,
+      Optional<RealRun> before,
+      BooleanSupplier isBusy) {
     this.ladder = ladder;
     this.subject = subject;
     this.directory = directory;
-    this.load = load;
+    this.isBusy = isBusy;
     for (int number = 0; number < ladder.steps().size(); number++) {
       Step step = ladder.steps().get(number);
       for (RealRun run : ladder.skips(step) ? List.<RealRun>of() : step.check().real()) {
@@ -81,14 +92,9 @@ final class SideBySide implements AutoCloseable {
     for (PlannedRun next : runs) {
       if (next.run.equals(run)) {
         next.awaitEnd();
-        if (next.task().isCancelled()) {
-          return Optional.empty();
-        }
-        RealRun.Ended ended = next.ended();
-        Optional<Finding> against = ended.against(judge(next.step));
-        return ended.doubt(against).isPresent()
+        return next.task().isCancelled() || next.ended().isInDoubt(judge(next.step))
             ? Optional.empty()
-            : Optional.of(against.isPresent());
+            : Optional.of(next.ended().against(judge(next.step)).isPresent());
       }
     }
     return Optional.empty();
@@ -134,13 +140,8 @@ final class SideBySide implements AutoCloseable {
   private RealRun.Ended start(PlannedRun planned) throws IOException, InterruptedException {
     Path own =
         Files.createDirectories(directory.resolve(Integer.toString(count.getAndIncrement())));
-    long begin = System.nanoTime();
     RealRun.Ended ended = planned.run.start(subject, own);
-    if (!ended.isPrompt() && load.isBusySince(begin)) {
-      ended = ended.inDoubt();
-    }
-    Optional<Finding> against = ended.against(judge(planned.step));
-    if (against.isPresent() && ended.doubt(against).isEmpty()) {
+    if (ended.against(judge(planned.step)).isPresent() && !ended.isInDoubt(judge(planned.step))) {
       runs.stream()
           .filter(later -> later.step > planned.step)
           .forEach(later -> later.task().cancel(true));
@@ -158,13 +159,9 @@ final class SideBySide implements AutoCloseable {
     long longest = 0;
     StepResult.Passed all = new StepResult.Passed();
     for (PlannedRun next : runs.stream().filter(run -> run.step == number).toList()) {
-      RealRun.Ended ended = next.ended();
-      StepResult result = result(ended, judge(number), files);
-      if (result instanceof StepResult.Undecided) {
-        ended = again(next);
-        result = result(ended, judge(number), files);
-      }
-      longest = Math.max(longest, TimeUnit.NANOSECONDS.toMillis(ended.nanos()));
+      StepResult result =
+          next.ended().isInDoubt(judge(number)) ? again(next, files) : result(next, files);
+      longest = Math.max(longest, TimeUnit.NANOSECONDS.toMillis(next.ended().nanos()));
       if (!(result instanceof StepResult.Passed passed)) {
         failed = Optional.of(next.run);
         return new StepReport(step, result, longest);
@@ -174,59 +171,60 @@ final class SideBySide implements AutoCloseable {
     return new StepReport(step, all, longest);
   }
 
-  private StepResult result(RealRun.Ended ended, StepJudge judge, CounterexampleFiles files)
-      throws IOException {
-    Optional<Finding> against = ended.against(judge);
-    Optional<String> doubt = ended.doubt(against);
-    if (doubt.isPresent()) {
-      String figures = Figures.of(ended.ran().outcome()).map(text -> ": " + text).orElse("");
-      return new StepResult.Undecided(doubt.get() + figures);
-    }
+  private StepResult result(PlannedRun planned, CounterexampleFiles files)
+      throws IOException, InterruptedException {
+    RealRun.Ended ended = planned.ended();
+    Optional<Finding> against = ended.against(judge(planned.step));
     return against.isEmpty()
-        ? new StepResult.Passed(ended.remarks(judge), Figures.of(ended.ran().outcome()))
+        ? new StepResult.Passed(
+            ended.remarks(judge(planned.step)), Figures.of(ended.ran().outcome()))
         : new StepResult.Failed(
             new Counterexamples(subject, files).ofProcesses(ended, against.get()));
   }
 
   /**
-   * Runs once more what failed while the processors were busy, perhaps with the other runs. So
-   * these end, and begin anew if it passes. If other programs keep the processors busy, doubt
-   * remains.
+   * Repeats a run whose failure a delay could explain, since the other runs may have caused it. So
+   * these end, and begin anew if it passes. If it is late again, and nothing else keeps the
+   * processors busy, the program itself causes the delay.
    */
-  private RealRun.Ended again(PlannedRun planned) throws IOException, InterruptedException {
+  private StepResult again(PlannedRun planned, CounterexampleFiles files)
+      throws IOException, InterruptedException {
     List<PlannedRun> rest =
         runs.stream().filter(next -> !next.run.has(Trait.SILENT) && !next.task().isDone()).toList();
     rest.forEach(next -> next.task().cancel(true));
     TimeUnit.MILLISECONDS.sleep(ENDING_MILLIS);
-    boolean wasBusy = load.isBusyWithOthers();
+    boolean wasBusy = isBusy.getAsBoolean();
     planned.renew();
     planned.task().run();
-    RealRun.Ended ended = planned.ended();
-    if (ended.against(judge(planned.step)).isEmpty()) {
+    Outcome outcome = planned.ended().ran().outcome();
+    Optional<Finding> against = judge(planned.step).against(outcome);
+    String figures = Figures.of(outcome).map(text -> ": " + text).orElse("");
+    if (against.isEmpty()) {
       rest.forEach(PlannedRun::renew);
       begin(rest);
-      return ended.beyondDoubt();
+    } else if (outcome.isInDoubt(against.get())) {
+      if (outcome
+          .targets()
+          .filter(one -> one.status() == TargetsResult.Status.IN_DOUBT)
+          .isPresent()) {
+        return new StepResult.Undecided(
+            "the machine was too busy to deliver messages in time" + figures);
+      } else if (wasBusy || isBusy.getAsBoolean()) {
+        return new StepResult.Undecided(TOO_BUSY + against.get().message() + figures);
+      }
     }
-    boolean isInDoubt = !ended.isPrompt() && (wasBusy || load.isBusyWithOthers());
-    return isInDoubt ? ended.inDoubt() : ended.beyondDoubt();
+    return result(planned, files);
   }
 
   /** Ends the runs that are left. */
   @Override
   public void close() {
     runs.forEach(run -> run.task().cancel(true));
-    load.close();
     threads.close();
-    delete(directory);
-  }
-
-  private static void delete(Path directory) {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException | UncheckedIOException e) {
-      // There is none, or a process that is ending still writes. The next climb has the same names.
+    try {
+      Directories.delete(directory);
+    } catch (IOException e) {
+      // A process that is ending still writes. The next climb has the same names.
     }
   }
 }

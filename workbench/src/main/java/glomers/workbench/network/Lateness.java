@@ -1,5 +1,6 @@
 package glomers.workbench.network;
 
+import glomers.workbench.finding.Delays;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -12,17 +13,32 @@ public final class Lateness {
   private static final int MAX_MILLIS = 10_000;
 
   private final int[] counts = new int[MAX_MILLIS + 1]; // by whole milliseconds, rounded up
+  private final Delays deliveries = new Delays();
+  private final Delays replies = new Delays();
   private long count;
   private int mostMillis;
 
-  public void add(long nanos) {
+  /** A message was delivered. Times are on the loop's clock, in nanoseconds. */
+  public void add(long due, long now) {
+    long nanos = now - due;
     count++;
     if (nanos > 0) {
       long millis = TimeUnit.NANOSECONDS.toMillis(nanos - 1) + 1;
       int bucket = (int) Math.min(MAX_MILLIS, millis);
       counts[bucket]++;
+      deliveries.add(due, now);
       mostMillis = Math.max(mostMillis, bucket);
     }
+  }
+
+  /** When deliveries were late. */
+  public Delays deliveries() {
+    return deliveries;
+  }
+
+  /** When nodes took time to reply to clients, which may also be their program's doing. */
+  public Delays replies() {
+    return replies;
   }
 
   /** The number of deliveries. */

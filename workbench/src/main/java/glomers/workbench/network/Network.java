@@ -289,7 +289,7 @@ public final class Network {
     land(transit);
     // Taken before delivery, so no later than anything that the node sends in response.
     long now = loop.now();
-    lateness.add(now - due);
+    lateness.add(due, now);
     if (transit.endpoint.deliver(transit.id, transit.packet)) {
       stats.received(transit.traffic);
       journal(transit, now, Optional.empty());

@@ -9,7 +9,7 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -96,7 +96,7 @@ final class SimulationRules extends TreePathScanner<Void, Void> {
   private final Trees trees;
   private final Types types;
   private final Elements elements;
-  private final Set<String> reported = new HashSet<>();
+  private final Set<String> reported = new LinkedHashSet<>();
   private final List<SourceProblem> problems = new ArrayList<>();
 
   private SimulationRules(

@@ -1,5 +1,6 @@
 package glomers.workbench.report;
 
+import glomers.workbench.text.Directories;
 import glomers.workbench.text.WholeFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -9,9 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The directory of one test: {@code store/<name>/<time>/}. Once the test has ended, three symbolic
@@ -95,11 +94,7 @@ public record Store(Path root, Path directory) {
 
   /** Deletes the directory, if the test could not start. */
   public void discard() throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    Directories.delete(directory);
   }
 
   /** The directory of the nodes' STDERR. */

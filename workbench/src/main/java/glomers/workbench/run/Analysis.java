@@ -6,7 +6,6 @@ import glomers.workbench.checker.Reasons;
 import glomers.workbench.checker.Stats;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.LoggedException;
-import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.history.Failures;
@@ -20,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -39,24 +37,7 @@ record Analysis(Scenario scenario, Findings findings) {
     quiescence
         .repeated()
         .filter(pair -> !silenced.test(pair.messages().get(0).dest()))
-        .ifPresent(
-            pair ->
-                reportRetransmissions(
-                    pair.late().filter(this::isAsSlowAsTheNetwork).isPresent()
-                        ? FindingKind.IGNORES_REPLY
-                        : FindingKind.NOT_QUIET,
-                    quiescence.rate(),
-                    pair.messages(),
-                    pair.late()
-                        .map(Analysis::late)
-                        .or(() -> pair.unanswered().map(Analysis::unanswered))
-                        .orElseGet(() -> unnoticed(pair.messages()))));
-  }
-
-  private boolean isAsSlowAsTheNetwork(Retransmissions.Late late) {
-    return late.nanos()
-        <= 2 * scenario.latency().meanNanos()
-            + TimeUnit.MILLISECONDS.toNanos(Timeouts.PROMPT_MILLIS);
+        .ifPresent(pair -> reportRetransmissions(quiescence.rate(), pair));
   }
 
   private static String unnoticed(List<Packet> repeated) {
@@ -87,10 +68,15 @@ record Analysis(Scenario scenario, Findings findings) {
             packet.dest(), packet.src(), packet.type(), packet.msgId().getAsLong(), packet.src());
   }
 
-  private void reportRetransmissions(
-      FindingKind kind, double rate, List<Packet> repeated, String why) {
+  private void reportRetransmissions(double rate, Retransmissions.Pair pair) {
+    List<Packet> repeated = pair.messages();
+    String why =
+        pair.late()
+            .map(Analysis::late)
+            .or(() -> pair.unanswered().map(Analysis::unanswered))
+            .orElseGet(() -> unnoticed(repeated));
     findings.add(
-        kind,
+        FindingKind.NOT_QUIET,
         String.format(
             Locale.ROOT,
             "with no faults and no client requests, nodes still sent each other %.0f messages a"
@@ -132,13 +118,13 @@ record Analysis(Scenario scenario, Findings findings) {
       List<Operation> operations, long finalReads, Crashes crashes, CheckResult checkResult) {
     Anomalies.find(operations, scenario::nodeOf, finalReads, crashes, findings::add);
     Failures failures = new Failures(scenario::nodeOf, crashes);
-    Reasons.of(operations, checkResult, failures).forEach(this::add);
+    Reasons.of(operations, checkResult, failures).forEach(findings::add);
     if (checkResult.workload().verdict() != Verdict.UNKNOWN) { // else nothing-stable was reported
       NeverRead.text(operations, checkResult.workload())
           .ifPresent(text -> findings.add(FindingKind.NEVER_READ, text));
     }
     if (availability(checkResult.stats()) == Verdict.INVALID) {
-      add(
+      findings.add(
           Reasons.unavailable(
               operations, checkResult.stats(), scenario.availability().orElseThrow(), failures));
     }
@@ -151,9 +137,5 @@ record Analysis(Scenario scenario, Findings findings) {
     }
     boolean enough = stats.all().ok() >= scenario.availability().get() * stats.invoked();
     return enough ? Verdict.VALID : Verdict.INVALID;
-  }
-
-  private void add(Finding reason) {
-    findings.add(reason.what(), reason.message());
   }
 }

@@ -96,6 +96,12 @@ public record Outcome(
     return millis > Math.max(MAX_LATENESS_MILLIS, TimeUnit.NANOSECONDS.toMillis(tenth));
   }
 
+  /** Whether the delays that were seen in this run could explain a finding. */
+  public boolean isInDoubt(Finding finding) {
+    return lateness.deliveries().explain(finding.excuse())
+        || lateness.replies().explain(finding.excuse());
+  }
+
   /** The number of messages or nodes that faults of this kind affected. */
   public long affected(FaultKind fault) {
     return injectedFaults.stream()

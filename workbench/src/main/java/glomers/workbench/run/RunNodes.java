@@ -38,7 +38,9 @@ final class RunNodes implements Nemesis.Nodes {
   Set<String> start() {
     cluster
         .start(watchers)
-        .forEach((id, endpoint) -> members.put(id, new Member(id, new Life(endpoint))));
+        .forEach(
+            (id, endpoint) ->
+                members.put(id, new Member(id, new Life(endpoint, Optional.empty()))));
     return members.keySet();
   }
 
@@ -123,7 +125,7 @@ final class RunNodes implements Nemesis.Nodes {
             id,
             endpoint -> {
               if (number == starts && crashes.isEmpty()) { // else it has crashed again
-                begin(new Life(endpoint, by.name()));
+                begin(new Life(endpoint, Optional.of(by.name())));
               }
             });
       }
@@ -146,15 +148,12 @@ final class RunNodes implements Nemesis.Nodes {
     private Optional<String> lostBy; // the crash that loses what is sent to it
     private boolean over;
 
-    /** The first life. Until the test begins, only the workbench sends messages. */
-    Life(Network.Endpoint node) {
+    /**
+     * No crash precedes the first life: until the test begins, only the workbench sends messages.
+     */
+    Life(Network.Endpoint node, Optional<String> crash) {
       this.node = node;
-      lostBy = Optional.empty();
-    }
-
-    Life(Network.Endpoint node, String crash) {
-      this.node = node;
-      lostBy = Optional.of(crash);
+      lostBy = crash;
     }
 
     boolean isUp() {

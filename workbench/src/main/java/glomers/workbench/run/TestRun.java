@@ -16,6 +16,7 @@ import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Network;
 import glomers.workbench.run.watch.Coverage;
+import glomers.workbench.run.watch.Watcher;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.workload.BroadcastWorkload;
@@ -85,7 +86,7 @@ public final class TestRun {
     watchers = new Watchers(scenario, loop, cluster, timeouts, journal, findings);
     network = watchers.network();
     clients = new Client.Factory(loop, network, findings::add, watchers.answers());
-    initializer = new Initializer(scenario, cluster, timeouts, clients, watchers);
+    initializer = new Initializer(scenario, timeouts, clients, watchers);
     nodes = new RunNodes(cluster, watchers, initializer);
     workload =
         new BroadcastWorkload(
@@ -155,9 +156,7 @@ public final class TestRun {
       cluster.stop();
     }
     if (completed) { // else the last finding is the reason why the run ended
-      cluster
-          .leftRunning()
-          .ifPresent(left -> findings.add(left.node(), FindingKind.LEFT_RUNNING, left.words()));
+      cluster.leftRunning().ifPresent(findings::add);
     }
     return outcome();
   }
@@ -214,7 +213,7 @@ public final class TestRun {
   }
 
   private void startWorkload() {
-    watchers.noneInThisPhase();
+    watchers.inThisPhase(Watcher.NONE);
     enter(Phase.RUNNING);
     began = loop.now();
     journal.begin(began);
@@ -275,7 +274,7 @@ public final class TestRun {
     finalReads = history.now();
     operationsBeforeFinalReads = history.operations().size();
     quiescence = Optional.of(decided);
-    watchers.noneInThisPhase();
+    watchers.inThisPhase(Watcher.NONE);
     workload.readFinally(this::complete);
   }
 

@@ -10,9 +10,6 @@ import java.util.concurrent.TimeUnit;
  * @param recoveryNanos the maximum time for nodes to recover after all faults have ended
  */
 public record Timeouts(long initNanos, long answerNanos, long recoveryNanos) {
-  /** A node that answers within this time has the processor when it needs it. */
-  public static final long PROMPT_MILLIS = 250;
-
   /** Maelstrom's timeouts: 10 s for {@code init} and for the recovery, 5 s for other replies. */
   public static final Timeouts MAELSTROM =
       new Timeouts(

@@ -38,28 +38,19 @@ public final class WarmUp {
         ScenarioBuilder.of(Challenge.C3D).nodes(5).seconds(1).rate(150).latency(10).build();
     try (HistoryWriter history = new HistoryWriter(OutputStream.nullOutputStream());
         JournalWriter journal = new JournalWriter(OutputStream.nullOutputStream())) {
-      Simulation.run(scenario, Relay::new, List.of(), history, new EncodingJournal(journal));
+      Simulation.run(scenario, Relay::new, List.of(), history, entry -> encode(entry, journal));
     } catch (IOException e) {
       throw new UncheckedIOException(e); // impossible: the output goes nowhere
     }
   }
 
   /** Encodes and parses each message, as if it were sent through a pipe. */
-  private static final class EncodingJournal implements Journal {
-    private final Journal journal;
-
-    EncodingJournal(Journal journal) {
-      this.journal = journal;
-    }
-
-    @Override
-    public void add(Entry entry) {
-      journal.add(entry);
-      try {
-        Packet.parse(entry.packet().line(entry.id())).values();
-      } catch (MalformedMessageException e) {
-        throw new IllegalStateException(e);
-      }
+  private static void encode(Journal.Entry entry, Journal journal) {
+    journal.add(entry);
+    try {
+      Packet.parse(entry.packet().line(entry.id())).values();
+    } catch (MalformedMessageException e) {
+      throw new IllegalStateException(e);
     }
   }
 

@@ -1,6 +1,9 @@
 package glomers.workbench.run;
 
 import glomers.workbench.cluster.Cluster;
+import glomers.workbench.cluster.Silence;
+import glomers.workbench.finding.Excuse;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.journal.Journal;
@@ -24,11 +27,15 @@ import glomers.workbench.scenario.RandomStreams;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.service.Services;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -38,7 +45,6 @@ import java.util.function.LongSupplier;
  * in which a run can end.
  */
 final class Watchers implements Cluster.Listener {
-  private static final Watcher NONE = new Watcher() {};
 
   /** How many different messages between nodes are remembered: what a processor's cache holds. */
   private static final int MAX_MESSAGES = 20_000;
@@ -53,14 +59,14 @@ final class Watchers implements Cluster.Listener {
   private final AnswerMonitor answers;
   private final MessageStormDetector storms;
   private final RepeatIntervals intervals = new RepeatIntervals();
-  private final PostMortem postMortem;
   private final ProtocolMonitor protocol;
-  private final WaitingNodes waiting;
+  private final WaitingNodes waiting = new WaitingNodes();
   private final EndlessAnswers endless;
   private final List<Watcher> added = new ArrayList<>();
-  private Watcher phase = NONE;
+  private Watcher phase = Watcher.NONE;
   private final boolean strict;
   private boolean endsWhenFailed;
+  private boolean examines;
   private boolean aborted;
 
   Watchers(
@@ -88,9 +94,9 @@ final class Watchers implements Cluster.Listener {
         new AnswerMonitor(
             loop::now,
             network::disruptedSince,
-            this::addAboutAnswer,
+            findings,
             this::unmatched,
-            () -> network.lateness().quantileMillis(1),
+            network.lateness(),
             silenced);
     storms =
         new MessageStormDetector(
@@ -101,8 +107,6 @@ final class Watchers implements Cluster.Listener {
             network.stats().clients()::sent,
             this::storm);
     endless = new EndlessAnswers(messages, this::storm);
-    waiting = new WaitingNodes();
-    postMortem = new PostMortem(loop, cluster, waiting, findings::add);
     protocol = new ProtocolMonitor(network::hasEndpoint, this);
     if (loop.isRealTime()) { // the library of simulated nodes keeps ids whole
       added.add(new RoundedIds(findings::add));
@@ -123,16 +127,10 @@ final class Watchers implements Cluster.Listener {
           Optional<String> storm = storms.suspected(loop.now()); // which leaves no time for answers
           if (storm.isPresent()) {
             abort(answers.silent().get(0), FindingKind.MESSAGE_STORM, storm.get());
-          } else if (!aborted && !postMortem.hasBegun()) {
+          } else if (!aborted && !examines) {
             conclude(began.getAsLong());
           }
         });
-  }
-
-  private void addAboutAnswer(String node, FindingKind kind, String message) {
-    boolean isNever =
-        kind == FindingKind.NO_ANSWER && postMortem.isDone(node) && !answers.mayBeInFlight();
-    findings.add(node, isNever ? FindingKind.NEVER_ANSWER : kind, message);
   }
 
   /** An operation got an answer that Maelstrom refuses. */
@@ -154,11 +152,6 @@ final class Watchers implements Cluster.Listener {
     phase = watcher;
   }
 
-  /** A phase begins that no further watcher watches. */
-  void noneInThisPhase() {
-    inThisPhase(NONE);
-  }
-
   Network network() {
     return network;
   }
@@ -175,8 +168,34 @@ final class Watchers implements Cluster.Listener {
     return intervals;
   }
 
-  PostMortem postMortem() {
-    return postMortem;
+  /**
+   * Examines why nodes are silent. That ends the run, so only the first call has an effect.
+   *
+   * @param whenDone gets what is known of each node, and must end the run
+   */
+  void examine(Collection<String> silent, Consumer<Function<String, Silence>> whenDone) {
+    if (examines) {
+      return;
+    }
+    examines = true;
+    Map<String, String> peers = new LinkedHashMap<>();
+    silent.forEach(node -> peers.put(node, waiting.words(node)));
+    cluster.examine(
+        peers,
+        answers::wasDue,
+        found -> {
+          found.values().forEach(silence -> silence.heldBack().ifPresent(findings::add));
+          whenDone.accept(node -> found.containsKey(node) ? found.get(node) : unexamined(node));
+        });
+  }
+
+  /** Describes the last output of a node. */
+  String lastWords(String node) {
+    return cluster.lastWords(node);
+  }
+
+  private Silence unexamined(String node) {
+    return new Silence(waiting.words(node), lastWords(node), Excuse.NOTICEABLE);
   }
 
   /**
@@ -185,31 +204,27 @@ final class Watchers implements Cluster.Listener {
    * @param began the time 0 of the history, on the loop's clock, in nanoseconds
    */
   void conclude(long began) {
-    reportRaces();
+    cluster.races().forEach(findings::add);
     answers.end();
     Map<String, Packet> excused = answers.excused();
     Set<String> silent = new LinkedHashSet<>(answers.silent());
     silent.addAll(excused.keySet());
-    postMortem.examine(
+    examine(
         silent,
-        () -> {
-          answers.report(began, postMortem::words);
-          excused.forEach(this::reportWaiting);
+        silences -> {
+          answers.report(began, silences);
+          excused.forEach((node, request) -> reportWaiting(node, request, silences.apply(node)));
           loop.stop();
         });
   }
 
   /** A request during a fault need not be answered, but what waits for it may explain the rest. */
-  private void reportWaiting(String node, Packet request) {
-    postMortem
-        .whereItWaits(node)
-        .ifPresent(
-            where ->
-                findings.add(
-                    node,
-                    FindingKind.STILL_WAITS,
-                    "%s has never answered %s, which came during a fault: it %s"
-                        .formatted(node, request.bodyText(), where)));
+  private void reportWaiting(String node, Packet request, Silence silence) {
+    String text = "%s has never answered %s, which came during a fault: it %s";
+    silence
+        .where()
+        .map(where -> text.formatted(node, request.bodyText(), where))
+        .ifPresent(message -> findings.add(node, FindingKind.STILL_WAITS, message));
   }
 
   /** Delivers a message to a node. */
@@ -227,12 +242,7 @@ final class Watchers implements Cluster.Listener {
 
   @Override
   public void sent(String node, Packet packet, long time) {
-    if (postMortem.hasBegun()) {
-      postMortem.heard(node);
-      if (answers.wasDue(packet)) {
-        postMortem.sent(node, packet);
-      }
-    } else if (silenced.contains(node)) {
+    if (silenced.contains(node)) {
       network.ignore(packet, time);
     } else if (!aborted) {
       show(node, packet);
@@ -260,6 +270,9 @@ final class Watchers implements Cluster.Listener {
     if (nodes.contains(packet.dest())) {
       long now = loop.now();
       SentMessage sent = messages.sent(packet, now);
+      for (int i = 0; i < added.size(); i++) {
+        added.get(i).sentToNode(node, packet, sent, now);
+      }
       storms.sentToNode(node, packet, sent, now);
       endless.sentToNode(node, packet, sent, now);
       intervals.sentToNode(node, packet, sent, now);
@@ -277,7 +290,7 @@ final class Watchers implements Cluster.Listener {
         kind == FindingKind.STDIN_NOT_READ || kind == FindingKind.TOO_MUCH_UNDER_WAY;
     if (!kind.has(FindingKind.Trait.ENDS)) {
       findings.add(node, kind, message);
-    } else if (!postMortem.hasBegun() && !(isOutput && silenced.contains(node))) {
+    } else if (!(isOutput && silenced.contains(node))) {
       Optional<String> storm = isTooMuch ? storms.suspected(loop.now()) : Optional.empty();
       abort(node, storm.isPresent() ? FindingKind.MESSAGE_STORM : kind, storm.orElse(message));
     }
@@ -292,10 +305,11 @@ final class Watchers implements Cluster.Listener {
   /** A node that was started again gets requests from now on. */
   void restarted(String node) {
     answers.restarted(node, loop.now());
-    waiting.restarted(node, loop.now());
+    waiting.restarted(node);
   }
 
   private void unmatched(Packet answer) {
+    added.forEach(watcher -> watcher.unmatched(answer));
     phase.unmatched(answer);
   }
 
@@ -327,17 +341,17 @@ final class Watchers implements Cluster.Listener {
         text.formatted(packet.src(), packet.dest(), packet.text()));
   }
 
-  /** Aborts the test. Only the first call has an effect, since later failures are consequences. */
   void abort(String node, FindingKind kind, String message) {
-    if (!aborted) {
-      aborted = true;
-      reportRaces(); // the last finding is the reason why the run ended
-      findings.add(node, kind, message);
-      loop.stop();
-    }
+    abort(new Finding(kind, Optional.of(node), message));
   }
 
-  private void reportRaces() {
-    cluster.races().forEach(race -> findings.add(race.node(), FindingKind.DATA_RACE, race.words()));
+  /** Aborts the test. Only the first call has an effect, since later failures are consequences. */
+  void abort(Finding reason) {
+    if (!aborted) {
+      aborted = true;
+      cluster.races().forEach(findings::add); // the last finding is the reason why the run ended
+      findings.add(reason);
+      loop.stop();
+    }
   }
 }

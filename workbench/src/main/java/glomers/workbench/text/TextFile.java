@@ -2,6 +2,7 @@ package glomers.workbench.text;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.ByteBuffer;
@@ -16,6 +17,9 @@ import java.nio.file.Path;
 /** Text as editors save it: in UTF-8 or UTF-16, with a byte order mark or without. */
 public final class TextFile {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+  /** How many bytes of a script's first line Linux reads. */
+  private static final int MAX_FIRST_LINE = 256;
 
   private TextFile() {}
 
@@ -45,6 +49,16 @@ public final class TextFile {
     Charset charset = charset(in.readNBytes(2));
     in.reset();
     return new InputStreamReader(in, charset);
+  }
+
+  /** The first line of any file, or its beginning, in ISO 8859-1; empty if it can't be read. */
+  public static String firstLine(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(MAX_FIRST_LINE), StandardCharsets.ISO_8859_1)
+          .split("\n", 2)[0];
+    } catch (IOException e) {
+      return "";
+    }
   }
 
   /** The encoding, by its first letter: in UTF-16, half of an English letter is zero. */

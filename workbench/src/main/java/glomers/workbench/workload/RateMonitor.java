@@ -19,7 +19,6 @@ final class RateMonitor {
   private boolean faultyAtBegin;
   private long waitBegan;
   private long waitedNanos;
-  private long answered;
   private long answerNanos;
 
   /**
@@ -48,7 +47,6 @@ final class RateMonitor {
    * @param nanos its duration
    */
   void ended(long nanos) {
-    answered++;
     answerNanos += nanos;
   }
 
@@ -66,7 +64,7 @@ final class RateMonitor {
     if (enough || missing < MIN_OPERATIONS || missing < MIN_SHARE * requested) {
       return Optional.empty();
     }
-    long meanMillis = TimeUnit.NANOSECONDS.toMillis(answerNanos / Math.max(1, answered));
+    long meanMillis = TimeUnit.NANOSECONDS.toMillis(answerNanos / Math.max(1, begun));
     return Optional.of(
         ("clients began %d operations, and the rate asks for %.0f: for %.1f s in total, %s waited"
                 + " for a reply, which took %d ms on average. A client has one operation at a time;"

@@ -21,26 +21,47 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DeterminismRulesTest {
-  /** The packages that run in virtual time, or examine such runs. */
+  /** The packages that a simulation runs, or that examine its records. */
   private static final List<String> SIMULATED =
       List.of(
           "text",
-          "scenario",
+          "scenario..",
           "finding",
+          "loop",
           "message",
           "journal",
           "network",
           "service",
+          "guard",
+          "program.language",
+          "program",
+          "cluster",
           "nemesis",
           "workload",
           "history",
           "checker",
+          "run..",
           "explain",
           "shrink",
           "explore");
+
+  /** The classes there that need a clock or threads. */
+  private static final List<String> EXCEPTIONS =
+      List.of(
+          "loop.EventLoop", // has a real clock, too
+          "guard.ProgramGuard", // these three end a program's endless loop from another thread
+          "guard.StallDetector",
+          "guard.Overrun",
+          "program.ProgramCompiler", // compiles on a thread, before a simulation begins
+          "run.Sweep"); // runs seeds side by side
+
+  /** The packages that run processes, or look at them. */
+  private static final List<String> PROCESSES =
+      List.of("machine", "program.executable", "diagnosis", "cluster.process");
 
   private static final DescribedPredicate<JavaAccess<?>> CLOCK =
       describe(
@@ -51,9 +72,10 @@ class DeterminismRulesTest {
 
   private static final DescribedPredicate<JavaAccess<?>> THREAD =
       describe(
-          "starts or knows a thread",
+          "starts or looks at a thread",
           access ->
-              access.getTargetOwner().isEquivalentTo(Thread.class)
+              (access.getTargetOwner().isEquivalentTo(Thread.class)
+                      && !is(access, Thread.class, "currentThread", "interrupt"))
                   || access.getTargetOwner().isEquivalentTo(Executors.class)
                   || access.getTarget().getName().equals("parallelStream"));
 
@@ -78,6 +100,16 @@ class DeterminismRulesTest {
                   || is(access, System.class, "identityHashCode")
                   || access.getTarget().getName().equals("randomUUID"));
 
+  private static final DescribedPredicate<JavaAccess<?>> PROCESS =
+      describe(
+          "starts or looks at a process",
+          access ->
+              Stream.of(ProcessBuilder.class, Process.class, ProcessHandle.class)
+                      .anyMatch(access.getTargetOwner()::isEquivalentTo)
+                  || is(access, Runtime.class, "exec")
+                  || PROCESSES.stream()
+                      .anyMatch(name -> inPackage(access, "glomers.workbench." + name)));
+
   private static final JavaClasses PLANTED =
       new ClassFileImporter().importClasses(Nondeterministic.class);
 
@@ -101,6 +133,11 @@ class DeterminismRulesTest {
     assertRule(CHANCE, "drawsWithoutASeed");
   }
 
+  @Test
+  void simulated_packages_know_no_process() {
+    assertRule(PROCESS, "looksAtAProcess");
+  }
+
   private static void assertRule(DescribedPredicate<JavaAccess<?>> forbidden, String offender) {
     String root = "glomers.workbench";
     rule(root, forbidden).check(LayersTest.CLASSES);
@@ -113,9 +150,15 @@ class DeterminismRulesTest {
   }
 
   private static ArchRule rule(String root, DescribedPredicate<JavaAccess<?>> forbidden) {
-    String[] packages =
-        SIMULATED.stream().map(name -> root + "." + name + "..").toArray(String[]::new);
-    return noClasses().that().resideInAnyPackage(packages).should().accessTargetWhere(forbidden);
+    String[] packages = SIMULATED.stream().map(name -> root + "." + name).toArray(String[]::new);
+    String exceptions = root + "\\.(" + String.join("|", EXCEPTIONS) + ")(\\$.*)?";
+    return noClasses()
+        .that()
+        .resideInAnyPackage(packages)
+        .and()
+        .haveNameNotMatching(exceptions)
+        .should()
+        .accessTargetWhere(forbidden);
   }
 
   private static boolean is(JavaAccess<?> access, Class<?> owner, String... names) {

@@ -14,11 +14,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LayersTest {
-  /** From the lowest layer to the highest. Packages on one line don't depend on each other. */
+  /**
+   * From the lowest layer to the highest. Packages on one line don't depend on each other. A nested
+   * package is a layer of its own.
+   */
   private static final List<List<String>> LAYERS =
       List.of(
           List.of("text"),
           List.of("scenario"),
+          List.of("scenario.file"),
           List.of("finding"),
           List.of("loop"),
           List.of("message"),
@@ -26,20 +30,29 @@ class LayersTest {
           List.of("network"),
           List.of("service"),
           List.of("guard"),
+          List.of("machine"),
+          List.of("program.language"),
           List.of("program"),
+          List.of("program.executable"),
           List.of("cluster"),
+          List.of("diagnosis"),
+          List.of("cluster.process"),
           List.of("instrumentation"),
           List.of("races"),
           List.of("interleaving"),
           List.of("nemesis", "workload"),
           List.of("history"),
           List.of("checker"),
+          List.of("run.watch"),
+          List.of("run.storm"),
           List.of("run"),
           List.of("explain"),
           List.of("shrink", "explore"),
           List.of("report", "bench"),
           List.of("page"),
+          List.of("learn.steps"),
           List.of("learn"),
+          List.of("learn.watch"),
           List.of("cli"));
 
   private static final String ROOT = "glomers.workbench";
@@ -66,7 +79,7 @@ class LayersTest {
   void every_package_has_its_layer() {
     List<String> known = LAYERS.stream().flatMap(List::stream).toList();
     assertThat(CLASSES)
-        .extracting(type -> type.getPackageName().substring(ROOT.length() + 1).split("\\.")[0])
+        .extracting(type -> type.getPackageName().substring(ROOT.length() + 1))
         .allSatisfy(name -> assertThat(known).contains(name));
   }
 
@@ -91,7 +104,7 @@ class LayersTest {
     List<String> lower = new ArrayList<>();
     for (List<String> layer : LAYERS) {
       for (String name : layer) {
-        rule = rule.layer(name).definedBy(root + "." + name + "..");
+        rule = rule.layer(name).definedBy(root + "." + name);
       }
     }
     for (List<String> layer : LAYERS) {

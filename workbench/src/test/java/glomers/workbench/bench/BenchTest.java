@@ -3,9 +3,9 @@ package glomers.workbench.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import glomers.workbench.cluster.process.ResourceUsage;
 import glomers.workbench.faulty.FaultyNode;
 import glomers.workbench.lines.LineProcess;
+import glomers.workbench.machine.Proc;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Results;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class BenchTest {
     List<String> keys = new ArrayList<>(List.of("init-ok-ms", "together-ready-ms"));
     keys.addAll(List.of("first-per-s", "next-per-s", "p50-us", "p99-us"));
     keys.addAll(List.of("read-5-ms", "read-12-ms", "first-read-5-ms", "first-read-12-ms"));
-    if (ResourceUsage.reportsMemory()) {
+    if (Proc.SYSTEM.read("self/status").isPresent()) {
       keys.addAll(List.of("idle-mb", "filled-mb", "peak-mb"));
       assertThat(program.path("idle-mb").asDouble())
           .isLessThanOrEqualTo(program.path("peak-mb").asDouble());

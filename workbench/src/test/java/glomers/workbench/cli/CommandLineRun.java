@@ -1,11 +1,11 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.correct.Scripts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +86,6 @@ record CommandLineRun(int status, String out, String err) {
   /** Makes an executable shell script. */
   static Path script(Path file, String text) throws IOException {
     Files.createDirectories(file.getParent());
-    Files.writeString(file, "#!/bin/sh\n" + text);
-    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    return Scripts.executable(file, "#!/bin/sh\n" + text);
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.workbench.faulty.FaultyNode;
 import glomers.workbench.guard.StandardStreams;
+import glomers.workbench.machine.Ended;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -85,7 +86,7 @@ class StopSignalTest {
     assertThat(nodes).hasSize(2);
     for (String node : nodes) {
       Optional<ProcessHandle> left = ProcessHandle.of(Long.parseLong(node));
-      left.ifPresent(handle -> handle.onExit().join());
+      left.ifPresent(Ended::await);
     }
   }
 
@@ -172,7 +173,7 @@ class StopSignalTest {
   }
 
   private static void signal(String name, List<String> first, long last) throws Exception {
-    List<String> command = new ArrayList<>(List.of("kill", "-" + name));
+    List<String> command = new ArrayList<>(List.of("sh", "-c", "kill -s $0 \"$@\"", name));
     command.addAll(first);
     command.add(Long.toString(last));
     assertThat(new ProcessBuilder(command).start().waitFor()).isZero();

@@ -2,7 +2,7 @@ package glomers.workbench.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.cluster.process.LogTail;
+import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.report.NodeLogsText;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class NodeLogFilesTest {
     }
     Path log = directory.resolve("n0.log");
     assertThat(Files.size(log)).isLessThan(NodeLogFiles.MAX_CHARS + 100);
-    assertThat(LogTail.describe(log))
+    assertThat(Stderr.end(log).lines())
         .endsWith("The rest is left out: this log is longer than 67108864 characters.");
   }
 }

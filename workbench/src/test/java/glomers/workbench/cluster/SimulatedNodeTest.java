@@ -106,7 +106,7 @@ class SimulatedNodeTest {
         .containsExactly(
             "0 ignored a reply from n1 to request 7, which expects none from it:"
                 + " {\"type\":\"broadcast_ok\"}");
-    assertThat(node.recentLog().lastWords()).isEqualTo(" It logged nothing.");
+    assertThat(node.recentLog().lastWords()).isEqualTo("It logged nothing.");
   }
 
   @Test

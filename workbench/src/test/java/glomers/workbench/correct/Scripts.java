@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -24,6 +25,25 @@ public final class Scripts {
   /** Whether there is a Python to run scripts with. */
   public static boolean hasPython() {
     return Python.FILE.isPresent();
+  }
+
+  /** The executable of Python. */
+  public static String pythonFile() {
+    return Python.FILE.orElseThrow();
+  }
+
+  /**
+   * Makes an executable file. Another process writes it: if this one did, a child that another test
+   * starts meanwhile would inherit the open file, and running it would fail with "Text file busy".
+   */
+  public static Path executable(Path file, String text) throws IOException {
+    Process writer =
+        new ProcessBuilder("sh", "-c", "cat > \"$0\" && chmod 755 \"$0\"", file.toString()).start();
+    try (OutputStream in = writer.getOutputStream()) {
+      in.write(text.getBytes(UTF_8));
+    }
+    assertThat(writer.onExit().join().exitValue()).as("writing %s", file).isZero();
+    return file;
   }
 
   /**

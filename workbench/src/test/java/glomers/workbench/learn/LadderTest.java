@@ -74,7 +74,7 @@ class LadderTest {
         .contains(
             "If the other steps pass, Maelstrom would pass this program in challenge 3c, because partitions are its only"
                 + " faults.");
-    assertThat(step.whyMaelstromPasses(FindingKind.NEVER_INIT_OK)).isEmpty();
+    assertThat(step.whyMaelstromPasses(FindingKind.NO_TOPOLOGY_OK)).isEmpty();
     assertThat(step(Ladder.to(Challenge.C3C), "partition").whyMaelstromPasses(FindingKind.LOST))
         .isEmpty();
   }
@@ -157,7 +157,7 @@ class LadderTest {
   }
 
   @Test
-  void who_ignores_a_reply_that_the_network_made_late_fails_under_any_load() throws Exception {
+  void a_program_that_ignores_a_reply_that_the_network_made_late_fails() throws Exception {
     Outcome outcome =
         Simulation.run(
             Scenarios.quiet(6),
@@ -167,7 +167,7 @@ class LadderTest {
     Finding against = ladder.judge(step(ladder, "quiet")).against(outcome).orElseThrow();
     assertThat(against.kind()).isEqualTo("not-quiet");
     assertThat(against.message()).contains("did answer");
-    assertThat(against.has(FindingKind.Trait.DEPENDS_ON_TIME)).isFalse();
+    assertThat(outcome.isInDoubt(against)).as("the slow network is not a delay").isFalse();
   }
 
   private static StepReport failed(Step step, FindingKind kind) {

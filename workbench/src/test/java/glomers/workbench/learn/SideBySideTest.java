@@ -39,7 +39,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The runs of a climb of processes, here in virtual time. */
 class SideBySideTest {
@@ -176,40 +176,33 @@ class SideBySideTest {
     assertThat(events).startsWith("fails again: true", "init");
   }
 
-  @Test
-  void what_is_late_on_a_busy_machine_says_nothing_but_a_refusal_does() throws Exception {
-    Path own = Files.createDirectories(directory.resolve("run"));
-    RealRun run = RealRun.of(Scenarios.conversation());
-    RealRun.Ended ended = run.start(scripted(Map.of("read", REFUSAL), then -> {}), own).inDoubt();
-    assertThat(ended.doubt(Optional.of(new Finding(FindingKind.LOST, "value 0 is lost"))))
-        .get()
-        .asString()
-        .contains("busy", "value 0 is lost");
-    assertThat(ended.doubt(Optional.of(new Finding(FindingKind.HELD_BACK, "n0 started late"))))
-        .isPresent();
-    assertThat(ended.doubt(ended.against(LADDER.judge(LADDER.steps().get(2))))).isEmpty();
-  }
-
-  /** A reply without a type, one of another type, and an error. */
-  static List<Map<String, Object>> wrongReplies() {
-    return List.of(
-        Map.of(), Map.of("type", "init"), Map.of("type", "error", "code", 13, "text", "not today"));
-  }
-
   @ParameterizedTest
-  @MethodSource("wrongReplies")
-  void no_load_explains_a_wrong_reply(Map<String, Object> reply) throws Exception {
-    Path own = Files.createDirectories(directory.resolve("run"));
-    RealRun run = LADDER.steps().get(0).check().real().get(0);
+  @CsvSource({"true, Undecided", "false, Failed"})
+  void a_run_that_is_late_again_is_undecided_only_if_other_programs_are_busy(
+      boolean isBusy, String result) throws Exception {
     Scripted subject =
-        new Scripted(
-            any -> new ScriptedNode(Map.of("init", reply)),
-            new ConcurrentLinkedQueue<>(),
-            any -> {});
-    RealRun.Ended ended = run.start(subject, own).inDoubt();
-    Optional<Finding> against = ended.against(LADDER.judge(LADDER.steps().get(0)));
-    assertThat(against).get().extracting(Finding::kind).isEqualTo("no-init-ok");
-    assertThat(ended.doubt(against)).isEmpty();
+        new Scripted(run -> SideBySideTest::answerLate, new ConcurrentLinkedQueue<>(), run -> {});
+    assertThat(stores(subject, isBusy).getClass().getSimpleName()).isEqualTo(result);
+  }
+
+  @Test
+  void a_busy_machine_explains_neither_a_refusal_nor_a_loss_without_a_delay() throws Exception {
+    Map<String, Object> none = Map.of("type", "read_ok", "messages", List.of());
+    for (Map<String, Object> read : List.of(REFUSAL, none)) {
+      Scripted subject =
+          scripted(Map.of("read", read, "broadcast", Map.of("type", "broadcast_ok")), run -> {});
+      assertThat(stores(subject, true)).isInstanceOf(StepResult.Failed.class);
+    }
+  }
+
+  /** The result of the first step that broadcasts and reads. */
+  private StepResult stores(Subject subject, boolean isBusy) throws Exception {
+    Ladder ladder = Ladder.to(Challenge.C3A);
+    try (SideBySide runs =
+        new SideBySide(
+            ladder, subject, directory.resolve("runs"), Optional.empty(), () -> isBusy)) {
+      return runs.report(ladder.steps().get(2), new CounterexampleFiles(directory)).result();
+    }
   }
 
   @Test
@@ -224,15 +217,6 @@ class SideBySideTest {
     assertThat(outcome.findings())
         .extracting(Finding::what)
         .containsExactly(FindingKind.READ_WITHOUT_MESSAGES);
-  }
-
-  @Test
-  void an_answer_that_never_comes_is_no_sign_of_a_busy_machine_if_others_come() throws Exception {
-    Path own = Files.createDirectories(directory.resolve("run"));
-    Map<String, Object> reads = Map.of("type", "read_ok", "messages", List.of());
-    RealRun run = RealRun.of(Scenarios.conversation());
-    assertThat(run.start(scripted(Map.of("read", reads), then -> {}), own).isPrompt()).isTrue();
-    assertThat(run.start(scripted(Map.of(), then -> {}), own).isPrompt()).isFalse();
   }
 
   /** A node that answers late, and shows no value. */
@@ -271,8 +255,7 @@ class SideBySideTest {
             run -> {});
     CounterexampleFiles files = new CounterexampleFiles(directory);
     try (SideBySide runs =
-        new SideBySide(
-            ladder, subject, directory.resolve("runs"), Optional.empty(), new FixedLoad(true))) {
+        new SideBySide(ladder, subject, directory.resolve("runs"), Optional.empty(), () -> true)) {
       for (Step step : ladder.steps()) {
         assertThat(runs.report(step, files).passed()).as(step.id()).isTrue();
       }

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -65,11 +64,6 @@ public final class LineCluster implements Cluster {
   @Override
   public void resume(String node) {
     nodes.get(node).resume();
-  }
-
-  @Override
-  public Optional<NodeProcess> process(String node) {
-    return Optional.empty();
   }
 
   @Override

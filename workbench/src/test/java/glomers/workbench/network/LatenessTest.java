@@ -12,7 +12,7 @@ class LatenessTest {
 
   @Test
   void a_quantile_is_the_lateness_that_its_share_of_the_deliveries_does_not_exceed() {
-    IntStream.rangeClosed(1, 100).forEach(millis -> lateness.add(millis * MILLI));
+    IntStream.rangeClosed(1, 100).forEach(millis -> lateness.add(0, millis * MILLI));
     assertThat(lateness.quantileMillis(0)).isEqualTo(0);
     assertThat(lateness.quantileMillis(0.5)).isEqualTo(50);
     assertThat(lateness.quantileMillis(0.99)).isEqualTo(99);
@@ -21,9 +21,9 @@ class LatenessTest {
 
   @Test
   void deliveries_on_time_are_counted() {
-    IntStream.range(0, 98).forEach(i -> lateness.add(0));
-    lateness.add(30 * MILLI);
-    lateness.add(40 * MILLI);
+    IntStream.range(0, 98).forEach(i -> lateness.add(0, 0));
+    lateness.add(0, 30 * MILLI);
+    lateness.add(0, 40 * MILLI);
     assertThat(lateness.quantileMillis(0.98)).isZero();
     assertThat(lateness.quantileMillis(0.99)).isEqualTo(30);
     assertThat(lateness.count()).isEqualTo(100);
@@ -31,9 +31,9 @@ class LatenessTest {
 
   @Test
   void milliseconds_are_rounded_up() {
-    lateness.add(1);
+    lateness.add(0, 1);
     assertThat(lateness.quantileMillis(1)).isEqualTo(1);
-    lateness.add(2 * MILLI);
+    lateness.add(0, 2 * MILLI);
     assertThat(lateness.quantileMillis(1)).isEqualTo(2);
   }
 

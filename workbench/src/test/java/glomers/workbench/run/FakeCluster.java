@@ -1,29 +1,23 @@
 package glomers.workbench.run;
 
 import glomers.workbench.cluster.Cluster;
+import glomers.workbench.cluster.Silence;
+import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A cluster without processes.
  *
  * @param nodes makes its nodes, by name
- * @param processes the process of each node
- * @param words the last words of every node
+ * @param silences what an examination finds, by node
  */
 record FakeCluster(
-    Function<Cluster.Listener, Map<String, Network.Endpoint>> nodes,
-    Function<String, Optional<Cluster.NodeProcess>> processes,
-    String words)
+    Function<Cluster.Listener, Map<String, Network.Endpoint>> nodes, Map<String, Silence> silences)
     implements Cluster {
-
-  /** A cluster that starts nothing. */
-  FakeCluster(Function<String, Optional<Cluster.NodeProcess>> processes, String words) {
-    this(listener -> Map.of(), processes, words);
-  }
-
   @Override
   public Map<String, Network.Endpoint> start(Listener listener) {
     return nodes.apply(listener);
@@ -39,12 +33,15 @@ record FakeCluster(
   public void resume(String node) {}
 
   @Override
-  public Optional<NodeProcess> process(String node) {
-    return processes.apply(node);
+  public void examine(
+      Map<String, String> nodes,
+      Predicate<Packet> wasDue,
+      Consumer<Map<String, Silence>> whenDone) {
+    whenDone.accept(silences);
   }
 
   @Override
   public String lastWords(String node) {
-    return words;
+    return "";
   }
 }

@@ -61,9 +61,7 @@ class StormInProcessesTest {
             .schedule(Schedule.of(List.of(ScheduledOperation.broadcast(0, "n0", 7)), List.of()));
     Scenario scenario = (strict ? lenient.strict() : lenient).seconds(0.1).build();
     EventLoop loop = EventLoop.realTime();
-    Cluster cluster =
-        new FakeCluster(
-            new Nodes(loop, Optional.empty(), 3000)::start, node -> Optional.empty(), "");
+    Cluster cluster = new FakeCluster(new Nodes(loop, Optional.empty(), 3000)::start, Map.of());
     Timeouts timeouts =
         new Timeouts(Scenario.seconds(10), Scenario.seconds(0.2), Scenario.seconds(0.1));
     Outcome outcome =
@@ -80,9 +78,7 @@ class StormInProcessesTest {
     Scenario scenario =
         ScenarioBuilder.of(Challenge.NONE).nodes(2).concurrency(2).seconds(2).build();
     EventLoop loop = EventLoop.virtual();
-    Cluster cluster =
-        new FakeCluster(
-            new Nodes(loop, Optional.of(kind), times)::start, node -> Optional.empty(), "");
+    Cluster cluster = new FakeCluster(new Nodes(loop, Optional.of(kind), times)::start, Map.of());
     Outcome outcome =
         new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, operation -> {}, Journal.NONE)
             .run();

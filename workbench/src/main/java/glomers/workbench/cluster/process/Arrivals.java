@@ -4,6 +4,7 @@ import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Batches the messages that are read from a node's STDOUT, and posts each batch to the event loop
@@ -15,22 +16,16 @@ final class Arrivals {
   private static final int MAX_BYTES = 64 * 1024;
 
   private final EventLoop loop;
-  private final Receiver receiver;
+  private final ObjLongConsumer<Packet> receiver;
   private List<Arrival> arrivals = new ArrayList<>();
   private long bytes;
 
-  Arrivals(EventLoop loop, Receiver receiver) {
+  /**
+   * @param receiver gets each message on the event-loop thread, with the time when it was read
+   */
+  Arrivals(EventLoop loop, ObjLongConsumer<Packet> receiver) {
     this.loop = loop;
     this.receiver = receiver;
-  }
-
-  /** Receives each message. Confined to the event-loop thread. */
-  @FunctionalInterface
-  interface Receiver {
-    /**
-     * @param time when it was read, on the loop's clock, in nanoseconds
-     */
-    void receive(Packet packet, long time);
   }
 
   /** Adds a message that was read just now. */
@@ -57,7 +52,7 @@ final class Arrivals {
       if (loop.isStopped()) { // by the previous message
         return;
       }
-      receiver.receive(one.packet, one.time);
+      receiver.accept(one.packet, one.time);
     }
   }
 

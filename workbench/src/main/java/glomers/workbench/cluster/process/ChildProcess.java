@@ -1,19 +1,16 @@
 package glomers.workbench.cluster.process;
 
-import glomers.workbench.program.executable.Buffering;
-import glomers.workbench.program.executable.ProgramFile;
-import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Language.Trait;
-import glomers.workbench.program.language.Languages;
+import glomers.workbench.diagnosis.LastWords;
+import glomers.workbench.diagnosis.Stderr;
+import glomers.workbench.machine.ProcessTree;
+import glomers.workbench.text.Directories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -23,9 +20,6 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 public final class ChildProcess {
-  private static final String RUN_BY_SHELL =
-      " Its first line does not begin with #!, so a shell ran it.";
-
   /** Java adds this to the number of the signal that ended a process, as shells do. */
   private static final int BY_SIGNAL = 128;
 
@@ -57,12 +51,13 @@ public final class ChildProcess {
    */
   static ChildProcess start(List<String> command, Path log, int restarts) throws IOException {
     if (restarts == 0) {
-      NodeDirectory.clear(log);
+      Directories.delete(disk(log));
+      Files.createDirectory(disk(log));
     }
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(Path.of(System.getProperty("java.io.tmpdir")).toFile());
-    builder.environment().put("GLOMERS_DISK", NodeDirectory.of(log).toString());
+    builder.environment().put("GLOMERS_DISK", disk(log).toString());
     builder.environment().put("GLOMERS_RESTARTS", Integer.toString(restarts));
     OutputStream out =
         Files.newOutputStream(
@@ -94,11 +89,6 @@ public final class ChildProcess {
     return process.toHandle();
   }
 
-  /** Whether the process is running. */
-  boolean isAlive() {
-    return process.isAlive();
-  }
-
   /** Kills the process with SIGKILL. */
   public void kill() {
     killed = true;
@@ -119,7 +109,7 @@ public final class ChildProcess {
    */
   List<String> left() {
     return left.stream()
-        .filter(ProcessHandle::isAlive)
+        .filter(ProcessTree::isRunning)
         .flatMap(process -> process.info().commandLine().stream())
         .toList();
   }
@@ -134,66 +124,35 @@ public final class ChildProcess {
     return killed;
   }
 
-  /**
-   * Sends a signal.
-   *
-   * @param name the name without SIG, such as {@code STOP}
-   */
-  void signal(String name) {
-    signal(name, tree().toList());
-  }
-
-  /** Asks the processes that can to write what their threads do. Returns whether any can. */
-  boolean askThreads() {
-    List<ProcessHandle> able = tree().filter(ThreadDump::isWrittenBy).toList();
-    if (!able.isEmpty()) {
-      signal("QUIT", able);
-    }
-    return !able.isEmpty();
-  }
-
   /** Deletes the directory that was for the next process of its node, if nothing is there. */
   void cleanUp() {
-    NodeDirectory.deleteIfEmpty(log);
-  }
-
-  /** The last lines of its STDERR, with those of its threads. */
-  List<String> log() {
-    return LogTail.lines(log);
-  }
-
-  /** Whether its source shows that it leaves its output in a buffer. */
-  boolean neverFlushes() {
-    return Buffering.isNeverFlushed(program);
-  }
-
-  /** Whether it writes without a buffer, and ends when it is asked for its threads. */
-  boolean endsWithItsThreads() {
-    return tree().anyMatch(ThreadDump::isLast) && Buffering.isNeverBuffered(program);
-  }
-
-  /** The language of its program; empty if unknown. */
-  Optional<Language> language() {
-    return Language.of(program);
-  }
-
-  private Stream<ProcessHandle> tree() {
-    return Stream.concat(Stream.of(handle()), process.descendants());
-  }
-
-  private static void signal(String name, List<ProcessHandle> processes) {
     try {
-      List<String> command =
-          Stream.concat(
-                  Stream.of("kill", "-" + name),
-                  processes.stream().map(one -> Long.toString(one.pid())))
-              .toList();
-      new ProcessBuilder(command).start().waitFor();
+      Files.deleteIfExists(disk(log));
     } catch (IOException e) {
-      throw new UncheckedIOException("no kill(1) to send SIG" + name + " to nodes with", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      // The node has stored something.
     }
+  }
+
+  /**
+   * The directory that a node finds again after a crash: for {@code n0.log}, it is {@code n0.disk}.
+   */
+  private static Path disk(Path log) {
+    String name = log.getFileName().toString().replaceFirst("\\.log$", "");
+    return log.resolveSibling(name + ".disk").toAbsolutePath();
+  }
+
+  Path program() {
+    return program;
+  }
+
+  /** The end of its STDERR. */
+  Stderr log() {
+    return Stderr.end(log);
+  }
+
+  /** The process and its descendants, as far as they run now. */
+  public ProcessTree tree() {
+    return ProcessTree.of(handle());
   }
 
   /** Waits for the process to end. Returns whether it did before the timeout. */
@@ -211,22 +170,8 @@ public final class ChildProcess {
         + (signal > 0 && signal <= LAST_SIGNAL ? " (signal " + signal + ")" : "");
   }
 
-  /** The last lines of its STDERR, as a sentence that begins with a space. */
+  /** Describes the last lines of its STDERR. */
   public String lastWords() {
-    return (ProgramFile.namesNoInterpreter(program) ? RUN_BY_SHELL + firstLine() : "")
-        + RelativePath.advice(log(), language())
-        + UnhandledMessage.in(log()).orElse("")
-        + LogTail.describe(log);
-  }
-
-  private String firstLine() {
-    return language()
-        .or(() -> Optional.of(Languages.PYTHON)) // an example
-        .flatMap(
-            language ->
-                language
-                    .text(Trait.INTERPRETER)
-                    .map(name -> " For %s, write #!/usr/bin/env %s.".formatted(language, name)))
-        .orElse("");
+    return LastWords.of(program, log());
   }
 }

@@ -1,6 +1,7 @@
 package glomers.workbench.cluster.process;
 
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.machine.Daemon;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
@@ -92,26 +93,18 @@ final class InputWriters implements AutoCloseable {
       notify();
     } else if (now - lastTaken >= BLOCKED_NANOS) {
       lastTaken = now;
-      Thread thread = new Thread(this::writeUntilClosed, "stdin-writer");
-      thread.setDaemon(true);
-      thread.start();
+      Daemon.start("stdin-writer", this::writeUntilClosed);
     }
     return true;
   }
 
-  private void writeUntilClosed() {
-    try {
-      NodeInput input = take();
-      while (input != null) {
-        if (input.write()) {
-          synchronized (this) {
-            ready.add(input);
-          }
+  private void writeUntilClosed() throws InterruptedException {
+    for (NodeInput input = take(); input != null; input = take()) {
+      if (input.write()) {
+        synchronized (this) {
+          ready.add(input);
         }
-        input = take();
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

@@ -1,11 +1,12 @@
 package glomers.workbench.cluster.process;
 
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.text.Printable;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,19 +20,15 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LogFollower implements AutoCloseable {
   private static final long PERIOD_MILLIS = 50;
-  private static final int BUFFER_BYTES = 1 << 16;
 
   /** Longer lines are printed in pieces of this length. */
   private static final int MAX_LINE_BYTES = 1 << 16;
 
-  private final List<Log> logs;
-  private final PrintStream out;
   private final CountDownLatch closing = new CountDownLatch(1);
-  private final Thread thread = new Thread(this::follow, "log-follower");
+  private final Thread thread;
 
   private LogFollower(List<Log> logs, PrintStream out) {
-    this.logs = logs;
-    this.out = out;
+    thread = Daemon.start("log-follower", () -> follow(logs, out));
   }
 
   /**
@@ -43,24 +40,17 @@ public final class LogFollower implements AutoCloseable {
   public static LogFollower start(Path directory, List<String> nodeIds, PrintStream out) {
     List<Log> logs =
         nodeIds.stream().map(id -> new Log(id, directory.resolve(id + ".log"))).toList();
-    LogFollower follower = new LogFollower(logs, out);
-    follower.thread.setDaemon(true);
-    follower.thread.start();
-    return follower;
+    return new LogFollower(logs, out);
   }
 
   /** Prints the rest, including unfinished lines, and stops the thread. */
   @Override
   public void close() {
     closing.countDown();
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Daemon.quietly(thread::join).run();
   }
 
-  private void follow() {
+  private void follow(List<Log> logs, PrintStream out) throws InterruptedException {
     try {
       boolean last;
       do {
@@ -70,8 +60,6 @@ public final class LogFollower implements AutoCloseable {
         }
       } while (!last);
       logs.forEach(log -> log.finish(out));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     } catch (IOException e) {
       out.println("the nodes' logs can't be read: " + e.getMessage());
     }
@@ -90,18 +78,13 @@ public final class LogFollower implements AutoCloseable {
     }
 
     void show(PrintStream out) throws IOException {
-      if (!Files.exists(file)) {
-        return;
-      }
-      try (FileChannel channel = FileChannel.open(file)) {
-        ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-        while (channel.read(buffer, position) > 0) {
-          buffer.flip();
-          position += buffer.remaining();
-          while (buffer.hasRemaining()) {
-            add(buffer.get(), out);
+      if (file.toFile().length() > position) {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+          in.skipNBytes(position);
+          for (int next = in.read(); next >= 0; next = in.read()) {
+            position++;
+            add((byte) next, out);
           }
-          buffer.clear();
         }
       }
     }

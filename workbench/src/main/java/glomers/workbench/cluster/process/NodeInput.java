@@ -12,9 +12,6 @@ import java.util.concurrent.TimeUnit;
  * may call {@link #write}.
  */
 final class NodeInput {
-  /** A buffer that grew larger than this, in bytes, is not reused. */
-  private static final int MAX_SPARE_BYTES = 256 * 1024;
-
   /** How many bytes are written at once: as many as a pipe holds. */
   private static final int PIPE_BYTES = 64 * 1024;
 
@@ -27,7 +24,6 @@ final class NodeInput {
   private final OutputStream stdin;
   private final int capacityBytes;
   private ByteArrayOutputStream queued = new ByteArrayOutputStream(); // guarded by this
-  private ByteArrayOutputStream spare = new ByteArrayOutputStream(); // the writing thread's
   private final FileQueue later = new FileQueue(); // what comes after queued; guarded by this
   private int beingWritten; // in bytes; guarded by this
   private volatile long lastTaken = System.nanoTime() - READS_NANOS; // when the node took something
@@ -93,22 +89,21 @@ final class NodeInput {
    * @return whether there are more lines by now
    */
   boolean write() {
-    ByteArrayOutputStream lines;
+    byte[] lines;
     synchronized (this) {
-      lines = queued;
-      queued = spare;
-      beingWritten = lines.size();
+      lines = queued.toByteArray();
+      queued = new ByteArrayOutputStream();
+      beingWritten = lines.length;
     }
     try {
-      lines.writeTo(new Pieces());
-      stdin.flush();
-      lastTaken = System.nanoTime();
+      for (int done = 0; done < lines.length; done += PIPE_BYTES) { // to see whether it reads
+        stdin.write(lines, done, Math.min(PIPE_BYTES, lines.length - done));
+        stdin.flush();
+        lastTaken = System.nanoTime();
+      }
     } catch (IOException e) {
       failed = true; // the reader of its STDOUT notices whether the node died
     }
-    boolean large = lines.size() > MAX_SPARE_BYTES;
-    lines.reset();
-    spare = large ? new ByteArrayOutputStream() : lines;
     synchronized (this) {
       beingWritten = 0;
       refill();
@@ -143,22 +138,6 @@ final class NodeInput {
     while (!failed && waiting() > 0 && left > 0) {
       wait(left);
       left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-    }
-  }
-
-  /** Writes to the node piece by piece, to see whether it reads. */
-  private final class Pieces extends OutputStream {
-    @Override
-    public void write(int b) throws IOException {
-      stdin.write(b);
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-      for (int done = 0; done < length; done += PIPE_BYTES) {
-        stdin.write(bytes, offset + done, Math.min(PIPE_BYTES, length - done));
-        lastTaken = System.nanoTime();
-      }
     }
   }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Reads what a node writes to its STDOUT, and posts the messages to the event loop. Confined to the
@@ -36,6 +37,7 @@ final class NodeOutput {
   private final MalformedLines malformed;
   private final Arrivals arrivals;
   private volatile long lastLine = System.nanoTime() - UNFINISHED_NANOS; // when it came
+  private final AtomicLong lineCount = new AtomicLong();
   private volatile boolean dumps; // whether its threads are written here, and no messages
   private final Queue<String> dump = new ConcurrentLinkedQueue<>();
 
@@ -55,6 +57,11 @@ final class NodeOutput {
     return System.nanoTime() - lastLine > UNFINISHED_NANOS ? lines.unfinished() : new byte[0];
   }
 
+  /** Whether the node has written a line. Called on any thread. */
+  boolean hasLine() {
+    return lineCount.get() > 0;
+  }
+
   /** From now on, the node writes where its threads wait. Called on any thread. */
   void expectThreads() {
     dumps = true;
@@ -67,12 +74,10 @@ final class NodeOutput {
 
   void readUntilEnd() throws InterruptedException {
     try {
-      long number = 0;
       Optional<byte[]> line = lines.next();
       while (line.isPresent()) {
-        number++;
         lastLine = System.nanoTime();
-        receive(number, line.get());
+        receive(lineCount.incrementAndGet(), line.get());
         if (!lines.ready()) {
           arrivals.handOver();
         }

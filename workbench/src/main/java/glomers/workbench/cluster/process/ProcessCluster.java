@@ -1,32 +1,31 @@
 package glomers.workbench.cluster.process;
 
 import glomers.workbench.cluster.Cluster;
-import glomers.workbench.cluster.LeftRunning;
 import glomers.workbench.cluster.LoggedException;
-import glomers.workbench.cluster.LoggedRace;
+import glomers.workbench.cluster.Silence;
+import glomers.workbench.diagnosis.PostMortem;
+import glomers.workbench.diagnosis.Stderr;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.machine.Daemon;
+import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import glomers.workbench.program.executable.ProgramFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Nodes that run as processes, all of one program. Confined to the event-loop thread. */
 public final class ProcessCluster implements Cluster {
-  /** How much of each log is searched for exceptions. */
-  private static final int MAX_LOG_BYTES = 16 << 20;
-
   /** How long after its death a node's pipes may stay open: what it started may end by itself. */
   private static final long PIPES_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -35,9 +34,13 @@ public final class ProcessCluster implements Cluster {
   private final List<String> nodeIds;
   private final Path logs;
   private final InputWriters writers;
-  private final Map<String, RestartableNode> nodes = new LinkedHashMap<>();
-  private Optional<ProcessGroup> processes = Optional.empty(); // until the start
-  private Optional<LeftRunning> leftRunning = Optional.empty();
+  private final Map<String, ProcessNode> nodes = new ConcurrentHashMap<>(); // the last of each
+  private final Map<String, Integer> restarts = new LinkedHashMap<>();
+  private final Map<String, CompletableFuture<?>> lastSteps = new LinkedHashMap<>();
+  private ProcessGroup processes; // both null until the start
+  private Listener listener;
+  private Optional<PostMortem> postMortem = Optional.empty();
+  private Optional<Finding> leftRunning = Optional.empty();
 
   /**
    * @param command the program and its arguments
@@ -52,23 +55,13 @@ public final class ProcessCluster implements Cluster {
   }
 
   @Override
-  public Map<String, Network.Endpoint> start(Listener listener) {
-    ProcessGroup group = new ProcessGroup();
-    processes = Optional.of(group);
+  public Map<String, Network.Endpoint> start(Listener test) {
+    listener = untilExamined(test);
+    processes = new ProcessGroup();
     Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
     for (String id : nodeIds) {
-      try {
-        Optional<ProcessNode> node = start(id, 0, listener);
-        if (node.isEmpty()) {
-          break; // the JVM is ending
-        }
-        nodes.put(
-            id,
-            new RestartableNode(
-                loop, group, node.get(), restarts -> startAgain(id, restarts, listener)));
-        endpoints.put(id, node.get());
-      } catch (IOException e) {
-        listener.add(id, FindingKind.NOT_STARTABLE, ProgramFile.whyNotStartable(command, e));
+      launch(id, 0, node -> endpoints.put(id, node)).run();
+      if (!endpoints.containsKey(id)) {
         break;
       }
     }
@@ -85,29 +78,25 @@ public final class ProcessCluster implements Cluster {
     writers.lengthen(bytes);
   }
 
-  private Optional<ProcessNode> start(String id, int restarts, Listener listener)
-      throws IOException {
-    Limits limits = Limits.of(nodeIds.size());
-    return processes
-        .orElseThrow()
-        .start(command, logs.resolve(id + ".log"), restarts)
-        .map(child -> ProcessNode.start(id, child, loop, listener, limits, writers));
-  }
-
-  private Optional<ProcessNode> startAgain(String id, int restarts, Listener listener)
-      throws InterruptedException {
+  /** Starts a process, unless the JVM is ending. On any thread; returns what the loop does next. */
+  private Runnable launch(String id, int restarts, Consumer<Network.Endpoint> whenStarted) {
     try {
-      return start(id, restarts, listener);
+      Limits limits = Limits.of(nodeIds.size());
+      Optional<ProcessNode> started =
+          processes
+              .start(command, logs.resolve(id + ".log"), restarts)
+              .map(child -> new ProcessNode(id, child, loop, listener, limits, writers).start());
+      started.ifPresent(node -> nodes.put(id, node));
+      return () -> started.ifPresent(whenStarted);
     } catch (IOException e) {
       String why = ProgramFile.whyNotStartable(command, e);
-      loop.post(() -> listener.add(id, FindingKind.NOT_STARTABLE, why));
-      return Optional.empty();
+      return () -> listener.add(id, FindingKind.NOT_STARTABLE, why);
     }
   }
 
   @Override
   public void stop() {
-    List<ProcessNode> running = nodes.values().stream().map(RestartableNode::process).toList();
+    List<ProcessNode> running = nodeIds.stream().flatMap(id -> byId(id).stream()).toList();
     running.forEach(ProcessNode::killAlone);
     try {
       long deadline = System.nanoTime() + PIPES_NANOS;
@@ -117,7 +106,7 @@ public final class ProcessCluster implements Cluster {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    processes.ifPresent(ProcessGroup::close);
+    Optional.ofNullable(processes).ifPresent(ProcessGroup::close);
     writers.close();
   }
 
@@ -133,18 +122,34 @@ public final class ProcessCluster implements Cluster {
 
   @Override
   public List<String> crash(String node) {
-    nodes.get(node).crash();
+    later(node, () -> nodes.get(node).end(processes));
     return List.of(); // the system keeps what a process wrote
   }
 
   @Override
   public void restart(String node, Consumer<Network.Endpoint> whenStarted) {
-    nodes.get(node).restart(whenStarted::accept);
+    int number = restarts.merge(node, 1, Integer::sum);
+    later(node, () -> loop.post(launch(node, number, whenStarted)));
+  }
+
+  /** Killing and starting take too long for the loop, so other threads do it, step by step. */
+  private void later(String node, Daemon.Task step) {
+    CompletableFuture<?> last =
+        lastSteps.getOrDefault(node, CompletableFuture.completedFuture(null));
+    lastSteps.put(
+        node,
+        last.thenRunAsync(Daemon.quietly(step), task -> Daemon.start("node-restart", task::run)));
   }
 
   @Override
-  public Optional<NodeProcess> process(String node) {
-    return byId(node).map(process -> process);
+  public void examine(
+      Map<String, String> silent,
+      Predicate<Packet> wasDue,
+      Consumer<Map<String, Silence>> whenDone) {
+    PostMortem examination = new PostMortem(loop, wasDue, whenDone);
+    postMortem = Optional.of(examination);
+    silent.forEach((id, peer) -> byId(id).ifPresent(node -> examination.add(id, node, peer)));
+    examination.begin();
   }
 
   @Override
@@ -153,36 +158,45 @@ public final class ProcessCluster implements Cluster {
   }
 
   @Override
-  public Optional<LeftRunning> leftRunning() {
+  public Optional<Finding> leftRunning() {
     return leftRunning;
   }
 
   @Override
   public List<LoggedException> exceptions() {
-    return nodeIds.stream().flatMap(id -> exceptions(id).stream()).toList();
-  }
-
-  private List<LoggedException> exceptions(String id) {
-    List<String> lines = log(id);
-    List<LoggedException> exceptions = new ArrayList<>(EndedThread.in(lines, id));
-    exceptions.addAll(LoggedException.in(lines, id, OptionalLong.empty()));
-    return exceptions;
+    return nodeIds.stream().flatMap(id -> log(id).exceptions(id).stream()).toList();
   }
 
   @Override
-  public List<LoggedRace> races() {
-    return nodeIds.stream().flatMap(id -> LoggedRace.in(log(id), id).stream()).toList();
+  public List<Finding> races() {
+    return nodeIds.stream().flatMap(id -> log(id).race(id).stream()).toList();
   }
 
-  private List<String> log(String id) {
-    try (InputStream log = Files.newInputStream(logs.resolve(id + ".log"))) {
-      return new String(log.readNBytes(MAX_LOG_BYTES), StandardCharsets.UTF_8).lines().toList();
-    } catch (IOException e) {
-      return List.of(); // the node was not started
-    }
+  private Stderr log(String id) {
+    return Stderr.beginning(logs.resolve(id + ".log"));
+  }
+
+  /**
+   * Passes on what the nodes do, until they are examined: from then on, it is not part of the test.
+   */
+  private Listener untilExamined(Listener test) {
+    return new Listener() {
+      @Override
+      public void sent(String node, Packet packet, long time) {
+        postMortem.ifPresentOrElse(
+            one -> one.sent(node, packet), () -> test.sent(node, packet, time));
+      }
+
+      @Override
+      public void add(String node, FindingKind kind, String message) {
+        if (postMortem.isEmpty()) {
+          test.add(node, kind, message);
+        }
+      }
+    };
   }
 
   private Optional<ProcessNode> byId(String node) {
-    return Optional.ofNullable(nodes.get(node)).map(RestartableNode::process);
+    return Optional.ofNullable(nodes.get(node));
   }
 }

@@ -15,7 +15,7 @@ public final class Watchdog {
           + "-*) left=; for p in $pids; do [ \"-$p\" = \"$pid\" ] || left=\"$left $p\"; done; pids=$left ;; "
           + "*) pids=\"$pids $pid\" ;; esac; done; "
           // Children first, if ps is available: a wrapper's program must not outlive it.
-          + "tree=$(ps -A -o pid=,ppid= 2>/dev/null | awk -v roots=\"$pids\" '"
+          + "tree=$(ps -A -o pid= -o ppid= 2>/dev/null | awk -v roots=\"$pids\" '"
           + "BEGIN { n = split(roots, r); for (i = 1; i <= n; i++) dying[r[i]] }"
           + "{ parent[$1] = $2 }"
           + "END { do { more = 0; for (p in parent) if (!(p in dying) && parent[p] in dying)"

@@ -210,7 +210,7 @@ final class GlomersSteps {
                       .inJava(
                           "What timeout do you pass to node.rpc, and what does your callback do?"),
                   check(20, Scenarios::quiet, Scenarios.quietOfThree(), Scenarios.quiet(6)))
-              .about(FindingKind.NOT_QUIET, FindingKind.IGNORES_REPLY)
+              .about(FindingKind.NOT_QUIET)
               .beyond("it counts messages, but does not limit them"),
           new Step(
                   "faults",

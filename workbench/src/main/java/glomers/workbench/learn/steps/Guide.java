@@ -1,6 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.program.language.Language;
+import glomers.workbench.program.language.Trait;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
   public String taskFor(Optional<Path> file) {
     String how =
         file.flatMap(Language::of)
-            .flatMap(language -> language.text(Language.Trait.CONCURRENCY))
+            .flatMap(language -> language.advice(Trait.Topic.CONCURRENCY))
             .map(text -> ", and " + text)
             .orElse("");
     return task.replace("%s", how);

@@ -28,12 +28,7 @@ public record Step(
     Optional<Extra> extra) {
   /** Until then, a run is the same as in Maelstrom. */
   private static final Set<FindingKind> AT_THE_START =
-      Set.of(
-          FindingKind.NOT_STARTABLE,
-          FindingKind.NO_INIT_OK,
-          FindingKind.NEVER_INIT_OK,
-          FindingKind.NO_TOPOLOGY_OK,
-          FindingKind.NEVER_TOPOLOGY_OK);
+      Set.of(FindingKind.NOT_STARTABLE, FindingKind.NO_INIT_OK, FindingKind.NO_TOPOLOGY_OK);
 
   public Step {
     kinds = Set.copyOf(kinds);

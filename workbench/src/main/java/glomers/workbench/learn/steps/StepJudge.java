@@ -2,12 +2,13 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.history.Operation;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.run.TargetsResult;
+import glomers.workbench.run.TargetsResult.Status;
 import glomers.workbench.run.watch.Refusals;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
@@ -80,14 +81,6 @@ public record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> lat
         .filter(finding -> WRONG_REPLIES.contains(finding.what()))
         .findFirst()
         .orElse(missingAnswer);
-  }
-
-  /** Why a run says nothing about the program; empty if it does say something. */
-  static Optional<String> doubt(Outcome outcome) {
-    return outcome
-        .targets()
-        .filter(targets -> targets.status() == TargetsResult.Status.IN_DOUBT)
-        .map(targets -> "the machine was too busy to deliver messages in time");
   }
 
   private Optional<Finding> first(Outcome outcome, Predicate<Finding> which) {
@@ -165,9 +158,14 @@ public record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> lat
   private static Optional<Finding> missed(Outcome outcome) {
     return outcome
         .targets()
-        .filter(targets -> targets.status() == TargetsResult.Status.MISSED)
+        .filter(targets -> targets.status() == Status.MISSED || targets.status() == Status.IN_DOUBT)
         .map(
             targets ->
-                new Finding(FindingKind.TARGETS_MISSED, String.join("; ", targets.reasons())));
+                new Finding(
+                    FindingKind.TARGETS_MISSED,
+                    Optional.empty(),
+                    String.join("; ", targets.reasons()),
+                    Excuse.anyTime(
+                        targets.status() == Status.MISSED ? Excuse.NEVER : Excuse.UNSEEN)));
   }
 }

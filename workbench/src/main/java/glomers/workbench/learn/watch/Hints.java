@@ -7,6 +7,7 @@ import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.program.language.Language;
+import glomers.workbench.program.language.Languages;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,7 @@ public record Hints(String topic, List<String> texts) {
               .orElse(about);
     }
     Optional<Language> language = file.flatMap(Language::of);
-    boolean java = language.filter(one -> one.name().equals("Java")).isPresent();
+    boolean java = language.filter(Languages.JAVA::equals).isPresent();
     return of(about, java);
   }
 

@@ -2,8 +2,10 @@ package glomers.workbench.program.executable;
 
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Language.Trait;
 import glomers.workbench.program.language.Languages;
+import glomers.workbench.program.language.Trait.Build;
+import glomers.workbench.program.language.Trait.Main;
+import glomers.workbench.program.language.Trait.Manifest;
 import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Suggests commands that build a program: into its own file, from the folder where it begins.
@@ -22,50 +25,48 @@ import java.util.TreeSet;
 public record BuildAdvice(Path program, Path here) {
   /** The command that builds the program; empty if it is unknown, or if nothing builds it. */
   public Optional<String> build() {
-    return command(Trait.BUILD);
+    return command(build -> Optional.of(build.command()));
   }
 
   /** The same, so that the program reports races of its threads. */
   public Optional<String> races() {
-    return command(Trait.BUILD_FOR_RACES);
+    return command(Build::forRaces);
   }
 
-  private Optional<String> command(Trait trait) {
+  private Optional<String> command(Function<Build, Optional<String>> which) {
     try {
       Optional<BuiltFile> built = BuiltFile.of(program);
       if (built.isEmpty()) {
         return Optional.empty();
       }
       ProgramSources project = new ProgramSources(built.get().file());
-      Optional<Language> language = language(trait, project);
-      return language.isPresent()
-          ? command(language.get(), language.get().text(trait).orElseThrow(), project)
-          : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty(); // a file is being replaced
-    }
-  }
-
-  /** The first language that knows how to build the project. */
-  private static Optional<Language> language(Trait trait, ProgramSources project)
-      throws IOException {
-    Path directory = project.directory();
-    for (Language language : Languages.ALL) {
-      Path manifest = directory.resolve(language.text(Trait.MANIFEST).orElse(""));
-      if (language.text(trait).isPresent()
-          && Files.isRegularFile(manifest)
-          && language.allows(Trait.MANIFEST_HAS, TextFile.read(manifest))
-          && language.allows(Trait.BUILDS_TO, directory.relativize(project.program()).toString())) {
-        return Optional.of(language);
+      for (Language language : Languages.ALL) {
+        Optional<String> line = language.get(Build.class).flatMap(which);
+        if (line.isPresent() && builds(language, project)) {
+          return command(language, line.get(), project);
+        }
       }
+    } catch (IOException e) {
+      // A file is being replaced.
     }
     return Optional.empty();
+  }
+
+  private static boolean builds(Language language, ProgramSources project) throws IOException {
+    Build build = language.get(Build.class).orElseThrow();
+    Path directory = project.directory();
+    Path manifest = directory.resolve(language.get(Manifest.class).orElseThrow().file());
+    return Files.isRegularFile(manifest)
+        && TextFile.read(manifest).matches(build.manifest())
+        && directory.relativize(project.program()).toString().matches(build.output());
   }
 
   private Optional<String> command(Language language, String line, ProgramSources project)
       throws IOException {
     Path directory = project.directory();
-    Optional<Path> main = main(language, project);
+    Optional<Main> syntax = language.get(Main.class);
+    Optional<Path> main =
+        syntax.isPresent() ? main(language, syntax.get(), project) : Optional.empty();
     if (line.contains("{main}") && main.isEmpty()) {
       return Optional.empty();
     }
@@ -83,10 +84,11 @@ public record BuildAdvice(Path program, Path here) {
   }
 
   /** The folder where the program begins: its own, the only one, or the one with its name. */
-  private static Optional<Path> main(Language language, ProgramSources project) throws IOException {
+  private static Optional<Path> main(Language language, Main main, ProgramSources project)
+      throws IOException {
     Set<Path> folders = new TreeSet<>();
     for (Path file : project.code()) {
-      if (language.isSource(file) && language.matches(Trait.MAIN, TextFile.read(file))) {
+      if (language.isSource(file) && TextFile.read(file).matches(main.source())) {
         folders.add(file.getParent());
       }
     }

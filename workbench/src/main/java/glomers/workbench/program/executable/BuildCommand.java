@@ -1,5 +1,6 @@
 package glomers.workbench.program.executable;
 
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.text.Printable;
 import java.io.IOException;
@@ -52,9 +53,7 @@ public record BuildCommand(String line, Path directory) {
             .start();
     // An interrupted build closes its output under the reader, whose error then nobody gets.
     FutureTask<String> output = new FutureTask<>(() -> read(process));
-    Thread reader = new Thread(output, "build-output");
-    reader.setDaemon(true);
-    reader.start();
+    Daemon.start("build-output", output::run);
     try {
       int status = process.waitFor();
       String printed = output.get();

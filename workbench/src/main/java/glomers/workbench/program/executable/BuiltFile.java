@@ -1,6 +1,8 @@
 package glomers.workbench.program.executable;
 
 import glomers.workbench.program.language.Language;
+import glomers.workbench.program.language.Languages;
+import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +32,7 @@ public record BuiltFile(Path file) {
   private static boolean isBuilt(Path file) {
     try {
       return ProgramFile.isCompiled(file)
-          || ProgramFile.start(file).startsWith(ARCHIVE)
+          || TextFile.firstLine(file).startsWith(ARCHIVE)
           || (JavaScript.is(file) && !new ProgramSources(file).files().contains(file));
     } catch (IOException e) {
       return false; // its directory is being replaced
@@ -64,8 +66,12 @@ public record BuiltFile(Path file) {
 
   /** The source files from which it can be made: no compiler takes those in Python, say. */
   private List<Path> code() throws IOException {
+    List<Language> interpreted =
+        Languages.ALL.stream().filter(Language::isOnlyInterpreted).toList();
     return new ProgramSources(file)
-        .code().stream().filter(source -> !Language.isOnlyInterpreted(source)).toList();
+        .code().stream()
+            .filter(source -> interpreted.stream().noneMatch(one -> one.isSource(source)))
+            .toList();
   }
 
   /**

@@ -1,9 +1,10 @@
 package glomers.workbench.program.executable;
 
+import glomers.workbench.machine.Proc;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -30,9 +31,18 @@ final class CompiledProgram {
   private static final Map<String, String> ALSO_RUNS = Map.of("amd64", "i386", "aarch64", "arm");
 
   /** Where Linux lists the emulators that run programs for other systems and processors. */
-  private static final Path EMULATORS = Path.of("/proc/sys/fs/binfmt_misc");
+  private static final String EMULATORS = "sys/fs/binfmt_misc";
 
   private CompiledProgram() {}
+
+  /** The first bytes of a file; none if it can't be read. */
+  static byte[] header(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return in.readNBytes(HEADER);
+    } catch (IOException e) {
+      return new byte[0];
+    }
+  }
 
   /** Whether a file begins as the programs of compilers do. */
   static boolean is(byte[] file) {
@@ -90,15 +100,6 @@ final class CompiledProgram {
 
   private static boolean isEmulated(byte[] file) {
     String magic = "magic " + HexFormat.of().formatHex(file, 0, 2);
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(EMULATORS)) {
-      for (Path entry : entries) {
-        if (Files.isReadable(entry) && Files.readString(entry).contains(magic)) {
-          return true;
-        }
-      }
-    } catch (IOException e) {
-      // This system has no such list.
-    }
-    return false;
+    return Proc.SYSTEM.readEach(EMULATORS, "").stream().anyMatch(entry -> entry.contains(magic));
   }
 }

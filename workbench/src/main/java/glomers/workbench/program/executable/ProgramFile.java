@@ -1,7 +1,8 @@
 package glomers.workbench.program.executable;
 
-import glomers.workbench.program.language.Language;
 import glomers.workbench.program.language.Languages;
+import glomers.workbench.program.language.Trait.Interpreter;
+import glomers.workbench.text.TextFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,9 +16,6 @@ import java.util.stream.Stream;
 
 /** Checks whether a file can be started as a program, without starting it. Thread-safe. */
 public final class ProgramFile {
-  /** How many bytes of a script's first line Linux reads. */
-  private static final int MAX_FIRST_LINE = 256;
-
   /** The bytes that some editors write at the beginning of a text in UTF-8. */
   private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
 
@@ -42,12 +40,11 @@ public final class ProgramFile {
     if (!Files.isExecutable(program)) {
       return Optional.of(program + " is not executable: chmod +x makes it so");
     }
-    return beginning(program)
-        .flatMap(
-            start ->
-                CompiledProgram.problem(
-                        start, System.getProperty("os.name"), System.getProperty("os.arch"))
-                    .or(() -> interpreterProblem(firstLine(start))))
+    return CompiledProgram.problem(
+            CompiledProgram.header(program),
+            System.getProperty("os.name"),
+            System.getProperty("os.arch"))
+        .or(() -> interpreterProblem(TextFile.firstLine(program)))
         .map(problem -> program + ": " + problem);
   }
 
@@ -57,15 +54,16 @@ public final class ProgramFile {
    * so a shell runs it: here, under Maelstrom, and on a command line.
    */
   public static boolean namesNoInterpreter(Path program) {
-    return beginning(program)
-        .map(ProgramFile::firstLine)
-        .filter(line -> isText(line) && !line.startsWith("#!") && !line.startsWith("//"))
-        .isPresent();
+    String line = TextFile.firstLine(program);
+    return Files.isReadable(program)
+        && isText(line)
+        && !line.startsWith("#!")
+        && !line.startsWith("//");
   }
 
   /** Whether a file is a program that a compiler made, and no script. */
   public static boolean isCompiled(Path program) {
-    return beginning(program).filter(CompiledProgram::is).isPresent();
+    return CompiledProgram.is(CompiledProgram.header(program));
   }
 
   /** Whether a compiled program contains ThreadSanitizer, as those of {@code go build -race} do. */
@@ -91,17 +89,12 @@ public final class ProgramFile {
     }
   }
 
-  /** The first line of a file, or its beginning; empty if it can't be read. */
-  public static String start(Path program) {
-    return beginning(program).map(ProgramFile::firstLine).orElse("");
-  }
-
   /** Source code that must be compiled, unless its first line says how to run it. */
   private static Optional<String> sourceProblem(Path program) {
     return Languages.ALL.stream()
         .filter(language -> language.isSource(program))
-        .filter(language -> language.text(Language.Trait.INTERPRETER).isEmpty())
-        .filter(language -> !start(program).matches("#!.*|//+usr/.*"))
+        .filter(language -> language.get(Interpreter.class).isEmpty())
+        .filter(language -> !TextFile.firstLine(program).matches("#!.*|//+usr/.*"))
         .findFirst()
         .map(
             language ->
@@ -164,22 +157,6 @@ public final class ProgramFile {
       return Files.isRegularFile(Path.of(name)) && Files.isExecutable(Path.of(name));
     } catch (InvalidPathException e) {
       return false;
-    }
-  }
-
-  /** The first line, or its beginning. */
-  private static String firstLine(byte[] start) {
-    String text = new String(start, StandardCharsets.ISO_8859_1);
-    int end = text.indexOf('\n');
-    return end < 0 ? text : text.substring(0, end);
-  }
-
-  /** The first bytes of a file; empty if the file is executable but not readable. */
-  private static Optional<byte[]> beginning(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      return Optional.of(in.readNBytes(MAX_FIRST_LINE));
-    } catch (IOException e) {
-      return Optional.empty();
     }
   }
 }

@@ -44,7 +44,7 @@ public record ProgramSources(Path program) {
               + "|.*\\.(cabal|cmake|csproj|fsproj|mk|nimble)");
 
   private static final Pattern TEST =
-      Pattern.compile("(?i)(test_.*|.*_test\\..*|.*(Tests?|\\.spec)\\..*)");
+      Pattern.compile("test_.*|(.*[._-])?(tests?|spec)\\..*|.*Tests?\\..*");
 
   /** Directories with the results of builds, and with the code of others. */
   private static final Set<String> OTHERS =
@@ -127,7 +127,7 @@ public record ProgramSources(Path program) {
   }
 
   /** The source files without the tests. */
-  List<Path> code() throws IOException {
+  public List<Path> code() throws IOException {
     return files().stream()
         .filter(file -> isCode(file) && !TEST.matcher(file.getFileName().toString()).matches())
         .toList();

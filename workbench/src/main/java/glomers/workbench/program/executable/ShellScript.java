@@ -46,7 +46,7 @@ final class ShellScript {
   /** The text of a script without its comments; empty if it is no script. */
   private static String text(Path program) {
     try {
-      return SHELL.matcher(ProgramFile.start(program)).matches()
+      return SHELL.matcher(TextFile.firstLine(program)).matches()
               && Files.size(program) <= MOST_BYTES
           ? COMMENT.matcher(TextFile.read(program)).replaceAll("")
           : "";

@@ -1,317 +1,230 @@
 package glomers.workbench.program.language;
 
-import static glomers.workbench.program.language.Language.Trait.BLOCKED;
-import static glomers.workbench.program.language.Language.Trait.BUFFERS;
-import static glomers.workbench.program.language.Language.Trait.BUILD;
-import static glomers.workbench.program.language.Language.Trait.BUILDS_TO;
-import static glomers.workbench.program.language.Language.Trait.BUILD_FOR_RACES;
-import static glomers.workbench.program.language.Language.Trait.CODE_BELOW;
-import static glomers.workbench.program.language.Language.Trait.CONCURRENCY;
-import static glomers.workbench.program.language.Language.Trait.DUMP;
-import static glomers.workbench.program.language.Language.Trait.ELSEWHERE;
-import static glomers.workbench.program.language.Language.Trait.ERROR;
-import static glomers.workbench.program.language.Language.Trait.EXCEPTION;
-import static glomers.workbench.program.language.Language.Trait.FLUSH;
-import static glomers.workbench.program.language.Language.Trait.FRAME;
-import static glomers.workbench.program.language.Language.Trait.INNERMOST;
-import static glomers.workbench.program.language.Language.Trait.INPUT;
-import static glomers.workbench.program.language.Language.Trait.INTERPRETER;
-import static glomers.workbench.program.language.Language.Trait.LIBRARY;
-import static glomers.workbench.program.language.Language.Trait.MAIN;
-import static glomers.workbench.program.language.Language.Trait.MANIFEST;
-import static glomers.workbench.program.language.Language.Trait.MANIFEST_HAS;
-import static glomers.workbench.program.language.Language.Trait.OWN_DIRECTORY;
-import static glomers.workbench.program.language.Language.Trait.PLACE_BELOW;
-import static glomers.workbench.program.language.Language.Trait.RACE;
-import static glomers.workbench.program.language.Language.Trait.RACE_ADVICE;
-import static glomers.workbench.program.language.Language.Trait.SOURCE;
-import static glomers.workbench.program.language.Language.Trait.THREAD;
-import static glomers.workbench.program.language.Language.Trait.THREAD_END;
-import static glomers.workbench.program.language.Language.Trait.THREAD_ERROR;
-import static glomers.workbench.program.language.Language.Trait.THREAD_STATE;
-import static glomers.workbench.program.language.Language.Trait.TRACE;
-import static glomers.workbench.program.language.Language.Trait.UNBUFFERED;
-import static glomers.workbench.program.language.Language.Trait.UNHANDLED;
-
-import glomers.workbench.program.language.Language.Trait;
-import java.nio.file.Path;
+import glomers.workbench.program.language.Trait.Advice;
+import glomers.workbench.program.language.Trait.Buffer;
+import glomers.workbench.program.language.Trait.Build;
+import glomers.workbench.program.language.Trait.Interpreter;
+import glomers.workbench.program.language.Trait.Line;
+import glomers.workbench.program.language.Trait.Main;
+import glomers.workbench.program.language.Trait.Manifest;
+import glomers.workbench.program.language.Trait.Quirk;
+import glomers.workbench.program.language.Trait.Topic;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/**
- * The table of programming languages. A new language is one entry more. The class is long because
- * it has all that the workbench knows of each of them.
- */
+/** The table of programming languages. A new language is one entry more. */
 public final class Languages {
-  /** ThreadSanitizer finds races in every language that LLVM and GCC compile. */
-  private static final String SANITIZER = "WARNING: ThreadSanitizer: data race .*";
+  private static final String ANY = "(?s).*";
 
-  private static final String SANITIZER_FRAME =
-      "\\s+#\\d+ (?<function>.+?) (?<file>[^ :]+):(?<line>\\d+)\\b.*";
+  private static final Trait ACCESS =
+      Line.ACCESS.is("(?i)\\s*(?:previous )?(?:atomic )?(?<what>read|write) .*");
 
-  private static final String SANITIZER_LIBRARY = "\\s+#\\d+ .*( /usr/|/rustc/|<null>).*";
+  // ThreadSanitizer finds races in every language that LLVM and GCC compile.
+  private static final Trait SANITIZER = Line.RACE.is("WARNING: ThreadSanitizer: data race .*");
+
+  private static final Trait SANITIZER_FRAME =
+      Line.FRAME.is("\\s+#\\d+ (?<function>.+?) (?<file>[^ :]+):(?<line>\\d+)\\b.*");
+
+  private static final Trait SANITIZER_LIBRARY =
+      Line.LIBRARY.is(".*/rustc/.*|\\s+#\\d+ .*( /usr/|<null>).*");
+
+  private static final Trait SANITIZER_ADVICE =
+      new Advice(Topic.RACES, "-fsanitize=thread builds a program that reports races");
+
+  private static final Trait AWAITS =
+      new Advice(Topic.CONCURRENCY, "code that awaits lets others come in between");
+
+  private static final Trait DIRNAME =
+      new Advice(Topic.OWN_DIRECTORY, "__dirname, or import.meta.dirname in an ES module");
 
   private static final Language GO =
       new Language(
           "Go",
-          Map.ofEntries(
-              entry(SOURCE, ".go"),
-              entry(MANIFEST, "go.mod"),
-              entry(BUILD, "go build -o {file} {main}"),
-              entry(BUILD_FOR_RACES, "go build -race -o {file} {main}"),
-              entry(MAIN, "(?s).*\\bpackage main\\b.*\\bfunc main\\(\\).*"),
-              entry(BUFFERS, "(?s).*\\bbufio\\.New(Read)?Writer.*"),
-              entry(FLUSH, "Flush() of a bufio.Writer"),
-              entry(CONCURRENCY, "each message may have a goroutine of its own"),
-              entry(
-                  ELSEWHERE,
-                  "go: (go\\.mod file not found|cannot find main module).*|no Go files in .*"
-                      + "|.*\\bopen (?!/)\\S+: no such file or directory.*"),
-              entry(OWN_DIRECTORY, "filepath.Dir of os.Executable()"),
-              entry(UNHANDLED, ".*No handler for (?<message>\\{.*)"),
-              entry(RACE, "WARNING: DATA RACE"),
-              entry(ERROR, "(?i)panic: .+|fatal error: .+"),
-              entry(TRACE, "goroutine \\d+ .*\\[.+\\]:"),
-              entry(PLACE_BELOW, "\\s+\\S.*\\.go:\\d+.*"),
-              entry(
-                  FRAME,
-                  "\\s*(?!created by )(?<function>\\S.*?)(?:\\([^()]*\\))?\\n\\s+"
-                      + "(?<file>\\S.*\\.go):(?<line>\\d+).*"),
-              entry(
-                  LIBRARY,
-                  "(?s)\\s*github\\.com/jepsen-io/maelstrom/.*"
-                      + "|.*(/pkg/mod/|@v\\d|/go[-\\d.]*/src/|/libexec/src/|/src/runtime/).*"),
-              entry(INPUT, "os\\.\\(\\*File\\)\\.Read\\(.*"),
-              entry(DUMP, "SIGQUIT: quit.*|fatal error: all goroutines are asleep.*"),
-              entry(THREAD, "goroutine (?<number>\\d+) .*\\[(?<state>[^,\\]]+).*\\]:")));
+          ".go",
+          new Manifest("go.mod"),
+          new Build(
+              "go build -o {file} {main}",
+              Optional.of("go build -race -o {file} {main}"),
+              ANY,
+              ANY),
+          new Main("(?s).*\\bpackage main\\b.*\\bfunc main\\(\\).*"),
+          new Buffer("\\bbufio\\.New(Read)?Writer", "Flush() of a bufio.Writer"),
+          new Advice(Topic.CONCURRENCY, "each message may have a goroutine of its own"),
+          new Advice(Topic.OWN_DIRECTORY, "filepath.Dir of os.Executable()"),
+          Line.ELSEWHERE.is(
+              "go: (go\\.mod file not found|cannot find main module).*|no Go files in .*"
+                  + "|.*\\bopen (?!/)\\S+: no such file or directory.*"),
+          Line.UNHANDLED.is(".*No handler for (?<message>\\{.*)"),
+          Line.RACE.is("WARNING: DATA RACE"),
+          ACCESS,
+          Line.ERROR.is("(?i)panic: .+|fatal error: .+"),
+          Line.TRACE.is("goroutine \\d+ .*\\[.+\\]:"),
+          Line.PLACE_BELOW.is("\\s+\\S.*\\.go:\\d+.*"),
+          Line.FRAME.is(
+              "\\s*(?!created by )(?<function>\\S.*?)(?:\\([^()]*\\))?\\n\\s+"
+                  + "(?<file>\\S.*\\.go):(?<line>\\d+).*"),
+          Line.LIBRARY.is(
+              "(?s)\\s*github\\.com/jepsen-io/maelstrom/.*"
+                  + "|.*(/pkg/mod/|@v\\d|/go[-\\d.]*/src/|/libexec/src/|/src/runtime/).*"),
+          Line.INPUT.is("os\\.\\(\\*File\\)\\.Read\\(.*"),
+          Line.DUMP.is("SIGQUIT: quit.*|fatal error: all goroutines are asleep.*"),
+          Line.THREAD.is("goroutine (?:(?<main>1)|\\d+) .*\\[(?<state>[^,\\]]+).*\\]:"));
 
-  private static final Language JAVA =
+  public static final Language JAVA =
       new Language(
           "Java",
-          Map.ofEntries(
-              entry(SOURCE, ".java"),
-              entry(INTERPRETER, "java"),
-              entry(MANIFEST, "pom.xml"),
-              entry(BUFFERS, "(?s).*\\b(BufferedWriter|PrintWriter|OutputStreamWriter)\\b.*"),
-              entry(FLUSH, "flush() of a PrintWriter or BufferedWriter"),
-              entry(CONCURRENCY, "handlers, timers and callbacks run on several threads"),
-              entry(
-                  ELSEWHERE,
-                  "Error: Unable to access jarfile .*"
-                      + "|.*\\b(FileNotFound|NoSuchFile)Exception: (?!/)\\S.*"),
-              entry(ERROR, "(?i)Exception in thread .+|[\\w.$]*(Error|Exception)\\b.*"),
-              entry(TRACE, "\\s+at .+|\\s+\\.\\.\\. \\d+ more"),
-              entry(
-                  FRAME,
-                  "\\s+at (?:.*/)?(?<function>[\\w.$]+\\.[\\w$<>]+)"
-                      + "\\((?<file>[^():]+):(?<line>\\d+)\\)"),
-              entry(
-                  LIBRARY,
-                  "\\s+at (?:[^(]*/)?(java|javax|jdk|sun|com\\.sun|glomers\\.common)\\..*"),
-              entry(
-                  THREAD_END,
-                  "Exception in thread \"[^\"]*\" (?:[\\w.$]*[.$])?(?<name>\\w+)(?::.*)?"),
-              entry(DUMP, "Full thread dump .*"),
-              entry(THREAD, "\"[^\"]*\" #(?<number>\\d+) .*"),
-              entry(THREAD_STATE, "\\s+java\\.lang\\.Thread\\.State: (?<state>\\w+).*")));
+          ".java",
+          new Interpreter("java"),
+          new Manifest("pom.xml"),
+          new Buffer(
+              "\\b(BufferedWriter|PrintWriter|OutputStreamWriter)\\b",
+              "flush() of a PrintWriter or BufferedWriter"),
+          new Advice(Topic.CONCURRENCY, "handlers, timers and callbacks run on several threads"),
+          Line.ELSEWHERE.is(
+              "Error: Unable to access jarfile .*"
+                  + "|.*\\b(FileNotFound|NoSuchFile)Exception: (?!/)\\S.*"),
+          Line.ERROR.is("(?i)Exception in thread .+|[\\w.$]*(Error|Exception)\\b.*"),
+          Line.TRACE.is("\\s+at .+|\\s+\\.\\.\\. \\d+ more"),
+          Line.FRAME.is(
+              "\\s+at (?:.*/)?(?<function>[\\w.$]+\\.[\\w$<>]+)"
+                  + "\\((?<file>[^():]+):(?<line>\\d+)\\)"),
+          Line.LIBRARY.is("\\s+at (?:[^(]*/)?(java|javax|jdk|sun|com\\.sun|glomers\\.common)\\..*"),
+          Line.THREAD_END.is(
+              "Exception in thread \"[^\"]*\" (?:[\\w.$]*[.$])?(?<name>\\w+)(?::.*)?"),
+          Line.DUMP.is("Full thread dump .*"),
+          Line.THREAD.is("\"(?:(?<main>main)|[^\"]*)\" #\\d+ .*"),
+          Line.THREAD_STATE.is("\\s+java\\.lang\\.Thread\\.State: (?<state>\\w+).*"));
 
   public static final Language PYTHON =
       new Language(
           "Python",
-          Map.ofEntries(
-              entry(SOURCE, ".py .pyi .pyw .pyx"),
-              entry(INTERPRETER, "python3"),
-              entry(BUFFERS, "(?s).*(\\bprint\\((?![^\\n]*stderr)|\\bstdout\\b).*"),
-              entry(FLUSH, "print(..., flush=True)"),
-              entry(UNBUFFERED, "PYTHONUNBUFFERED"),
-              entry(INNERMOST, "last"),
-              entry(CONCURRENCY, "threads, or code that awaits, let others come in between"),
-              entry(
-                  ELSEWHERE,
-                  ".*can't open file '.*No such file or directory|FileNotFoundError: .* '(?!/).+'"),
-              entry(OWN_DIRECTORY, "os.path.dirname(__file__)"),
-              entry(ERROR, "(?i)[\\w.]*(Error|Exception)\\b.*"),
-              entry(CODE_BELOW, "  File \".+\", line \\d+, in .+"),
-              entry(FRAME, "  File \"(?<file>.+)\", line (?<line>\\d+), in (?<function>.+)"),
-              entry(LIBRARY, "  File \"(.*([/\\\\]lib[/\\\\]python|-packages[/\\\\])|<).*"),
-              entry(THREAD_END, "Exception in thread (?!\").+:"),
-              entry(THREAD_ERROR, "(?<name>[A-Za-z_][\\w.]*)(?:: (?<text>.*))?")));
+          ".py .pyi .pyw .pyx",
+          new Interpreter("python3"),
+          new Buffer(
+              "\\bprint\\((?![^\\n]*stderr)|\\bstdout\\b",
+              "print(..., flush=True)",
+              Optional.of("PYTHONUNBUFFERED")),
+          Quirk.INNERMOST_LAST,
+          new Advice(Topic.CONCURRENCY, "threads, or code that awaits, let others come in between"),
+          new Advice(Topic.OWN_DIRECTORY, "os.path.dirname(__file__)"),
+          Line.ELSEWHERE.is(
+              ".*can't open file '.*No such file or directory|FileNotFoundError: .* '(?!/).+'"),
+          Line.ERROR.is("(?i)[\\w.]*(Error|Exception)\\b.*"),
+          Line.CODE_BELOW.is("  File \".+\", line \\d+, in .+"),
+          Line.FRAME.is("  File \"(?<file>.+)\", line (?<line>\\d+), in (?<function>.+)"),
+          Line.LIBRARY.is("  File \"(.*([/\\\\]lib[/\\\\]python|-packages[/\\\\])|<).*"),
+          Line.THREAD_END.is("Exception in thread (?!\").+:"),
+          Line.THREAD_ERROR.is("(?<name>[A-Za-z_][\\w.]*)(?:: (?<text>.*))?"));
 
   private static final Language JAVASCRIPT =
       new Language(
           "JavaScript",
-          Map.ofEntries(
-              entry(SOURCE, ".js .mjs .cjs .jsx"),
-              entry(INTERPRETER, "node"),
-              entry(MANIFEST, "package.json"),
-              entry(MANIFEST_HAS, "(?s).*\"build\"\\s*:.*"),
-              entry(BUILD, "npm run build"),
-              entry(CONCURRENCY, "code that awaits lets others come in between"),
-              entry(
-                  BLOCKED,
-                  "Its event loop was blocked: JavaScript does one thing at a time, and something"
-                      + " went on without an end, such as a loop"),
-              entry(
-                  ELSEWHERE,
-                  "Error: Cannot find module '/.*|.*\\bENOENT: no such file or directory, .*"
-                      + " '(?!/).+'.*"),
-              entry(OWN_DIRECTORY, "__dirname, or import.meta.dirname in an ES module"),
-              entry(ERROR, "(?i)[\\w.$]*(Error|Exception|Rejection)\\b.*"),
-              entry(TRACE, "\\s+at .+"),
-              entry(LIBRARY, ".*(\\bat |\\()node:.*")));
+          ".js .mjs .cjs .jsx",
+          new Interpreter("node"),
+          new Manifest("package.json"),
+          new Build("npm run build", Optional.empty(), "(?s).*\"build\"\\s*:.*", ANY),
+          Quirk.ONE_THREAD,
+          AWAITS,
+          DIRNAME,
+          Line.ELSEWHERE.is(
+              "Error: Cannot find module '/.*"
+                  + "|.*\\bENOENT: no such file or directory, .* '(?!/).+'.*"),
+          Line.ERROR.is("(?i)[\\w.$]*(Error|Exception|Rejection)\\b.*"),
+          Line.TRACE.is("\\s+at .+"),
+          Line.LIBRARY.is(".*(\\bat |\\()node:.*"));
 
   private static final Language TYPESCRIPT =
       new Language(
           "TypeScript",
-          Map.of(
-              SOURCE,
-              ".ts .tsx .mts .cts",
-              BLOCKED,
-              JAVASCRIPT.text(BLOCKED).orElseThrow(),
-              OWN_DIRECTORY,
-              JAVASCRIPT.text(OWN_DIRECTORY).orElseThrow(),
-              MANIFEST,
-              "tsconfig.json",
-              BUILD,
-              "npx tsc",
-              CONCURRENCY,
-              JAVASCRIPT.text(CONCURRENCY).orElseThrow()));
+          ".ts .tsx .mts .cts",
+          new Manifest("tsconfig.json"),
+          new Build("npx tsc", Optional.empty(), ANY, ANY),
+          Quirk.ONE_THREAD,
+          AWAITS,
+          DIRNAME);
 
   private static final Language RUST =
       new Language(
           "Rust",
-          Map.ofEntries(
-              entry(SOURCE, ".rs"),
-              entry(MANIFEST, "Cargo.toml"),
-              entry(BUILD, "cargo build{release}"),
-              entry(BUILDS_TO, "target/(debug|release)/[^/]+"),
-              entry(BUFFERS, "(?s).*\\bBufWriter\\b.*"),
-              entry(FLUSH, "std::io::stdout().flush()"),
-              entry(EXCEPTION, "a panic"),
-              entry(RACE, SANITIZER),
-              entry(ELSEWHERE, "error: could not find `Cargo\\.toml` in .*"),
-              entry(ERROR, "(?i)thread '.+ panicked at .+"),
-              entry(TRACE, "\\s+at .+|\\s+\\d+: .+|stack backtrace:"),
-              entry(FRAME, SANITIZER_FRAME),
-              entry(LIBRARY, ".*/rustc/.*|" + SANITIZER_LIBRARY),
-              entry(
-                  THREAD_END,
-                  "thread '.*' (?:\\(\\d+\\) )?panicked at"
-                      + " (?:'(?<text>.*)', )?(?<place>\\S+?:\\d+):\\d+:?"),
-              entry(THREAD_ERROR, "(?<text>.+)")));
+          ".rs",
+          new Manifest("Cargo.toml"),
+          new Build("cargo build{release}", Optional.empty(), ANY, "target/(debug|release)/[^/]+"),
+          new Buffer("\\bBufWriter\\b", "std::io::stdout().flush()"),
+          Quirk.PANICS,
+          SANITIZER,
+          ACCESS,
+          SANITIZER_FRAME,
+          SANITIZER_LIBRARY,
+          Line.ELSEWHERE.is("error: could not find `Cargo\\.toml` in .*"),
+          Line.ERROR.is("(?i)thread '.+ panicked at .+"),
+          Line.TRACE.is("\\s+at .+|\\s+\\d+: .+|stack backtrace:"),
+          Line.THREAD_END.is(
+              "thread '.*' (?:\\(\\d+\\) )?panicked at"
+                  + " (?:'(?<text>.*)', )?(?<place>\\S+?:\\d+):\\d+:?"),
+          Line.THREAD_ERROR.is("(?<text>.+)"));
 
   private static final Language C =
       new Language(
           "C",
-          Map.of(
-              SOURCE,
-              ".c",
-              BUFFERS,
-              "(?s).*\\b(printf|f?puts|putchar|fwrite)\\b.*",
-              FLUSH,
-              "fflush(stdout)",
-              RACE_ADVICE,
-              "-fsanitize=thread builds a program that reports races",
-              RACE,
-              SANITIZER,
-              FRAME,
-              SANITIZER_FRAME,
-              LIBRARY,
-              SANITIZER_LIBRARY));
+          ".c",
+          new Buffer("\\b(printf|f?puts|putchar|fwrite)\\b", "fflush(stdout)"),
+          SANITIZER_ADVICE,
+          SANITIZER,
+          ACCESS,
+          SANITIZER_FRAME,
+          SANITIZER_LIBRARY);
 
   private static final Language CPP =
       new Language(
           "C++",
-          Map.of(
-              SOURCE, ".cpp .cc .cxx .c++ .hpp .hh .hxx .h++ .ipp .tpp",
-              BUFFERS, "(?s).*\\b(cout|printf|f?puts|fwrite)\\b.*",
-              FLUSH, "std::cout << std::flush",
-              RACE_ADVICE, "-fsanitize=thread builds a program that reports races",
-              RACE, SANITIZER,
-              ERROR, "(?i)terminate called .+",
-              FRAME, SANITIZER_FRAME,
-              LIBRARY, SANITIZER_LIBRARY));
+          ".cpp .cc .cxx .c++ .hpp .hh .hxx .h++ .ipp .tpp",
+          new Buffer("\\b(cout|printf|f?puts|fwrite)\\b", "std::cout << std::flush"),
+          SANITIZER_ADVICE,
+          Line.ERROR.is("(?i)terminate called .+"));
 
   private static final Language RUBY =
       new Language(
           "Ruby",
-          Map.of(
-              SOURCE, ".rb",
-              INTERPRETER, "ruby",
-              BUFFERS, "(?s).*(\\bputs\\b|\\bprint\\b|stdout|STDOUT).*",
-              FLUSH, "$stdout.sync = true",
-              ELSEWHERE, ".*\\bNo such file or directory @ \\w+ - (?!/).*",
-              OWN_DIRECTORY, "__dir__",
-              ERROR, "(?i).+:\\d+:in .+\\([\\w:]*Error\\)",
-              TRACE, "\\s+from .+:\\d+:in .+",
-              THREAD_END, "#<Thread:.+ terminated with exception .+",
-              THREAD_ERROR, "(?<place>.+?:\\d+):in .+?['`]: (?<text>.*) \\((?<name>[\\w:]+)\\)"));
+          ".rb",
+          new Interpreter("ruby"),
+          new Buffer("\\bputs\\b|\\bprint\\b|stdout|STDOUT", "$stdout.sync = true"),
+          new Advice(Topic.OWN_DIRECTORY, "__dir__"),
+          Line.ELSEWHERE.is(".*\\bNo such file or directory @ \\w+ - (?!/).*"),
+          Line.ERROR.is("(?i).+:\\d+:in .+\\([\\w:]*Error\\)"),
+          Line.TRACE.is("\\s+from .+:\\d+:in .+"),
+          Line.THREAD_END.is("#<Thread:.+ terminated with exception .+"),
+          Line.THREAD_ERROR.is(
+              "(?<place>.+?:\\d+):in .+?['`]: (?<text>.*) \\((?<name>[\\w:]+)\\)"));
 
   private static final Language PERL =
       new Language(
-          "Perl",
-          Map.of(
-              SOURCE, ".pl .pm",
-              INTERPRETER, "perl",
-              BUFFERS, "(?s).*\\b(print|printf|say)\\b.*",
-              FLUSH, "$| = 1"));
+          "Perl", ".pl .pm", new Interpreter("perl"), new Buffer("\\b(printf?|say)\\b", "$| = 1"));
 
   private static final Language ELIXIR =
       new Language(
           "Elixir",
-          Map.of(
-              SOURCE, ".exs .ex",
-              INTERPRETER, "elixir",
-              MANIFEST, "mix.exs",
-              ERROR, "(?i)\\*\\* \\(.+",
-              TRACE, "\\s+\\(\\w+ [\\d.]+\\) .+:\\d+: .+"));
+          ".exs .ex",
+          new Interpreter("elixir"),
+          new Manifest("mix.exs"),
+          Line.ERROR.is("(?i)\\*\\* \\(.+"),
+          Line.TRACE.is("\\s+\\(\\w+ [\\d.]+\\) .+:\\d+: .+"));
 
   private static final Language CSHARP =
       new Language(
           "C#",
-          Map.of(
-              SOURCE, ".cs",
-              FLUSH, "Console.Out.Flush()",
-              ERROR, "(?i)Unhandled exception.+",
-              TRACE, "\\s+at .+"));
+          ".cs",
+          new Buffer("\\bStreamWriter\\b", "Console.Out.Flush()"),
+          Line.ERROR.is("(?i)Unhandled exception.+"),
+          Line.TRACE.is("\\s+at .+"));
 
+  /** A line of STDERR belongs to the first language that knows it, so C++ needs none of C's. */
   public static final List<Language> ALL =
       List.of(GO, RUST, PYTHON, JAVASCRIPT, TYPESCRIPT, JAVA, C, CPP, RUBY, PERL, ELIXIR, CSHARP);
 
   private Languages() {}
 
-  /** Whether a line is as a trait of any language says. */
-  public static boolean anyMatches(Trait trait, String line) {
-    return ALL.stream().anyMatch(language -> language.matches(trait, line));
-  }
-
-  /** Whether a file is an interpreter, perhaps with its version in its name. */
-  public static boolean isInterpreter(Path file) {
-    String name = file.getFileName().toString();
-    return ALL.stream()
-        .flatMap(language -> language.text(INTERPRETER).stream())
-        .anyMatch(name::startsWith);
-  }
-
-  /**
-   * How to flush STDOUT after each message, in a language; if it is unknown, in all; empty if the
-   * language writes without a buffer.
-   */
-  public static String howToFlush(Optional<Language> language) {
-    String advice = "Flush STDOUT after each message";
-    return language
-        .map(known -> known.text(FLUSH).map(how -> advice + ": " + how + ".").orElse(""))
-        .orElseGet(
-            () ->
-                ALL.stream()
-                    .filter(one -> one.text(FLUSH).isPresent())
-                    .map(one -> "\n  %-10s  %s".formatted(one, one.text(FLUSH).get()))
-                    .collect(Collectors.joining("", advice + ".", "")));
-  }
-
-  private static Map.Entry<Trait, String> entry(Trait trait, String text) {
-    return Map.entry(trait, text);
+  /** Whether a line is of a kind in any language. */
+  public static boolean is(Line kind, String line) {
+    return ALL.stream().anyMatch(language -> language.match(kind, line).isPresent());
   }
 }

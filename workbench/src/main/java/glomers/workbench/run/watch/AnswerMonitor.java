@@ -1,21 +1,27 @@
 package glomers.workbench.run.watch;
 
+import glomers.workbench.cluster.Silence;
+import glomers.workbench.finding.Excuse;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.finding.FindingListener;
+import glomers.workbench.finding.Findings;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
+import glomers.workbench.network.Lateness;
 import glomers.workbench.workload.Answers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Detects replies that are late, duplicate, missing, or answer no request. Requests during a fault
@@ -27,10 +33,10 @@ public final class AnswerMonitor implements Answers, Watcher {
 
   private final LongSupplier now;
   private final LongPredicate disruptedSince;
-  private final FindingListener listener;
+  private final Findings findings;
   private final long timeoutNanos;
   private final Consumer<Packet> unmatched;
-  private final LongSupplier delayMillis;
+  private final Lateness lateness;
   private final SilencedNodes silenced;
   private final Map<String, NodeAnswers> nodes = new TreeMap<>();
   private final Map<List<Object>, Packet> excused = new LinkedHashMap<>(); // missing in a fault
@@ -44,22 +50,22 @@ public final class AnswerMonitor implements Answers, Watcher {
    * @param disruptedSince tells whether any fault was in force at any time from a given time until
    *     now
    * @param unmatched also receives each reply that answers no request
-   * @param delayMillis how late the machine delivered a message at most, in milliseconds
+   * @param lateness tells when the machine was late, and receives the times that replies took
    * @param silenced receives the nodes that sent a message to a closed client
    */
   public AnswerMonitor(
       LongSupplier now,
       LongPredicate disruptedSince,
-      FindingListener listener,
+      Findings findings,
       Consumer<Packet> unmatched,
-      LongSupplier delayMillis,
+      Lateness lateness,
       SilencedNodes silenced) {
     this.unmatched = unmatched;
-    this.delayMillis = delayMillis;
+    this.lateness = lateness;
     this.silenced = silenced;
     this.now = now;
     this.disruptedSince = disruptedSince;
-    this.listener = listener;
+    this.findings = findings;
     timeoutNanos = silenced.timeoutNanos();
   }
 
@@ -70,8 +76,16 @@ public final class AnswerMonitor implements Answers, Watcher {
 
   @Override
   public void inTime(Packet request, long sent) {
+    replied(request, sent);
     if (counts(request, sent)) {
       node(request).answeredInTime();
+    }
+  }
+
+  /** How long a node takes to start says nothing about the rest of the run. */
+  private void replied(Packet request, long sent) {
+    if (now.getAsLong() > sent && OPERATIONS.contains(request.type())) {
+      lateness.replies().add(silenced.since(request, request.dest(), sent), now.getAsLong());
     }
   }
 
@@ -95,6 +109,7 @@ public final class AnswerMonitor implements Answers, Watcher {
 
   @Override
   public void late(Packet request, Packet answer, long sent, boolean closed) {
+    replied(request, sent);
     excused.remove(NodeAnswers.key(request));
     String node = request.dest();
     long nanos = now.getAsLong() - sent;
@@ -107,19 +122,19 @@ public final class AnswerMonitor implements Answers, Watcher {
             nanos / 1e9,
             request.bodyText(),
             seconds());
-    long delay = delayMillis.getAsLong();
-    if (nanos - TimeUnit.MILLISECONDS.toNanos(delay) <= timeoutNanos) {
+    Excuse excuse = new Excuse(nanos - timeoutNanos, sent, now.getAsLong());
+    if (lateness.deliveries().explain(excuse)) {
       if (counts || closed) {
-        listener.add(
+        findings.add(
             node,
             FindingKind.BUSY_MACHINE,
             "%s, but this machine delivered messages up to %d ms late: the reply may have been in time"
-                .formatted(text, delay));
+                .formatted(text, millisLate(excuse)));
       }
       return;
     }
     if (counts) {
-      listener.add(node, FindingKind.LATE_ANSWER, text);
+      findings.add(new Finding(FindingKind.LATE_ANSWER, Optional.of(node), text, excuse));
     }
     if (closed) {
       silenced.answeredLate(request, answer.src(), sent, now.getAsLong());
@@ -135,7 +150,7 @@ public final class AnswerMonitor implements Answers, Watcher {
   @Override
   public void again(Packet answer, boolean closed) {
     if (answer.type().equals("topology_ok")) {
-      listener.add(
+      findings.add(
           answer.src(),
           FindingKind.ODD_REPLY,
           "%s answered topology again, which is harmless: %s"
@@ -143,7 +158,7 @@ public final class AnswerMonitor implements Answers, Watcher {
     } else if (!requestsAreForwarded
         && !disruptedSince.test(
             0)) { // after a fault, retries between nodes may cause a second reply
-      listener.add(
+      findings.add(
           answer.src(),
           FindingKind.ANSWERED_AGAIN,
           "%s answered a request that was answered before: %s"
@@ -158,13 +173,13 @@ public final class AnswerMonitor implements Answers, Watcher {
   public void unmatched(Packet answer, boolean closed) {
     String node = answer.src();
     if (answer.isReply()) {
-      listener.add(
+      findings.add(
           node,
           FindingKind.REPLY_TO_NO_REQUEST,
           "%s answered a request that %s never made: %s: %s"
               .formatted(node, answer.dest(), NodeAnswers.due(answer, "one"), answer.text()));
     } else {
-      listener.add(
+      findings.add(
           node,
           FindingKind.REPLY_WITHOUT_IN_REPLY_TO,
           node
@@ -209,27 +224,33 @@ public final class AnswerMonitor implements Answers, Watcher {
    * Reports the requests that were never answered. To be called at the end of a test.
    *
    * @param began the time 0 of the history, on the loop's clock, in nanoseconds
-   * @param lastWords describes the last output of a node
+   * @param silences tells why a node did not reply
    */
-  public void report(long began, UnaryOperator<String> lastWords) {
-    String inFlight =
-        " Messages arrived up to %d ms late, so it may not have got the request."
-            .formatted(delayMillis.getAsLong());
+  public void report(long began, Function<String, Silence> silences) {
     nodes.forEach(
         (name, node) -> {
           if (node.hasMissed()) {
-            String text = node.text(name, seconds(), began);
-            listener.add(
-                name,
-                FindingKind.NO_ANSWER,
-                text + (mayBeInFlight() ? inFlight : lastWords.apply(name)));
+            findings.add(missing(name, node, began, silences.apply(name)));
           }
         });
   }
 
-  /** Whether messages were so late that a request may not have arrived before its timeout. */
-  public boolean mayBeInFlight() {
-    return TimeUnit.MILLISECONDS.toNanos(delayMillis.getAsLong()) > timeoutNanos;
+  /** Whatever the node does, a delay as long as the timeout may have kept the request from it. */
+  private Finding missing(String name, NodeAnswers node, long began, Silence silence) {
+    long sent = node.firstMissed();
+    Excuse inFlight = new Excuse(timeoutNanos, sent, sent + timeoutNanos);
+    String why =
+        lateness.deliveries().explain(inFlight)
+            ? "Messages arrived up to %d ms late, so it may not have got the request."
+                .formatted(millisLate(inFlight))
+            : Phrases.sentences(silence.cause(), silence.lastWords());
+    String text = Phrases.sentences(node.text(name, seconds(), began), why);
+    Excuse excuse = new Excuse(Math.min(silence.delayNanos(), timeoutNanos), sent, inFlight.to());
+    return new Finding(FindingKind.NO_ANSWER, Optional.of(name), text, excuse);
+  }
+
+  private long millisLate(Excuse excuse) {
+    return (long) Math.ceil(lateness.deliveries().longestDuring(excuse) / 1e6);
   }
 
   private boolean counts(Packet request, long sent) {

@@ -51,6 +51,11 @@ public final class NodeAnswers {
     return !missing.isEmpty();
   }
 
+  /** When the first request was sent whose answer is missing. */
+  long firstMissed() {
+    return missing.values().iterator().next().sent;
+  }
+
   /** Whether this answer is missing. */
   boolean hasMissed(Packet answer) {
     return missing.containsKey(List.of(answer.dest(), answer.inReplyTo().orElse(0)));

@@ -61,11 +61,16 @@ public final class SilencedNodes implements Watcher {
     }
   }
 
+  /** Since when a node could answer a request: it had got it, and was not paused. */
+  long since(Packet request, String node, long sent) {
+    Delivery delivery = requests.get(request.src());
+    long got = delivery == null ? sent : delivery.time;
+    return Math.max(got, resumed.getOrDefault(node, got));
+  }
+
   /** A node answered the request of a client that had given up and was closed. */
   void answeredLate(Packet request, String node, long sent, long now) {
-    Delivery none = new Delivery(request.msgId(), sent);
-    long got = requests.getOrDefault(request.src(), none).time;
-    if (now - Math.max(got, resumed.getOrDefault(node, got)) > timeoutNanos) {
+    if (now - since(request, node, sent) > timeoutNanos) {
       silence(
           node,
           String.format(

@@ -2,10 +2,8 @@ package glomers.workbench.run.watch;
 
 import glomers.workbench.message.Packet;
 import glomers.workbench.scenario.NodeNames;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -14,13 +12,10 @@ import java.util.stream.Collectors;
  * a service, and no answer came. Confined to the event-loop thread.
  */
 public final class WaitingNodes implements Watcher {
-  private final Set<String> heard = new HashSet<>(); // nodes that have sent anything
-  private final Set<String> reached = new HashSet<>(); // nodes that have got anything
   private final Map<String, Packet> asked = new LinkedHashMap<>(); // by node: its last message
 
   @Override
   public void sent(String node, Packet packet) {
-    heard.add(node);
     if (!NodeNames.isClient(packet.dest()) && packet.msgId().isPresent() && !packet.isReply()) {
       asked.put(node, packet);
     } else {
@@ -30,7 +25,6 @@ public final class WaitingNodes implements Watcher {
 
   @Override
   public void delivering(Packet packet, long now) {
-    reached.add(packet.dest());
     Packet request = asked.get(packet.dest());
     if (request != null
         && packet.inReplyTo().equals(request.msgId())
@@ -39,22 +33,12 @@ public final class WaitingNodes implements Watcher {
     }
   }
 
-  /** Whether a node has sent anything, so that it once ran. */
-  public boolean hasSent(String node) {
-    return heard.contains(node);
-  }
-
-  /** Whether a node has got anything: if the workbench stalls, even init may not arrive in time. */
-  public boolean wasReached(String node) {
-    return reached.contains(node);
-  }
-
   /** A node that was started again gets requests from now on. It knows of none before. */
-  public void restarted(String node, long now) {
+  public void restarted(String node) {
     asked.remove(node);
   }
 
-  /** Says whose answer a silent node waits for, as a sentence that begins with a space. */
+  /** Says whose answer a silent node waits for; empty if it waits for none. */
   public String words(String node) {
     Map<String, Packet> waiting = new LinkedHashMap<>();
     String next = node;
@@ -66,15 +50,14 @@ public final class WaitingNodes implements Watcher {
       return "";
     }
     if (!waiting.containsKey(next)) {
-      return " The last that %s sent was a request to %s, and no reply came: %s. Perhaps it waits for that reply."
+      return "The last that %s sent was a request to %s, and no reply came: %s. Perhaps it waits for that reply."
           .formatted(node, asked.get(node).dest(), asked.get(node).bodyText());
     }
     String who =
         waiting.entrySet().stream()
             .map(entry -> text(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(", and "));
-    return " "
-        + who
+    return who
         + ". None of them has sent anything else since. Perhaps each handles no messages while it"
         + " waits, or holds a lock that its other handlers need.";
   }

@@ -9,6 +9,9 @@ import glomers.workbench.message.SentMessage;
  * event-loop thread.
  */
 public interface Watcher {
+  /** Ignores all events. */
+  Watcher NONE = new Watcher() {};
+
   /** A node sent a message to a client or a node. The network gets it afterwards. */
   default void sent(String node, Packet packet) {}
 

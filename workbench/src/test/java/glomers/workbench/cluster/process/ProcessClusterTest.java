@@ -3,9 +3,10 @@ package glomers.workbench.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.cluster.Cluster;
-import glomers.workbench.cluster.LeftRunning;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.machine.Ended;
 import glomers.workbench.message.Packet;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,9 +44,8 @@ class ProcessClusterTest {
     cluster.pause("n1");
     cluster.stop();
     for (ProcessHandle process : processes) {
-      process.onExit().get(10, TimeUnit.SECONDS); // fails if it survives
+      Ended.await(process);
     }
-    assertThat(processes).noneMatch(ProcessHandle::isAlive);
   }
 
   /** Its program is the child of a shell that does not end by itself, as without exec. */
@@ -60,7 +60,7 @@ class ProcessClusterTest {
     assertThat(processes).hasSize(2).allMatch(ProcessHandle::isAlive);
     cluster.crash("n0");
     for (ProcessHandle process : processes) {
-      process.onExit().get(10, TimeUnit.SECONDS); // fails if it survives
+      Ended.await(process);
     }
     cluster.stop();
   }
@@ -81,11 +81,11 @@ class ProcessClusterTest {
           """)
   void a_process_that_keeps_a_pipe_of_its_node_open_is_named(
       String begin, String end, String command) throws Exception {
-    Optional<LeftRunning> left = run(begin + "\necho begun >&2\n" + end, "begun\n");
+    Optional<Finding> left = run(begin + "\necho begun >&2\n" + end, "begun\n");
     assertThat(left.isPresent()).isEqualTo(command != null);
     left.ifPresent(
         found ->
-            assertThat(found.words())
+            assertThat(found.message())
                 .startsWith("n0 was killed, and ")
                 .contains(command + ", which it had started, goes on"));
   }
@@ -98,7 +98,7 @@ class ProcessClusterTest {
   }
 
   /** Runs a shell script as a node until its log is as long as a text. */
-  private Optional<LeftRunning> run(String script, String log) throws Exception {
+  private Optional<Finding> run(String script, String log) throws Exception {
     EventLoop loop = EventLoop.realTime();
     ProcessCluster cluster =
         new ProcessCluster(loop, List.of("sh", "-c", script), List.of("n0"), logs);

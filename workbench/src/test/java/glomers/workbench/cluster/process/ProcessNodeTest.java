@@ -35,7 +35,7 @@ class ProcessNodeTest {
 
   @Test
   void a_line_over_the_limit_is_reported_whatever_its_length() throws Exception {
-    run("head -c 300000000 /dev/zero | tr '\\0' 1; echo; sleep 600", 1);
+    run("head -c 300000 /dev/zero | tr '\\0' 1; echo; sleep 600", 1);
     assertThat(failures)
         .containsExactly(
             "line-too-long: line 1 of n0's STDOUT is longer than 64 KiB, the limit for this"
@@ -46,7 +46,7 @@ class ProcessNodeTest {
 
   @Test
   void bytes_that_are_not_text_are_reported_in_printable_form() throws Exception {
-    run("head -c 100000 /dev/zero | tr '\\0' '\\033' | head -c 50; echo; sleep 600", 1);
+    run("head -c 50 /dev/zero | tr '\\0' '\\033'; echo; sleep 600", 1);
     assertThat(failures).singleElement().asString().startsWith("malformed-line: line 1 of n0's ");
     assertThat(failures.get(0).chars().filter(c -> c != '\n' && Character.isISOControl(c)))
         .isEmpty();
@@ -102,7 +102,7 @@ class ProcessNodeTest {
 
   @Test
   void a_death_after_much_output_on_stderr_is_reported_with_its_last_lines() throws Exception {
-    run("yes 'a line of the log' | head -c 50000000 >&2; echo >&2; echo the reason >&2; exit 3", 1);
+    run("yes 'a line of the log' | head -c 2000000 >&2; echo >&2; echo the reason >&2; exit 3", 1);
     assertThat(failures).singleElement().asString().startsWith("node-died: n0 died: exit status 3");
     assertThat(failures.get(0)).endsWith("\n  the reason").hasSizeLessThan(500);
   }
@@ -177,40 +177,15 @@ class ProcessNodeTest {
     assertThat(failures).isEmpty();
   }
 
-  @Test
-  void a_program_that_has_just_started_another_is_not_asleep() throws Exception {
-    ProcessNode node =
-        start("read -r line; sleep 600 >/dev/null & echo '" + MESSAGE + "'; read -r line");
-    List<Boolean> asleep = new ArrayList<>();
-    loop.after(
-        0,
-        () ->
-            when(
-                node::isAsleep,
-                () -> {
-                  node.deliver(0, broadcast(0));
-                  stopWhen(() -> sent == 1 && ResourceUsage.isAsleep(process.handle()));
-                }));
-    loop.run();
-    asleep.add(node.isAsleep());
-    asleep.add(node.isAsleep());
-    process.kill();
-    assertThat(asleep).containsExactly(false, true);
-  }
-
   private static Packet broadcast(int value) {
     return Packet.of(Message.request("c1", "n0", value, new Body.Broadcast(value)));
   }
 
   private void stopWhen(BooleanSupplier done) {
-    when(done, loop::stop);
-  }
-
-  private void when(BooleanSupplier done, Runnable then) {
     if (done.getAsBoolean()) {
-      then.run();
+      loop.stop();
     } else {
-      loop.after(TimeUnit.MILLISECONDS.toNanos(5), () -> when(done, then));
+      loop.after(TimeUnit.MILLISECONDS.toNanos(5), () -> stopWhen(done));
     }
   }
 
@@ -237,6 +212,6 @@ class ProcessNodeTest {
           }
         };
     process = ChildProcess.start(List.of("sh", "-c", script), directory.resolve("n0.log"), 0);
-    return ProcessNode.start("n0", process, loop, listener, SMALL, new InputWriters(loop));
+    return new ProcessNode("n0", process, loop, listener, SMALL, new InputWriters(loop)).start();
   }
 }

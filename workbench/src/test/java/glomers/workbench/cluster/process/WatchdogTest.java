@@ -2,13 +2,13 @@ package glomers.workbench.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.machine.Ended;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class WatchdogTest {
@@ -29,7 +29,7 @@ class WatchdogTest {
     ProcessHandle watched = ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
     try {
       workbench.getOutputStream().close(); // lets it continue and die
-      watched.onExit().get(10, TimeUnit.SECONDS);
+      Ended.await(watched);
       assertThat(forgotten.isAlive()).isTrue();
     } finally {
       forgotten.destroyForcibly();

@@ -8,7 +8,6 @@ import glomers.workbench.correct.Scripts;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
-import glomers.workbench.learn.CrashingNode;
 import glomers.workbench.learn.MistakenNode;
 import glomers.workbench.learn.ProgramSubject;
 import glomers.workbench.learn.Subjects;
@@ -25,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -66,13 +64,12 @@ class RealRunTest {
   @Test
   void late_deliveries_leave_the_targets_undecided_but_excuse_no_wrong_value() throws Exception {
     Lateness late = new Lateness();
-    late.add(Scenario.seconds(1));
-    Subject slow =
-        new Observed(() -> new MistakenNode("waits a second before it sends"), List.of(), late);
+    late.add(0, Scenario.seconds(1));
+    Subject slow = new Observed(() -> new MistakenNode("waits a second before it sends"), late);
     RealRun.Ended ended = RealRun.of(Scenarios.targets(Challenge.C3D, 0)).start(slow, own("3d"));
-    assertThat(ended.doubt(Optional.empty())).isPresent();
+    assertThat(ended.isInDoubt(JUDGE)).isTrue();
     Finding wrong = new Finding(FindingKind.UNEXPECTED_VALUE, "n0 showed 424242");
-    assertThat(ended.doubt(Optional.of(wrong))).isEmpty();
+    assertThat(ended.ran().outcome().isInDoubt(wrong)).isFalse();
   }
 
   /** A reader of lines, one of bytes, and a program of Java. */
@@ -100,23 +97,8 @@ class RealRunTest {
     }
   }
 
-  @Test
-  void answers_before_a_crash_do_not_show_that_the_machine_was_idle_when_a_node_started_late()
-      throws Exception {
-    RealRun run = RealRun.of(CrashScenarios.restart(0));
-    assertThat(run.start(restarted(List.of()), own("in time")).isPrompt()).isTrue();
-    Finding late = new Finding(FindingKind.NO_INIT_OK, "n0 did not answer init");
-    assertThat(run.start(restarted(List.of(late)), own("late")).isPrompt()).isFalse();
-  }
-
-  /** A program that answers at once, and what is found when it starts again. */
-  private static Subject restarted(List<Finding> findings) {
-    return new Observed(() -> new CrashingNode("none"), findings, new Lateness());
-  }
-
   /** A simulated program, with what only a run in real time could show. */
-  private record Observed(Supplier<NodeProgram> nodes, List<Finding> findings, Lateness lateness)
-      implements Subject {
+  private record Observed(Supplier<NodeProgram> nodes, Lateness lateness) implements Subject {
     @Override
     public SystemUnderTest program() {
       return Subjects.simulated("observed", nodes).program();
@@ -140,7 +122,7 @@ class RealRunTest {
           lateness,
           run.injectedFaults(),
           run.quiescence(),
-          findings,
+          run.findings(),
           run.exceptions(),
           run.completed(),
           run.schedule());

@@ -7,11 +7,11 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Makes the files of a project, each saved at a given second. */
-record ProjectFiles(Path directory) {
+public record ProjectFiles(Path directory) {
   private static final int HEADER = 64;
 
   /** A file that begins as compiled programs do. */
-  Path program(String name, int second) throws IOException {
+  public Path program(String name, int second) throws IOException {
     Path file = file(name, second, "");
     byte[] header = new byte[HEADER];
     System.arraycopy(new byte[] {0x7f, 'E', 'L', 'F'}, 0, header, 0, 4);
@@ -19,7 +19,7 @@ record ProjectFiles(Path directory) {
     return saved(file, second);
   }
 
-  Path file(String name, int second, String text) throws IOException {
+  public Path file(String name, int second, String text) throws IOException {
     Path file = directory.resolve(name);
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
+import glomers.workbench.cluster.Silence;
+import glomers.workbench.finding.Excuse;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Findings;
 import glomers.workbench.message.Packet;
-import java.util.ArrayList;
+import glomers.workbench.network.Lateness;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -14,26 +19,26 @@ class AnswerMonitorTest {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
   private static final long BEGAN = 3 * SECOND;
 
-  private final List<String> listener = new ArrayList<>();
+  private final Findings findings = new Findings();
+  private final Lateness lateness = new Lateness();
   private long now;
   private boolean disrupted;
-  private long delayMillis;
   private final AnswerMonitor watch =
       new AnswerMonitor(
           () -> now,
           time -> disrupted,
-          (node, kind, text) -> listener.add(kind + ": " + text),
+          findings,
           packet -> {},
-          () -> delayMillis,
-          new SilencedNodes(5 * SECOND, (node, kind, text) -> listener.add(kind + ": " + text)));
+          lateness,
+          new SilencedNodes(5 * SECOND, findings::add));
 
   @Test
   void a_silent_node_is_reported_with_its_first_unanswered_request_and_its_last_output() {
     watch.missing(read(1), BEGAN + SECOND);
     watch.missing(read(2), BEGAN + 2 * SECOND);
     assertThat(watch.silent()).containsExactly("n0");
-    watch.report(BEGAN, node -> " Its last words.");
-    assertThat(listener)
+    watch.report(BEGAN, node -> silence("Its last words."));
+    assertThat(texts())
         .containsExactly(
             "no-answer: n0 answered 0 of 2 requests within 5 s; the first that it did not answer"
                 + " was {\"type\":\"read\",\"msg_id\":1}, at 1.000 s. Its last words.");
@@ -42,9 +47,9 @@ class AnswerMonitorTest {
   @Test
   void a_node_whose_request_may_still_be_in_flight_is_not_said_to_ignore_it() {
     watch.missing(read(1), BEGAN);
-    delayMillis = 9000;
-    watch.report(BEGAN, node -> " It reads, and does not answer.");
-    assertThat(listener)
+    lateness.add(BEGAN, BEGAN + 9 * SECOND);
+    watch.report(BEGAN, node -> silence("It reads, and does not answer."));
+    assertThat(texts())
         .singleElement()
         .asString()
         .endsWith(
@@ -56,9 +61,9 @@ class AnswerMonitorTest {
     watch.missing(read(1), BEGAN);
     watch.inTime(read(2), BEGAN);
     assertThat(watch.silent()).isEmpty();
-    watch.report(BEGAN, node -> " Its last words.");
-    assertThat(listener).hasSize(1);
-    assertThat(listener.get(0))
+    watch.report(BEGAN, node -> silence("Its last words."));
+    assertThat(texts()).hasSize(1);
+    assertThat(texts().get(0))
         .startsWith("no-answer: n0 answered 1 of 2 requests within 5 s")
         .endsWith(" Its last words.");
   }
@@ -68,8 +73,8 @@ class AnswerMonitorTest {
     watch.missing(read(1), BEGAN + SECOND);
     watch.end();
     watch.missing(read(2), BEGAN + 2 * SECOND);
-    watch.report(BEGAN, node -> "");
-    assertThat(listener).singleElement().asString().startsWith("no-answer: n0 answered 0 of 1 ");
+    watch.report(BEGAN, node -> silence(""));
+    assertThat(texts()).singleElement().asString().startsWith("no-answer: n0 answered 0 of 1 ");
   }
 
   @Test
@@ -78,8 +83,8 @@ class AnswerMonitorTest {
     now = BEGAN + 6 * SECOND;
     watch.late(read(1), answer(1), BEGAN, false);
     assertThat(watch.silent()).isEmpty();
-    watch.report(BEGAN, node -> "");
-    assertThat(listener)
+    watch.report(BEGAN, node -> silence(""));
+    assertThat(texts())
         .containsExactly(
             "late-answer: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients wait 5"
                 + " s)");
@@ -93,9 +98,9 @@ class AnswerMonitorTest {
     watch.late(read(1), answer(1), BEGAN, false);
     watch.missing(read(2), BEGAN);
     watch.again(answer(1), false);
-    watch.report(BEGAN, node -> "");
+    watch.report(BEGAN, node -> silence(""));
     assertThat(watch.silent()).isEmpty();
-    assertThat(listener).isEmpty();
+    assertThat(texts()).isEmpty();
   }
 
   @Test
@@ -111,11 +116,11 @@ class AnswerMonitorTest {
 
   @Test
   void a_late_reply_that_the_machine_may_have_delayed_is_not_held_against_the_node() {
-    delayMillis = 1100;
+    lateness.add(BEGAN, BEGAN + 11 * SECOND / 10);
     watch.missing(read(1), BEGAN);
     now = BEGAN + 6 * SECOND;
     watch.late(read(1), answer(1), BEGAN, true);
-    assertThat(listener)
+    assertThat(texts())
         .containsExactly(
             "busy-machine: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients wait 5"
                 + " s), but this machine delivered messages up to 1100 ms late: the reply may have"
@@ -123,7 +128,29 @@ class AnswerMonitorTest {
     watch.missing(read(2), BEGAN);
     now += SECOND;
     watch.late(read(2), answer(2), BEGAN, true);
-    assertThat(listener).extracting(text -> text.split(":")[0]).endsWith("late-answer", "silenced");
+    assertThat(texts()).extracting(text -> text.split(":")[0]).endsWith("late-answer", "silenced");
+  }
+
+  @Test
+  void one_stall_does_not_excuse_the_rest_of_a_run() {
+    lateness.add(0, 9 * SECOND);
+    watch.missing(read(1), 10 * SECOND);
+    watch.missing(read(2), 10 * SECOND);
+    now = 16 * SECOND;
+    watch.late(read(1), answer(1), 10 * SECOND, false);
+    watch.report(BEGAN, node -> silence("Its last words."));
+    assertThat(findings.list())
+        .extracting(Finding::what)
+        .containsExactly(FindingKind.LATE_ANSWER, FindingKind.NO_ANSWER);
+    assertThat(findings.list()).noneMatch(one -> lateness.deliveries().explain(one.excuse()));
+  }
+
+  private List<String> texts() {
+    return findings.list().stream().map(one -> one.kind() + ": " + one.message()).toList();
+  }
+
+  private static Silence silence(String lastWords) {
+    return new Silence("", lastWords, Excuse.NOTICEABLE);
   }
 
   private static Packet read(long msgId) {

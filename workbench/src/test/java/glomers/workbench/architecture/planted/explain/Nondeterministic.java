@@ -19,6 +19,10 @@ public final class Nondeterministic {
     return new HashSet<>();
   }
 
+  static long looksAtAProcess() {
+    return ProcessHandle.current().pid();
+  }
+
   static double drawsWithoutASeed() {
     return Math.random();
   }

@@ -1,8 +1,10 @@
-package glomers.workbench.cluster.process;
+package glomers.workbench.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Go 1.19 and JDK 17 wrote, shortened. */
 class ThreadDumpTest {
@@ -52,8 +54,10 @@ class ThreadDumpTest {
         .isEqualTo("waits in main.go:63 (chan send)");
   }
 
-  @Test
-  void in_java_the_call_is_named_too() {
+  /** The main thread has the number 1 on JDK 17, and 3 on JDK 25. */
+  @ParameterizedTest
+  @CsvSource({"1", "3"})
+  void in_java_the_call_is_named_too(String main) {
     assertThat(
             words(
                 """
@@ -73,7 +77,8 @@ class ThreadDumpTest {
                 \tat java.util.concurrent.CompletableFuture.join(java.base@17.0.15/CompletableFuture.java:2117)
                 \tat Node.handle(Node.java:3)
                 \tat Node.lambda$main$0(Node.java:5)
-                """))
+                """
+                    .replace("#1 ", "#" + main + " ")))
         .isEqualTo("waits in Node.java:3 for CompletableFuture.join");
   }
 
@@ -198,20 +203,18 @@ class ThreadDumpTest {
   @Test
   void the_trace_of_a_panic_is_no_dump() {
     assertThat(
-            ThreadDump.words(
+            words(
                 """
                 panic: assignment to entry in nil map
 
                 goroutine 7 [running]:
                 main.main.func2({{0xc0000a6330, 0x2}, {0xc0000a6332, 0x2}})
                 \t/home/me/node/main.go:63 +0xe8
-                """
-                    .lines()
-                    .toList()))
+                """))
         .isEmpty();
   }
 
   private static String words(String dump) {
-    return ThreadDump.words(dump.lines().toList()).orElse("");
+    return ThreadDump.words(Stderr.of(dump.lines().toList())).orElse("");
   }
 }

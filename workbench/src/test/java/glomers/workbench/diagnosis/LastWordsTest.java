@@ -1,4 +1,4 @@
-package glomers.workbench.cluster.process;
+package glomers.workbench.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,16 +13,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class LogTailTest {
+class LastWordsTest {
   @TempDir Path directory;
 
   @Test
   void the_last_five_lines_are_described() throws IOException {
     Path log = Files.writeString(directory.resolve("log"), "1\n2\n3\n4\n5\n6\n");
-    assertThat(LogTail.describe(log))
-        .isEqualTo(" The last it wrote on STDERR:\n  2\n  3\n  4\n  5\n  6");
+    assertThat(describe(log)).isEqualTo("The last it wrote on STDERR:\n  2\n  3\n  4\n  5\n  6");
   }
 
   /** The usual forms of a crash, as the languages print them, and what is quoted of each. */
@@ -209,15 +209,14 @@ class LogTailTest {
   @MethodSource("crashes")
   void a_crash_is_quoted_with_its_reason_and_its_place(
       String language, String log, List<String> quoted) throws IOException {
-    assertThat(LogTail.describe(Files.writeString(directory.resolve("log"), log)))
-        .isEqualTo(" The last it wrote on STDERR:\n  " + String.join("\n  ", quoted));
+    assertThat(describe(Files.writeString(directory.resolve("log"), log)))
+        .isEqualTo("The last it wrote on STDERR:\n  " + String.join("\n  ", quoted));
   }
 
   @Test
-  void an_empty_log_has_an_empty_description() throws IOException {
+  void an_empty_log_is_said_to_be_empty() throws IOException {
     Path log = Files.createFile(directory.resolve("log"));
-    assertThat(LogTail.describe(log)).isEqualTo(" It wrote nothing on STDERR.");
-    assertThat(LogTail.describe(directory.resolve("none"))).contains("can't be read");
+    assertThat(describe(log)).isEqualTo("It wrote nothing on STDERR.");
   }
 
   @Test
@@ -228,7 +227,7 @@ class LogTailTest {
       file.seek(file.length());
       file.write("\nthe reason\n".getBytes(StandardCharsets.UTF_8));
     }
-    assertThat(LogTail.describe(log)).endsWith("\n  the reason").hasSizeLessThan(2000);
+    assertThat(describe(log)).endsWith("\n  the reason").hasSizeLessThan(2000);
   }
 
   @Test
@@ -237,8 +236,67 @@ class LogTailTest {
     Path log = directory.resolve("log");
     byte[] broken = {(byte) 0xFF, 0x1b, '[', '2', 'J', '\r', 'x', '\n'};
     Files.write(log, broken);
-    assertThat(LogTail.describe(log)).endsWith("\n  \ufffd\\x1b[2J\n  x");
+    assertThat(describe(log)).endsWith("\n  \ufffd\\x1b[2J\n  x");
     Files.writeString(log, "y".repeat(5000));
-    assertThat(LogTail.describe(log)).endsWith("y...").hasSizeLessThan(400);
+    assertThat(describe(log)).endsWith("y...").hasSizeLessThan(400);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          node.js | Error: ENOENT: no such file or directory, open 'config.json'          | __dirname
+          node.ts | Error: ENOENT: no such file or directory, scandir 'data'              | __dirname
+          node.js | Error: ENOENT: no such file or directory, open '/data/config.json'    |
+          node.js | Error: Cannot find module '/tmp/main.js'                              | __dirname
+          node.js | Error: Cannot find module './values'                                  |
+          node.py | FileNotFoundError: [Errno 2] No such file or directory: 'config.json' | __file__
+          node.py | FileNotFoundError: [Errno 2] No such file or directory: '/data'       |
+          node.rb | a.rb:1:in 'read': No such file or directory @ rb_sysopen - config.json (Errno::ENOENT) | __dir__
+          node.go | 2026/12/22 11:00:00 open config.json: no such file or directory       | os.Executable()
+          node.go | panic: open /data/config.json: no such file or directory              |
+          node    | java.nio.file.NoSuchFileException: config.json                        | dirname
+          run.sh  | /home/me/run.sh: line 2: ./node: No such file or directory            | dirname
+          node.py | /home/me/run.sh: line 2: ./node: No such file or directory            | $0
+          run.sh  | /home/me/run.sh: line 2: TMP/node: No such file or directory          | dirname
+          run.sh  | /home/me/run.sh: line 2: /opt/node: No such file or directory         |
+          run.sh  | /home/me/run.sh: line 2: cd: bin: No such file or directory           | dirname
+          run.sh  | /home/me/run.sh: 2: exec: bin/node: not found                         | dirname
+          run.sh  | /home/me/run.sh: 2: python4: not found                                |
+          run.sh  | /home/me/run.sh: 2: cd: can't cd to bin                               | dirname
+          """)
+  void a_relative_path_that_leads_nowhere_is_explained(String name, String line, String advice)
+      throws Exception {
+    String error = line.replace("TMP", System.getProperty("java.io.tmpdir"));
+    Path program = directory.resolve(name);
+    String words = LastWords.of(program, Stderr.of(List.of(error)));
+    if (advice == null) {
+      assertThat(words).doesNotContain("temporary directory").contains(error);
+    } else {
+      assertThat(words).contains("Nodes start in the temporary directory, as in Maelstrom", advice);
+    }
+  }
+
+  /** What programs with Maelstrom's library for Go log when they end. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      "type":"topology","msg_id":1       | It has no handler for topology, so its library ended it.
+      "type":"gossip_ok","in_reply_to":0 | It got a reply to a message without a msg_id, which nobody should answer: gossip_ok.
+      """)
+  void a_missing_handler_is_named(String body, String words) throws IOException {
+    String line =
+        "2026/12/22 01:54:08 No handler for {\"src\":\"c1\",\"dest\":\"n0\",\"body\":{"
+            + body
+            + "}}";
+    assertThat(describe(Files.writeString(directory.resolve("log"), line))).startsWith(words);
+  }
+
+  private String describe(Path log) {
+    return LastWords.of(directory.resolve("program"), Stderr.end(log));
   }
 }

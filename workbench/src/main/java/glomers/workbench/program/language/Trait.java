@@ -1,0 +1,115 @@
+package glomers.workbench.program.language;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Something that is known of a programming language. A regular expression must match a whole line
+ * or file.
+ */
+public sealed interface Trait {
+  /** The program that runs a source file, such as {@code python3}. */
+  record Interpreter(String name) implements Trait {}
+
+  /** The file that describes how a program is built. */
+  record Manifest(String file) implements Trait {}
+
+  /**
+   * How a program is built. In a command, {@code {file}} stands for the program, {@code {main}} for
+   * the folder where it begins, and {@code {release}} for {@code --release}, if it was built so.
+   *
+   * @param forRaces the command for a program that reports races of its threads
+   * @param manifest a regular expression for a manifest that can build a program
+   * @param output a regular expression for where builds put programs, from the manifest's directory
+   */
+  record Build(String command, Optional<String> forRaces, String manifest, String output)
+      implements Trait {}
+
+  /** A regular expression for the source file where a program begins. */
+  record Main(String source) implements Trait {}
+
+  /**
+   * STDOUT can have a buffer that only a flush empties.
+   *
+   * @param usedBy a regular expression for the part of a source file that writes through it
+   * @param flush how a program flushes it
+   * @param offSwitch an environment variable that turns it off
+   */
+  record Buffer(String usedBy, String flush, Optional<String> offSwitch) implements Trait {
+    Buffer(String usedBy, String flush) {
+      this(usedBy, flush, Optional.empty());
+    }
+  }
+
+  /** How a language differs from most others. */
+  enum Quirk implements Trait {
+    /** A program's code runs on one thread. */
+    ONE_THREAD,
+    /** The innermost frame of a stack trace is its last one. */
+    INNERMOST_LAST,
+    /** What ends a thread is a panic, which has no name. */
+    PANICS
+  }
+
+  /** What to tell people about a topic. */
+  record Advice(Topic topic, String text) implements Trait {}
+
+  /** The topics of advice. */
+  enum Topic {
+    /** How a program names the directory of its own files. */
+    OWN_DIRECTORY,
+    /** How several requests can be handled at the same time, as a clause. */
+    CONCURRENCY,
+    /** How to find races of threads, if no build command does. */
+    RACES
+  }
+
+  /** What a kind of line looks like. */
+  record Syntax(Line line, Pattern pattern) implements Trait {}
+
+  /** The kinds of lines that a language writes to STDERR, with the groups of their patterns. */
+  enum Line {
+    /** The first line of an error. */
+    ERROR,
+    /** Says that a file is not where a relative path leads. */
+    ELSEWHERE,
+    /** Says that the program ends because it has no handler for the {@code message}. */
+    UNHANDLED,
+    /** Any line of a stack trace. */
+    TRACE,
+    /** A line of a stack trace that has only a place; what was called stands above it. */
+    PLACE_BELOW,
+    /** A line of a stack trace that has a place; the code there stands below, further indented. */
+    CODE_BELOW,
+    /**
+     * A frame, with {@code file}, {@code line}, and perhaps {@code function}. If its place stands
+     * below, it is both lines.
+     */
+    FRAME,
+    /** A frame that is not in the program's own code. */
+    LIBRARY,
+    /** A frame of a thread that waits for input. */
+    INPUT,
+    /**
+     * Says that an exception ended a thread, perhaps with {@code name}, {@code text} and {@code
+     * place}. In a language without it, the process ends then.
+     */
+    THREAD_END,
+    /** A later line with the groups that {@link #THREAD_END} lacks. */
+    THREAD_ERROR,
+    /** The first line of a report of a race. */
+    RACE,
+    /** The line above the stack trace of an access there, with {@code what}: read or write. */
+    ACCESS,
+    /** The first line of what a process writes about all its threads, as at SIGQUIT. */
+    DUMP,
+    /** The first line of a thread there, perhaps with {@code state}; the first has {@code main}. */
+    THREAD,
+    /** A later line with the {@code state} of that thread. */
+    THREAD_STATE;
+
+    Syntax is(String regex) {
+      return new Syntax(this, Pattern.compile(regex));
+    }
+  }
+}

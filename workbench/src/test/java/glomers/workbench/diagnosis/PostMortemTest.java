@@ -1,0 +1,151 @@
+package glomers.workbench.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import glomers.common.protocol.Body;
+import glomers.common.protocol.Message;
+import glomers.workbench.cluster.Silence;
+import glomers.workbench.correct.Scripts;
+import glomers.workbench.loop.EventLoop;
+import glomers.workbench.machine.Proc;
+import glomers.workbench.machine.ProcessTree;
+import glomers.workbench.message.Packet;
+import glomers.workbench.program.language.Languages;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The course of an examination, in virtual time, on a system that tells nothing about threads. */
+class PostMortemTest {
+  @TempDir private Path directory;
+
+  private final EventLoop loop = EventLoop.virtual();
+  private final Map<String, Silence> found = new LinkedHashMap<>();
+  private final PostMortem postMortem = new PostMortem(loop, reply -> true, found::putAll);
+
+  @Test
+  void replies_at_the_end_of_the_input_were_held_back_and_the_advice_is_given_once()
+      throws Exception {
+    add("n0", () -> reply("n0", "c0"));
+    add("n1", () -> reply("n1", "c0"));
+    examine();
+    assertThat(found.values())
+        .map(silence -> silence.heldBack().orElseThrow().message().contains("Flush STDOUT"))
+        .containsExactly(true, false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n0, 100", "n1, 900"})
+  void a_reply_of_a_node_whose_input_is_open_shows_that_nothing_was_held_back(
+      String node, long millis) throws Exception {
+    add("n0", () -> reply("n0", "c0"));
+    loop.after(TimeUnit.MILLISECONDS.toNanos(millis), () -> reply(node, "c0"));
+    examine();
+    assertThat(found.get("n0").heldBack()).isEmpty();
+    assertThat(found.get("n0").isCertain()).isFalse();
+  }
+
+  @Test
+  void a_message_between_nodes_is_not_a_missing_reply() throws Exception {
+    add("n0", () -> reply("n0", "n1"));
+    examine();
+    assertThat(found.get("n0").heldBack()).isEmpty();
+    assertThat(found.get("n0").lastWords()).isEqualTo("last words");
+    assertThat(loop.now()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(1500));
+  }
+
+  @Test
+  void after_an_unfinished_line_the_input_stays_open() throws Exception {
+    Runnable closed = () -> fail("the line would look complete");
+    postMortem.add("n0", new Fake(directory.resolve("node"), true, closed), "");
+    examine();
+    assertThat(found.get("n0").isCertain()).isTrue();
+  }
+
+  @Test
+  void a_process_that_a_program_started_is_told_from_the_program_of_a_launcher() throws Exception {
+    Scripts.assumePython();
+    assertThat(child("print(); input()")).isEmpty();
+    assertThat(child("import subprocess; subprocess.Popen(['sleep', '99']); print(); input()"))
+        .hasValueSatisfying(command -> assertThat(command).endsWith("sleep 99"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"python3.11, true", "Python, true", "my-python, false"})
+  void an_interpreter_has_several_names(Path file, boolean isInterpreter) {
+    assertThat(Languages.PYTHON.isInterpreter(file)).isEqualTo(isInterpreter);
+  }
+
+  /** What a Python program has started when it has printed a line. */
+  private static Optional<String> child(String program) throws Exception {
+    Process launcher =
+        new ProcessBuilder("sh", "-c", "\"$0\" -uc \"$1\"; exit 1", Scripts.pythonFile(), program)
+            .start();
+    try {
+      assertThat(launcher.inputReader().readLine()).isNotNull();
+      return PostMortem.child(ProcessTree.of(launcher.toHandle()));
+    } finally {
+      launcher.descendants().forEach(ProcessHandle::destroyForcibly);
+      launcher.destroyForcibly();
+    }
+  }
+
+  private void add(String node, Runnable whenInputEnds) {
+    postMortem.add(node, new Fake(directory.resolve("node"), false, whenInputEnds), "");
+  }
+
+  private void examine() throws InterruptedException {
+    postMortem.begin();
+    loop.run();
+  }
+
+  /** Like all that a process writes, the reply arrives in a later action of the loop. */
+  private void reply(String node, String dest) {
+    loop.after(
+        0, () -> postMortem.sent(node, Packet.of(Message.reply(node, dest, 1, new Body.InitOk()))));
+  }
+
+  private record Fake(Path program, boolean hasUnfinishedLine, Runnable whenInputEnds)
+      implements PostMortem.Patient {
+    @Override
+    public ProcessTree tree() {
+      return new ProcessTree(List.of(), Proc.SYSTEM);
+    }
+
+    @Override
+    public boolean hasSent() {
+      return true;
+    }
+
+    @Override
+    public void endInput() {
+      whenInputEnds.run();
+    }
+
+    @Override
+    public boolean outputEnded() {
+      return false;
+    }
+
+    @Override
+    public void expectThreads() {}
+
+    @Override
+    public Stderr log() {
+      return Stderr.of(List.of());
+    }
+
+    @Override
+    public String lastWords() {
+      return "last words";
+    }
+  }
+}
