@@ -51,10 +51,8 @@ final class PlannedRun {
     try {
       return task.get();
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof IOException cause) {
-        throw new IOException(cause.getMessage(), cause);
-      } else if (e.getCause() instanceof UncheckedIOException cause) {
-        throw new IOException(cause.getMessage(), cause);
+      if (e.getCause() instanceof IOException || e.getCause() instanceof UncheckedIOException) {
+        throw new IOException(e.getCause().getMessage(), e.getCause());
       }
       throw new IllegalStateException(e.getCause());
     }

@@ -189,8 +189,7 @@ final class SideBySide implements AutoCloseable {
    */
   private StepResult again(PlannedRun planned, CounterexampleFiles files)
       throws IOException, InterruptedException {
-    List<PlannedRun> rest =
-        runs.stream().filter(next -> !next.run.has(Trait.SILENT) && !next.task().isDone()).toList();
+    List<PlannedRun> rest = runs.stream().filter(next -> !next.task().isDone()).toList();
     rest.forEach(next -> next.task().cancel(true));
     TimeUnit.MILLISECONDS.sleep(ENDING_MILLIS);
     boolean wasBusy = isBusy.getAsBoolean();

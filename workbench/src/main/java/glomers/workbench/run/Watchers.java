@@ -247,14 +247,13 @@ final class Watchers implements Cluster.Listener {
     } else if (!aborted) {
       show(node, packet);
       network.send(packet, time);
-      network
-          .overload()
-          .ifPresent(
-              text ->
-                  add(
-                      node,
-                      FindingKind.TOO_MUCH_UNDER_WAY,
-                      text + "; the last is " + packet.text()));
+      Optional<String> overload = network.overload();
+      if (overload.isPresent()) {
+        add(
+            node,
+            FindingKind.TOO_MUCH_UNDER_WAY,
+            overload.get() + "; the last is " + packet.text());
+      }
     }
   }
 

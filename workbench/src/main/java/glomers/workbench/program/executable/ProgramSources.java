@@ -75,11 +75,8 @@ public record ProgramSources(Path program) {
   }
 
   private static boolean isProject(Path directory) {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.anyMatch(ProgramSources::isManifest);
-    } catch (IOException e) {
-      return false;
-    }
+    String[] names = directory.toFile().list();
+    return names != null && Stream.of(names).map(Path::of).anyMatch(ProgramSources::isManifest);
   }
 
   static FileTime modified(Path file) {

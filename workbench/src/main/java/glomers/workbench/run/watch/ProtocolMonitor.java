@@ -25,28 +25,18 @@ public final class ProtocolMonitor implements Watcher {
 
   @Override
   public void sent(String node, Packet packet) {
-    packet
-        .oddLine()
-        .ifPresent(
-            problem ->
-                listener.add(
-                    node,
-                    FindingKind.ODD_LINE,
-                    "%s wrote a line that is not a plain message (%s). As Maelstrom does, the workbench"
-                            .formatted(node, problem)
-                        + " takes it for "
-                        + packet.text()));
-    packet
-        .furtherKey()
-        .ifPresent(
-            key ->
-                listener.add(
-                    node,
-                    FindingKind.UNKNOWN_KEY,
-                    "%s sent a message with the key \"%s\" beside src, dest and body: Maelstrom takes"
-                            .formatted(node, key)
-                        + " no such message. Put all data in the body: "
-                        + packet.text()));
+    if (packet.oddLine().isPresent()) {
+      String text =
+          "%s wrote a line that is not a plain message (%s). As Maelstrom does, the workbench takes it for %s"
+              .formatted(node, packet.oddLine().get(), packet.text());
+      listener.add(node, FindingKind.ODD_LINE, text);
+    }
+    if (packet.furtherKey().isPresent()) {
+      String text =
+          "%s sent a message with the key \"%s\" beside src, dest and body: Maelstrom takes no such message. Put all data in the body: %s"
+              .formatted(node, packet.furtherKey().get(), packet.text());
+      listener.add(node, FindingKind.UNKNOWN_KEY, text);
+    }
     if (!packet.src().equals(node)) {
       sentAsAnother(node, packet);
     }
