@@ -66,9 +66,22 @@ class PicturesTest {
   }
 
   @Test
+  void the_picture_of_the_overview_is_what_the_workbench_draws() throws Exception {
+    String fresh = OverviewPicture.draw(directory.resolve("messages.jsonl"));
+    if (REWRITE) {
+      Files.writeString(OverviewPicture.FILE, fresh);
+    }
+    assertThat(problem(OverviewPicture.FILE, Files.readString(OverviewPicture.FILE), fresh))
+        .isEmpty();
+  }
+
+  @Test
   void every_picture_is_shown_on_a_page_and_has_its_command() throws Exception {
     List<Path> known =
-        Stream.concat(drawn().map(Drawn::file), Stream.of(SideBySideTest.CHART, BY_HAND)).toList();
+        Stream.concat(
+                drawn().map(Drawn::file),
+                Stream.of(SideBySideTest.CHART, OverviewPicture.FILE, BY_HAND))
+            .toList();
     String pages = String.join("\n", PagesTest.pages().stream().map(PicturesTest::read).toList());
     try (Stream<Path> files = Files.list(PICTURES)) {
       assertThat(files)

@@ -69,6 +69,7 @@ public final class SpaceTimeDiagram {
       """;
 
   private final ValueSpread spread;
+  private final int width;
   private final List<Transmission> messages;
   private final List<String> nodes;
   private final List<ClientCall> calls;
@@ -78,7 +79,8 @@ public final class SpaceTimeDiagram {
   private final int bottom;
   private final StringBuilder svg = new StringBuilder();
 
-  private SpaceTimeDiagram(ValueSpread spread) {
+  private SpaceTimeDiagram(ValueSpread spread, int width) {
+    this.width = width;
     this.spread = spread;
     messages = spread.messages().stream().limit(MAX_MESSAGES).toList();
     nodes = nodes();
@@ -116,22 +118,26 @@ public final class SpaceTimeDiagram {
    * @param title a description of the run
    */
   public static String of(ValueSpread spread, String title) {
-    return new SpaceTimeDiagram(spread).draw(title);
+    return of(spread, "How value " + spread.value() + " spread", title, WIDTH);
   }
 
-  private String draw(String title) {
+  /** The same with another heading, and a width in pixels. */
+  public static String of(ValueSpread spread, String heading, String title, int width) {
+    return new SpaceTimeDiagram(spread, width).draw(heading, title);
+  }
+
+  private String draw(String about, String title) {
     int height = bottom + 54;
-    String about = "How value " + spread.value() + " spread";
     svg.append(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\""
-            .formatted(WIDTH, height, WIDTH, height));
+            .formatted(width, height, width, height));
     svg.append(" role=\"img\" aria-label=\"").append(escape(title + ". " + about)).append("\">\n");
     svg.append("<title>").append(escape(about)).append("</title>\n").append(STYLE);
     svg.append(
         "<defs><marker id=\"head\" viewBox=\"0 0 8 8\" refX=\"7\" refY=\"4\" markerWidth=\"7\""
             + " markerHeight=\"7\" orient=\"auto\"><path class=\"head\" d=\"M0 0L8 4L0 8z\"/>"
             + "</marker></defs>\n");
-    svg.append("<rect class=\"paper\" width=\"%d\" height=\"%d\"/>\n".formatted(WIDTH, height));
+    svg.append("<rect class=\"paper\" width=\"%d\" height=\"%d\"/>\n".formatted(width, height));
     text("title", 16, 24, about);
     text("note", 16, 43, title);
     faults.forEach(this::band);
@@ -230,7 +236,7 @@ public final class SpaceTimeDiagram {
     int end = fault.end().isPresent() ? y(fault.end().getAsLong()) : bottom;
     svg.append(
         "<rect class=\"band\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n"
-            .formatted(LEFT - 24, top - ROW / 2, WIDTH - LEFT + 8, end - top));
+            .formatted(LEFT - 24, top - ROW / 2, width - LEFT + 8, end - top));
     boolean isCrash = fault.fault().kind().crashes();
     int x = isCrash ? LEFT + 9 : LEFT - 20; // beside the first node's line, which ends there
     String what = isCrash ? "%2$s crashed (%1$s)" : "%s: %s";
@@ -275,7 +281,7 @@ public final class SpaceTimeDiagram {
   }
 
   private int x(String node) {
-    int gap = nodes.size() == 1 ? 0 : (WIDTH - LEFT - RIGHT) / (nodes.size() - 1);
+    int gap = nodes.size() == 1 ? 0 : (width - LEFT - RIGHT) / (nodes.size() - 1);
     return LEFT + gap * nodes.indexOf(node);
   }
 
