@@ -216,8 +216,7 @@ public final class Glomers implements Runnable {
               + " set GLOMERS_HEAP, for example to 2g.");
       return INTERNAL_ERROR;
     }
-    err.println("glomers: internal error, a bug in the workbench: " + e);
-    e.printStackTrace(err);
+    InternalErrors.report(e, Path.of(System.getProperty("java.io.tmpdir"))).forEach(err::println);
     return INTERNAL_ERROR;
   }
 

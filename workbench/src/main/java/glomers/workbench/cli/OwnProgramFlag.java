@@ -1,7 +1,13 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.scenario.Settings;
+import glomers.workbench.text.Lines;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +51,23 @@ final class OwnProgramFlag {
       throw flags.bad(
           quoted + " is a directory. To test the program in it, use --program " + quoted);
     }
+  }
+
+  /** Warns if the project is for a challenge with faults, and no flag says which to inject. */
+  void warnIfNoFaults(Scenario scenario, ScenarioFlags flags) {
+    boolean isChosen =
+        flags.value(Settings.NEMESIS).isPresent() || flags.value(Settings.CHALLENGE).isPresent();
+    directory
+        .flatMap(path -> new JavaProject(path).challenge())
+        .flatMap(Challenge::of)
+        .filter(challenge -> !ScenarioBuilder.of(challenge).build().faults().isEmpty())
+        .filter(challenge -> !isChosen && scenario.faults().isEmpty())
+        .ifPresent(
+            challenge ->
+                System.err.println(
+                    Lines.wrapped(
+                        "warning: this run has no faults, but the project's challenge does. To add them, use --challenge "
+                            + challenge.id())));
   }
 
   /**

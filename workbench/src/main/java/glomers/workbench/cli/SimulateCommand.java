@@ -93,6 +93,9 @@ final class SimulateCommand implements Callable<Integer> {
     }
     Scenario scenario =
         read.map(given -> flags.over(given.scenario())).orElseGet(() -> flags.scenario(part));
+    if (read.isEmpty()) {
+      own.warnIfNoFaults(scenario, flags);
+    }
     Optional<SeedRange> seeds = sweep.seeds(flags);
     if (seeds.isPresent()) {
       shrink.refuse(flags, "--seeds");

@@ -69,6 +69,9 @@ final class TestCommand implements Callable<Integer> {
       brief.refuse(flags, "--json");
     }
     store.check(flags, count > 1 ? Optional.of("--test-count") : Optional.empty());
+    if (!file.isGiven()) {
+      own.warnIfNoFaults(scenario, flags);
+    }
     Optional<SystemUnderTest> given = own.read(glomers.nodeArgs(), false);
     SystemUnderTest system =
         given.isPresent()

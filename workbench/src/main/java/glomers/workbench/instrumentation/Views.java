@@ -1,5 +1,6 @@
 package glomers.workbench.instrumentation;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -10,15 +11,22 @@ import java.util.stream.BaseStream;
 /** Which objects show the state of another one, such as the key set of a map. Not thread-safe. */
 public final class Views {
   /** Others may fill the rest of an array meanwhile. */
-  private static final Set<String> PARTIAL = Set.of("dropWhile", "limit", "skip", "takeWhile");
+  private static final Set<String> PARTIAL = Set.of("dropWhile", "takeWhile");
 
   private final IdentityHashMap<Object, Object> shown = new IdentityHashMap<>(); // by a view of it
   private final Set<Object> byAccess = Collections.newSetFromMap(new IdentityHashMap<>());
   private boolean nextIsByAccess;
 
-  /** A method has returned; its result may be a view. */
-  public void add(MethodEffects call, Object from, Object result) {
-    boolean isPartial = state(from).getClass().isArray() && PARTIAL.contains(call.name());
+  /**
+   * A method has returned; its result may be a view of the first argument. A view of a part of an
+   * array, which a number among the arguments may select, is not followed.
+   */
+  public void add(MethodEffects call, Object[] arguments, Object result) {
+    Object from = arguments[0];
+    boolean isPartial =
+        state(from).getClass().isArray()
+            && (PARTIAL.contains(call.name())
+                || Arrays.stream(arguments).anyMatch(Number.class::isInstance));
     if (call.isView()
         && result != from
         && !isPartial

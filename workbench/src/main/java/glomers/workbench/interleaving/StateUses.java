@@ -176,7 +176,7 @@ final class StateUses {
     Object first = arguments.length == 0 ? null : arguments[0];
     order.after(call, arguments, first == null ? null : views.state(first), returned);
     if (first != null && returned != null) {
-      views.add(call, first, returned);
+      views.add(call, arguments, returned);
     }
     blocking.after(me, call, first, returned);
     if (call.name().equals("onSpinWait") && me.atomic == 0) {

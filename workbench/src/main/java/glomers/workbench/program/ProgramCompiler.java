@@ -181,6 +181,10 @@ public final class ProgramCompiler {
         SourceFile source =
             diagnostic.getSource() == null ? null : bySource.get(diagnostic.getSource().toUri());
         String message = diagnostic.getMessage(Locale.ENGLISH);
+        if (errors.isEmpty() && "compiler.err.doesnt.exist".equals(diagnostic.getCode())) {
+          message +=
+              "\n  The workbench compiles with the JDK and its own library only, not with the dependencies in pom.xml.";
+        }
         errors.add(
             source == null || diagnostic.getLineNumber() == Diagnostic.NOPOS
                 ? SourceProblem.of(message)

@@ -180,7 +180,7 @@ final class Recorder implements Observer {
     if (returned == null || first == null) {
       return;
     }
-    views.add(call, first, returned);
+    views.add(call, arguments, returned);
     if (!call.isView()) {
       state.nameElement(returned, shown);
     }

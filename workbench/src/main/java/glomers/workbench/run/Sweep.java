@@ -41,8 +41,8 @@ public final class Sweep {
       Queue<Future<T>> ahead = new ArrayDeque<>();
       long handedOver = seeds.first();
       boolean more = true;
-      for (long next = seeds.first(); more && next <= seeds.last(); next++) {
-        long seed = next;
+      for (long i = 0; more && i < seeds.size(); i++) {
+        long seed = seeds.first() + i;
         ahead.add(executor.submit(() -> run.apply(seed)));
         if (ahead.size() == processors * AHEAD) {
           more = inOrder.test(result(ahead.remove(), handedOver++));

@@ -176,6 +176,28 @@ class OwnProgramTest {
   }
 
   @Test
+  void a_run_without_the_faults_of_the_projects_challenge_says_which_flag_adds_them()
+      throws Exception {
+    Files.writeString(program.resolve("pom.xml"), "<challenge>3c</challenge>");
+    CommandLineRun run =
+        glomers("simulate", "--program", program.toString(), "--node-count", "1", "--seeds", "2");
+    assertThat(run.err()).contains("--challenge 3c");
+    assertThat(run.status()).isZero();
+    assertThat(
+            glomers(
+                    "simulate",
+                    "3a",
+                    "--program",
+                    program.toString(),
+                    "--seeds",
+                    "2",
+                    "--nemesis",
+                    "none")
+                .err())
+        .isEmpty();
+  }
+
+  @Test
   void new_makes_a_project_that_the_other_commands_take() throws Exception {
     CommandLineRun made = glomers("new", "3a", "my 3a");
     assertThat(made.out())

@@ -34,6 +34,14 @@ class ProgramCompilerTest {
   }
 
   @Test
+  void a_missing_package_is_explained_because_maven_may_find_it() throws Exception {
+    Failed failed =
+        (Failed) Source.compile(directory, "import com.google.common.collect.Sets; class Mine {}");
+    assertThat(failed.errors().get(0).text())
+        .contains("does not exist", "not with the dependencies in pom.xml");
+  }
+
+  @Test
   void a_warning_is_no_error() throws Exception {
     assertThat(
             Source.compile(

@@ -34,6 +34,16 @@ class SweepTest {
   }
 
   @Test
+  void a_range_may_end_with_the_greatest_seed() throws Exception {
+    List<Long> seeds = new ArrayList<>();
+    Sweep.runWhile(
+        new SeedRange(Long.MAX_VALUE, Long.MAX_VALUE),
+        seed -> seed,
+        seed -> seeds.add(seed) && seeds.size() < 3);
+    assertThat(seeds).containsExactly(Long.MAX_VALUE);
+  }
+
+  @Test
   void a_failing_run_is_reported_with_its_seed() {
     assertThatIllegalStateException()
         .isThrownBy(
