@@ -6,6 +6,7 @@ import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Message;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.guard.GuardedEnvironment;
+import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.guard.TrialStart;
 import glomers.workbench.loop.EventLoop;
@@ -13,6 +14,7 @@ import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -95,9 +97,16 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
     Optional<String> problem =
         guard
             .call(this, () -> "starting", () -> start.run(runtime.node()))
-            .or(() -> start.problem().map(TrialStart.Problem::text));
+            .or(() -> start.thrown().map(this::failedToStart));
     problem.ifPresent(text -> listener.add(id, FindingKind.NOT_STARTABLE, text));
     return problem.isEmpty();
+  }
+
+  private String failedToStart(RuntimeException thrown) {
+    List<String> lines = new ArrayList<>(List.of("start threw " + thrown));
+    lines.addAll(ProgramFrames.lines(thrown.getStackTrace()));
+    log(String.join("\n\tat ", lines));
+    return id + " can't be started: " + ProgramFrames.describe(thrown);
   }
 
   void pause() {
@@ -158,6 +167,14 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
       }
       listener.add(id, FindingKind.PRINTS_TO_STDOUT, printed);
     }
+  }
+
+  @Override
+  public void ranOutOfMemory() {
+    listener.add(
+        id,
+        FindingKind.OUT_OF_MEMORY,
+        "all nodes share the workbench's memory, which GLOMERS_HEAP sets");
   }
 
   @Override

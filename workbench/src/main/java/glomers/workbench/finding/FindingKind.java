@@ -135,6 +135,13 @@ public enum FindingKind {
           "Read the error, and then the first line of your own code below it.",
           "Which message was it about? What does it have, or lack, that your code did not expect?"),
       ENDS),
+  OUT_OF_MEMORY(
+      "out-of-memory",
+      "a program that fits into memory",
+      List.of(
+          "What does the program keep in memory, and when does it remove it?",
+          "Which loop adds to a collection, and what would end it?"),
+      LESSER),
   NODE_DIED(
       "node-died", "a node that runs until the test ends", PROGRAM_FAILED.hints, ENDS, SIGNAL),
   EXCEPTION(
@@ -201,15 +208,7 @@ public enum FindingKind {
               + " first?",
           "Checking the state and changing it are two steps. What would make them one?"),
       OF_A_STEP),
-  ADDED_BY_TWO_HANDLERS("added-by-two-handlers", DUPLICATE_IN_READ.due, UNLOCKED.hints, OF_A_STEP),
-  OUT_OF_MEMORY(
-      "out-of-memory",
-      "a program that fits into memory",
-      List.of(
-          "What does the program keep in memory, and when does it remove it?",
-          "Which loop adds to a collection, and what would end it?"),
-      OF_A_STEP),
-  CRASHED("crashed", "a program that runs", PROGRAM_FAILED.hints, OF_A_STEP);
+  ADDED_BY_TWO_HANDLERS("added-by-two-handlers", DUPLICATE_IN_READ.due, UNLOCKED.hints, OF_A_STEP);
 
   /**
    * What follows from a finding. Without the first five, it makes a strict test invalid, and fails

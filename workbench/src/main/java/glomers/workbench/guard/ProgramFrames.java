@@ -60,7 +60,7 @@ public final class ProgramFrames {
   }
 
   /** An exception of the program, and where the program's code threw it. */
-  static String describe(Throwable thrown) {
+  public static String describe(Throwable thrown) {
     Throwable cause = thrown.getCause() == null ? thrown : thrown.getCause();
     String what =
         thrown.getMessage() == null || cause == thrown ? thrown.toString() : thrown.getMessage();

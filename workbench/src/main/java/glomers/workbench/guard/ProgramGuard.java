@@ -43,8 +43,6 @@ public final class ProgramGuard {
   /** Maximum length of the description of a call, in characters. */
   private static final int MAX_CHARS = 200;
 
-  private static final String OUT_OF_MEMORY = "ran out of memory";
-
   private static final VarHandle CALLS;
 
   static {
@@ -86,6 +84,9 @@ public final class ProgramGuard {
      * @param toStdout whether to STDOUT, or else to STDERR
      */
     default void printed(String line, boolean toStdout) {}
+
+    /** Code of its program found the heap full. Called on the simulation's thread. */
+    default void ranOutOfMemory() {}
   }
 
   /**
@@ -191,7 +192,8 @@ public final class ProgramGuard {
       if (!ProgramFrames.isInnermost(e.getStackTrace())) {
         throw e; // the workbench's own data need too much
       }
-      problem = Optional.of(threw(OUT_OF_MEMORY, e));
+      node.ranOutOfMemory();
+      problem = Optional.of(threw("ran out of memory", e));
     } catch (Error e) {
       problem = Optional.of(threw("threw " + e, e));
     } finally {
@@ -316,11 +318,6 @@ public final class ProgramGuard {
     checkUse();
     hasPrinted = true;
     (toStdout ? stdout : stderr).add(bytes, offset, length);
-  }
-
-  /** Whether a problem is that the program used all memory. */
-  public static boolean isOutOfMemory(String problem) {
-    return problem.contains(OUT_OF_MEMORY);
   }
 
   private Overrun abandon() {

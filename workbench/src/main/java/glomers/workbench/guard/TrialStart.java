@@ -49,15 +49,22 @@ public final class TrialStart {
                     () -> "starting",
                     () -> call.run(new NodeRuntime(new FakeEnvironment()).node()))
                 .map(text -> new Problem(false, text))
-                .or(call::problem),
+                .or(() -> call.thrown().map(thrown -> problem(thrown, args))),
         overrun -> Optional.of(new Problem(false, overrun.text())));
+  }
+
+  /** A program refuses arguments with exactly this class; parsing a number throws a subclass. */
+  private static Problem problem(RuntimeException thrown, List<String> args) {
+    return !args.isEmpty() && thrown.getClass() == IllegalArgumentException.class
+        ? new Problem(true, String.valueOf(thrown.getMessage()))
+        : new Problem(false, "it can't be started: " + ProgramFrames.describe(thrown));
   }
 
   /** Makes and starts a program, and keeps the exception that this throws. Not thread-safe. */
   public static final class StartCall {
     private final Supplier<NodeProgram> program;
     private final List<String> args;
-    private Optional<Problem> problem = Optional.empty();
+    private Optional<RuntimeException> thrown = Optional.empty();
 
     public StartCall(Supplier<NodeProgram> program, List<String> args) {
       this.program = program;
@@ -67,16 +74,13 @@ public final class TrialStart {
     public void run(Node node) {
       try {
         program.get().start(node, args);
-      } catch (IllegalArgumentException e) {
-        problem = Optional.of(new Problem(true, String.valueOf(e.getMessage())));
       } catch (RuntimeException e) {
-        problem =
-            Optional.of(new Problem(false, "it can't be started: " + ProgramFrames.describe(e)));
+        thrown = Optional.of(e);
       }
     }
 
-    public Optional<Problem> problem() {
-      return problem;
+    public Optional<RuntimeException> thrown() {
+      return thrown;
     }
   }
 }

@@ -83,6 +83,13 @@ class CrashMistakesTest {
   }
 
   @Test
+  void an_exception_at_a_restart_has_its_class_and_line() throws Exception {
+    assertThat(text(last(LADDER, "writes what it can't parse")))
+        .containsPattern(
+            "n0 can't be started: java.lang.NumberFormatException: .*, at CrashingNode.java:\\d+");
+  }
+
+  @Test
   void a_message_whose_handler_crashed_is_told_before_the_crash() throws Exception {
     StepReport last = last(LADDER, "replies to nodes before it syncs");
     assertThat(text(last))

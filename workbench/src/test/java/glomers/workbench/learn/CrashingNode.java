@@ -135,7 +135,7 @@ public final class CrashingNode implements SampleProgram {
         || (is("stores only fifty values") && values.size() > FIFTY)) {
       return;
     }
-    node.disk().append(Long.toString(value));
+    node.disk().append((is("writes what it can't parse") ? " " : "") + value);
     if (is("syncs after a while")) {
       node.runLater(Duration.ofMillis(100), node.disk()::sync);
     } else if (!is("never syncs", "syncs every ten seconds, and asks its peers")

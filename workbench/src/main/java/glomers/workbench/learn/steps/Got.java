@@ -55,6 +55,9 @@ public final class Got {
 
   /** The kind of mistake to think of: an exception often explains the rest, but no race. */
   public static FindingKind cause(FindingKind kind, Outcome outcome) {
+    if (outcome.findings().stream().anyMatch(finding -> finding.is(FindingKind.OUT_OF_MEMORY))) {
+      return FindingKind.OUT_OF_MEMORY;
+    }
     boolean isExplained = kind == FindingKind.DATA_RACE || outcome.exceptions().isEmpty();
     return isExplained ? kind : FindingKind.EXCEPTION;
   }

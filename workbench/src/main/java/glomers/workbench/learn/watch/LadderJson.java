@@ -2,7 +2,6 @@ package glomers.workbench.learn.watch;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.learn.Source;
 import glomers.workbench.learn.Status;
 import glomers.workbench.learn.steps.Ladder;
@@ -74,9 +73,7 @@ public final class LadderJson {
 
   private static Status status(StepResult last) {
     if (last instanceof StepResult.Failed failed) {
-      StepFailure failure = failed.failure();
-      return failure.kind() == FindingKind.OUT_OF_MEMORY
-              || ProgramGuard.isOutOfMemory(failure.got())
+      return failed.failure().cause() == FindingKind.OUT_OF_MEMORY
           ? Status.OUT_OF_MEMORY
           : Status.FAILED;
     }
