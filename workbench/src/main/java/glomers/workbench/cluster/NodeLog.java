@@ -1,6 +1,7 @@
 package glomers.workbench.cluster;
 
 import glomers.common.protocol.Message;
+import java.util.List;
 
 /** Receives the log entries of simulated nodes. Confined to the event-loop thread. */
 @FunctionalInterface
@@ -16,7 +17,7 @@ public interface NodeLog {
   void add(String node, long now, String text);
 
   /** A node sent a message while its disk had records that were not synced. */
-  default void sendsUnsynced(String node, long now, Message message) {}
+  default void sendsUnsynced(String node, long now, Message message, List<String> records) {}
 
   /** Whether it also takes entries of level {@code debug}. */
   default boolean wantsDebug() {

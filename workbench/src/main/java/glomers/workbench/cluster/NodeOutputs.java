@@ -2,6 +2,7 @@ package glomers.workbench.cluster;
 
 import glomers.workbench.guard.ProgramGuard;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -95,7 +96,7 @@ final class NodeOutputs {
 
   /** What was stored and not synced. */
   List<String> unsynced() {
-    return List.copyOf(unsynced);
+    return Collections.unmodifiableList(unsynced);
   }
 
   /** Returns false if the node crashes at this output. */

@@ -73,7 +73,7 @@ public final class SimulatedCluster implements Cluster {
   public List<String> crash(String node) {
     nodes.get(node).stop();
     log.add(node, loop.now(), "(crashed)");
-    return nodes.get(node).outputs().unsynced();
+    return List.copyOf(nodes.get(node).outputs().unsynced());
   }
 
   @Override

@@ -181,7 +181,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   public void send(Message message) {
     outputs.sends();
     if (!outputs.isSynced()) {
-      logFile.sendsUnsynced(id, loop.now(), message);
+      logFile.sendsUnsynced(id, loop.now(), message, outputs.unsynced());
     }
     listener.sent(id, Packet.of(message), loop.now());
   }

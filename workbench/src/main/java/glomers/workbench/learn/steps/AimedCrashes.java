@@ -1,6 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.common.protocol.Message;
+import glomers.common.protocol.MessageCodec;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
@@ -15,9 +16,14 @@ import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Finds the moments at which a node sends a message while its disk has records that are not synced,
@@ -29,11 +35,13 @@ import java.util.Map;
 record AimedCrashes(CrashKind kind) implements Check {
   private static final int SEARCHED_RUNS = 8;
 
-  /** In each run, for each type of message. */
+  /** In each run, for each kind of message. */
   private static final int MOST_MOMENTS = 2;
 
   /** A crash follows at once, or when the other nodes have stopped sending the value. */
   private static final List<Long> DELAYS = List.of(1L, Scenario.seconds(3));
+
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
 
   private static final long DOWN_NANOS = Scenario.millis(100);
 
@@ -41,6 +49,11 @@ record AimedCrashes(CrashKind kind) implements Check {
    * @param nanos since the operations began
    */
   private record Moment(String node, long nanos) {}
+
+  /**
+   * @param namesRecord whether the message has a number that is also in a record that is not synced
+   */
+  private record Kind(Class<?> type, boolean namesRecord) {}
 
   @Override
   public List<RealRun> real() {
@@ -102,7 +115,7 @@ record AimedCrashes(CrashKind kind) implements Check {
 
   /** Collects the first moments of a run. Confined to the event-loop thread while it runs. */
   private static final class Search implements Journal, NodeLog {
-    private final Map<Class<?>, List<Moment>> byType = new LinkedHashMap<>();
+    private final Map<Kind, List<Moment>> byKind = new LinkedHashMap<>();
     private long began = Long.MAX_VALUE;
 
     @Override
@@ -111,9 +124,13 @@ record AimedCrashes(CrashKind kind) implements Check {
     }
 
     @Override
-    public void sendsUnsynced(String node, long now, Message message) {
-      List<Moment> own =
-          byType.computeIfAbsent(message.body().getClass(), any -> new ArrayList<>());
+    public void sendsUnsynced(String node, long now, Message message, List<String> records) {
+      Set<String> numbers = numbers(MessageCodec.text(message.body()));
+      Kind kind =
+          new Kind(
+              message.body().getClass(),
+              !Collections.disjoint(numbers, numbers(String.join(" ", records))));
+      List<Moment> own = byKind.computeIfAbsent(kind, any -> new ArrayList<>());
       if (now >= began && own.size() < MOST_MOMENTS) {
         own.add(new Moment(node, now - began));
       }
@@ -125,8 +142,12 @@ record AimedCrashes(CrashKind kind) implements Check {
     @Override
     public void add(String node, long now, String text) {}
 
+    private static Set<String> numbers(String text) {
+      return NUMBER.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+    }
+
     List<Moment> moments() {
-      return byType.values().stream().flatMap(List::stream).distinct().toList();
+      return byKind.values().stream().flatMap(List::stream).distinct().toList();
     }
   }
 }

@@ -140,7 +140,9 @@ final class CrashScenarios {
         .strict()
         .seed(seed)
         .nodes(seed % 4 == 3 ? 3 : 2)
+        .concurrency(24) // a client waits five seconds for a node that is down
         .seconds(4)
+        .rate(20)
         .latency(seed % 3 == 2 ? 150 : 0)
         .repeatValues(0.2)
         .nemesis(CrashKind.CRASH, FaultKind.PARTITION)
