@@ -46,6 +46,12 @@ public final class Anomalies {
   private final Map<String, RegressionTracker> shownBy = new LinkedHashMap<>(); // by node
   private final Map<String, Read> lastReads = new TreeMap<>(); // by node
 
+  /**
+   * A read of [0, 0], by node: only a later read tells a duplicate from a list that began with
+   * zeros.
+   */
+  private final Map<String, Read> twoZeros = new TreeMap<>();
+
   private Anomalies(IntFunction<String> nodeOf, Crashes crashes, FindingListener listener) {
     this.nodeOf = nodeOf;
     this.crashes = crashes;
@@ -66,6 +72,7 @@ public final class Anomalies {
       FindingListener listener) {
     Anomalies anomalies = new Anomalies(nodeOf, crashes, listener);
     history.stream().filter(Operation::byClient).forEach(anomalies::add);
+    anomalies.twoZeros.forEach((node, read) -> anomalies.reportRepeated(node, 0, read));
     anomalies.compareLastReads(finalReads);
   }
 
@@ -86,15 +93,18 @@ public final class Anomalies {
     lastReads.put(node, read);
     ReadSnapshot reading = read.completion().reading();
     Optional<String> zeros = zeros(reading);
-    reading
-        .repeated()
-        .ifPresent(
-            value ->
-                report(
-                    node,
-                    FindingKind.DUPLICATE_IN_READ,
-                    zeros.orElse("showed value " + value + " more than once"),
-                    read));
+    if (reading.repeated().isPresent()) {
+      if (reading.values().equals(List.of(0L, 0L))) {
+        twoZeros.putIfAbsent(node, read);
+      } else if (zeros.isPresent()) {
+        twoZeros.remove(node);
+        report(node, FindingKind.DUPLICATE_IN_READ, zeros.get(), read);
+      } else {
+        Optional.ofNullable(twoZeros.remove(node))
+            .ifPresent(first -> reportRepeated(node, 0, first));
+        reportRepeated(node, reading.repeated().getAsLong(), read);
+      }
+    }
     reading
         .other()
         .ifPresent(
@@ -173,6 +183,10 @@ public final class Anomalies {
                 read);
           }
         });
+  }
+
+  private void reportRepeated(String node, long value, Read read) {
+    report(node, FindingKind.DUPLICATE_IN_READ, "showed value " + value + " more than once", read);
   }
 
   private void report(String node, FindingKind kind, String text, Read read) {

@@ -11,7 +11,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -45,9 +44,6 @@ final class ArgumentErrors {
   static String message(ParameterException e) {
     if (e instanceof UnmatchedArgumentException unmatched) {
       return unmatched(unmatched);
-    }
-    if (e instanceof OverwrittenOptionException twice) {
-      return name(twice.getOverwritten()) + " is repeated";
     }
     if (e instanceof MissingParameterException missing && !missing.getMissing().isEmpty()) {
       ArgSpec arg = missing.getMissing().get(0);
@@ -87,7 +83,11 @@ final class ArgumentErrors {
 
   /** The error about a word that is no command. */
   static String noCommand(String word, List<String> commands) {
-    return "there is no command '" + word + "'" + NearestWord.question(word, commands);
+    String advice =
+        word.equals("serve") // Maelstrom's command for its results
+            ? ": a run's page needs no server. Open store/latest/report.html, or add --open to a test"
+            : NearestWord.question(word, commands);
+    return "there is no command '" + word + "'" + advice;
   }
 
   private static String unknownFlag(CommandLine command, String word) {

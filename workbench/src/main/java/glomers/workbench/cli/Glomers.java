@@ -166,6 +166,7 @@ public final class Glomers implements Runnable {
     CommandLine commandLine = new CommandLine(glomers);
     commands.forEach(commandLine::addSubcommand);
     RefusedFlags.addTo(commandLine);
+    RepeatedFlags.addTo(commandLine);
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setExpandAtFiles(false);
     commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(Terminal.ansi()));

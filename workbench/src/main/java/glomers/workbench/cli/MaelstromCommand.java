@@ -59,6 +59,7 @@ final class MaelstromCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    List<String> args = program.args(glomers.nodeArgs(), flags);
     PartNames.check(program.part(), program.bin().isPresent(), flags);
     Scenario scenario = flags.scenario(program.part());
     Maelstrom.problem(scenario)
@@ -66,7 +67,7 @@ final class MaelstromCommand implements Callable<Integer> {
             problem -> {
               throw flags.bad(problem);
             });
-    SystemUnderTest system = Programs.of(program.part(), program.bin(), glomers.nodeArgs());
+    SystemUnderTest system = Programs.of(program.part(), program.bin(), args);
     Optional<Path> maelstrom = Maelstrom.find(System.getenv());
     if (maelstrom.isEmpty() && !dryRun) {
       throw Maelstrom.missing();

@@ -144,7 +144,7 @@ final class ScenarioFlags {
         matched()
             .filter(option -> option.userObject() == setting && option.getValue() != Boolean.FALSE)
             .findFirst()
-            .map(option -> String.join(",", option.originalStringValues()));
+            .map(RepeatedFlags::value);
     Optional<T> value = word.flatMap(format.parse());
     if (word.isPresent() && value.isEmpty()) {
       String wrong =
@@ -190,8 +190,7 @@ final class ScenarioFlags {
         .flatMap(
             option ->
                 option.arity().max() > 0
-                    ? Stream.of(
-                        option.longestName(), String.join(",", option.originalStringValues()))
+                    ? Stream.of(option.longestName(), RepeatedFlags.value(option))
                     : Stream.of(option.longestName()))
         .toList();
   }
@@ -199,6 +198,7 @@ final class ScenarioFlags {
   /** The given flags of this class. */
   private Stream<OptionSpec> matched() {
     return command.commandLine().getParseResult().matchedOptions().stream()
+        .distinct()
         .filter(
             option -> command.mixins().values().stream().anyMatch(mixin -> mine(mixin, option)));
   }

@@ -8,6 +8,7 @@ import glomers.workbench.report.SweepSummary;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.scenario.Scenario;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -55,6 +56,7 @@ final class TestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    List<String> args = program.args(glomers.nodeArgs(), flags);
     own.refuseWith(program.bin(), flags);
     own.refuseAsPart(program.part(), glomers, flags);
     PartNames.check(program.part(), program.bin().isPresent() || own.isGiven(), flags);
@@ -72,11 +74,9 @@ final class TestCommand implements Callable<Integer> {
     if (!file.isGiven()) {
       own.warnIfNoFaults(scenario, flags);
     }
-    Optional<SystemUnderTest> given = own.read(glomers.nodeArgs(), false);
+    Optional<SystemUnderTest> given = own.read(args, false);
     SystemUnderTest system =
-        given.isPresent()
-            ? given.get()
-            : Programs.of(program.part(), program.bin(), glomers.nodeArgs());
+        given.isPresent() ? given.get() : Programs.of(program.part(), program.bin(), args);
     SweepSummary all = new SweepSummary();
     for (int i = 0; i < count && !glomers.stop().isRequested(); i++) {
       all.add(test(system, scenario.withSeed(scenario.seed() + i)));

@@ -1,5 +1,6 @@
 package glomers.workbench.history;
 
+import glomers.workbench.text.DeepJson;
 import glomers.workbench.text.NotJson;
 import glomers.workbench.text.TextFile;
 import java.io.BufferedReader;
@@ -31,7 +32,7 @@ public final class HistoryReader {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMapper.builder(DeepJson.ofRecords().build())
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .build();

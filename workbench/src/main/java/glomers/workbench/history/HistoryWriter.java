@@ -1,5 +1,6 @@
 package glomers.workbench.history;
 
+import glomers.workbench.text.DeepJson;
 import glomers.workbench.text.FileError;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,7 +52,11 @@ public final class HistoryWriter implements Consumer<Operation>, AutoCloseable {
    * @param mostListed the maximum number of values written as lists, over all reads
    */
   HistoryWriter(OutputStream out, long mostListed) {
-    json = new JsonMapper().writer().withRootValueSeparator("\n").createGenerator(out);
+    json =
+        new JsonMapper(DeepJson.ofRecords().build())
+            .writer()
+            .withRootValueSeparator("\n")
+            .createGenerator(out);
     this.mostListed = mostListed;
   }
 

@@ -91,6 +91,7 @@ public final class JepsenLog {
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8))) {
       String before = "";
+      boolean isTimeout = false; // only its stack trace names the request
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         Matcher crash = CRASH.matcher(line);
         if (crash.find()) {
@@ -100,6 +101,13 @@ public final class JepsenLog {
         if (end.isEmpty() && before.endsWith(TEST_CRASHED) && exception.matches()) {
           String text = Printable.text(exception.group(1), MOST_CHARS);
           end = Optional.of(new End(false, "the test crashed: " + text));
+          isTimeout = text.equals("Client read timeout");
+        } else if (isTimeout && line.startsWith("\tat ")) {
+          if (line.contains("topology_BANG_")) {
+            end = Optional.of(new End(false, "a node did not answer topology within 5 s"));
+          }
+        } else {
+          isTimeout = false;
         }
         before = line;
       }

@@ -1,6 +1,7 @@
 package glomers.workbench.history;
 
 import glomers.workbench.message.LongList;
+import glomers.workbench.text.DeepJson;
 import glomers.workbench.text.Printable;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ public final class ReadSnapshot {
   /** How much of a value that is no {@code long} is quoted, in characters. */
   private static final int MAX_TEXT = 80;
 
-  private static final JsonMapper JSON = new JsonMapper();
+  private static final JsonMapper JSON = new JsonMapper(DeepJson.ofRecords().build());
 
   private final ReadLog log;
   private final int end;

@@ -18,7 +18,7 @@ import tools.jackson.core.json.JsonFactory;
 
 /** Reads the messages between nodes from a journal into columns. Not thread-safe. */
 final class JournalReader {
-  private static final JsonFactory JSON = DeepJson.factory().build();
+  private static final JsonFactory JSON = DeepJson.ofRecords().build();
 
   private final JsonParser parser;
   private final long begin;

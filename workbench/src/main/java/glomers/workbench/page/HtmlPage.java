@@ -1,5 +1,6 @@
 package glomers.workbench.page;
 
+import glomers.workbench.text.DeepJson;
 import glomers.workbench.text.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +17,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.SerializableString;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.io.CharacterEscapes;
-import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class HtmlPage {
   private static final JsonMapper JSON =
-      JsonMapper.builder(JsonFactory.builder().characterEscapes(new WithoutTags()).build())
+      JsonMapper.builder(DeepJson.ofRecords().characterEscapes(new WithoutTags()).build())
           .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
           .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
           .build();

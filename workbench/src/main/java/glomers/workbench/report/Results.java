@@ -11,6 +11,7 @@ import glomers.workbench.run.Recovery;
 import glomers.workbench.run.TargetsResult;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Targets;
+import glomers.workbench.text.DeepJson;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Results {
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMapper.builder(DeepJson.ofRecords().build())
           .enable(SerializationFeature.INDENT_OUTPUT)
           .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
           .build();

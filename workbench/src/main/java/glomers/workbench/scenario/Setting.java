@@ -161,6 +161,11 @@ public final class Setting<T> {
     return words(scenario, explicit);
   }
 
+  /** Whether a real Maelstrom has its flag. */
+  public boolean isInMaelstrom() {
+    return inMaelstrom;
+  }
+
   /** The flag for a real Maelstrom, and its value; nothing if neither is needed. */
   public List<String> forMaelstrom(Scenario scenario) {
     return inMaelstrom ? words(scenario, subject == Subject.SURROUNDINGS) : List.of();

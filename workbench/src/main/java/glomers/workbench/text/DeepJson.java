@@ -12,6 +12,14 @@ public final class DeepJson {
 
   private DeepJson() {}
 
+  /** A factory for files and pages. They store what a node sent inside a few more levels. */
+  public static JsonFactoryBuilder ofRecords() {
+    int depth = MAX_DEPTH + 100;
+    return JsonFactory.builder()
+        .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(depth).build())
+        .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(depth).build());
+  }
+
   /** A factory with this limit, to which other features can be added. */
   public static JsonFactoryBuilder factory() {
     return JsonFactory.builder()

@@ -75,6 +75,15 @@ class AnomaliesTest {
   }
 
   @Test
+  void later_reads_tell_whether_the_value_0_is_there_twice_or_follows_a_zero() {
+    broadcast(0);
+    read(0, 0);
+    broadcast(1);
+    read(0, 0, 0, 1);
+    assertThat(find()).first().asString().contains("as many zeros as values");
+  }
+
+  @Test
   void a_zero_that_is_there_twice_is_a_duplicate() {
     broadcast(0);
     read(0, 0);

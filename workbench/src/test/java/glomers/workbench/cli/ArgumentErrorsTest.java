@@ -34,6 +34,7 @@ class ArgumentErrorsTest {
           """
           tets 3b                   | there is no command 'tets'. Did you mean test?
           help tset                 | there is no command 'tset'. Did you mean test?
+          serve                     | there is no command 'serve': a run's page needs no server. Open store/latest/report.html, or add --open to a test
           learning                  | there is no command 'learning'
           test 3bb                  | there is no '3bb': choose one of 3a, 3b, 3c. Did you mean 3b?
           bench part-3c             | there is no 'part-3c': choose one of 3a, 3b, 3c. Did you mean 3c?

@@ -67,6 +67,14 @@ class UnstartableProgramTest {
     assertThat(tests()).containsExactly(before);
   }
 
+  @Test
+  void a_jar_gets_the_script_that_starts_it() throws Exception {
+    Files.writeString(directory.resolve("node.jar"), "PK\3\4");
+    CommandLineRun run = CommandLineRun.of(directory, "test", "--bin", "node.jar");
+    assertThat(run.err()).contains("\n  #!/bin/sh\n  exec java -jar ");
+    assertThat(run.status()).isEqualTo(254);
+  }
+
   private void assertRefused(String command, String file, String why) throws Exception {
     String[] words = (command + " --bin " + file).split(" ");
     CommandLineRun run = CommandLineRun.of(directory, words);

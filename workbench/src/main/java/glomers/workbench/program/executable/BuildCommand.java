@@ -5,6 +5,7 @@ import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.text.Printable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -111,7 +112,7 @@ public record BuildCommand(String line, Path directory) {
   private static String read(Process process) throws IOException {
     try (InputStream in = process.getInputStream()) {
       String start = new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
-      in.skip(Long.MAX_VALUE); // so that the command does not wait
+      in.transferTo(OutputStream.nullOutputStream()); // so that the command does not wait
       return start;
     }
   }

@@ -1,5 +1,6 @@
 package glomers.workbench.program.executable;
 
+import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.language.Languages;
 import glomers.workbench.program.language.Trait.Interpreter;
 import glomers.workbench.text.TextFile;
@@ -32,6 +33,13 @@ public final class ProgramFile {
     }
     if (Files.isDirectory(program)) {
       return Optional.of(program + " is a directory, not a program");
+    }
+    if (program.toString().endsWith(".jar") && TextFile.firstLine(program).startsWith("PK")) {
+      return Optional.of(
+          program
+              + " is a jar, which needs a script that starts it. Save these two lines, make the file executable with chmod +x, and name that file:\n  #!/bin/sh\n  exec java -jar "
+              + RepeatCommand.quoted(program.toAbsolutePath().toString())
+              + " \"$@\"");
     }
     Optional<String> source = sourceProblem(program);
     if (source.isPresent()) {

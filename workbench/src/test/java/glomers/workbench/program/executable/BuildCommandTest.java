@@ -59,6 +59,12 @@ class BuildCommandTest {
   }
 
   @Test
+  void a_build_may_print_much() throws Exception {
+    assertThat(run("for i in 1 2 3 4; do seq 1 300000 || exit; done", directory.resolve("node")))
+        .isEmpty();
+  }
+
+  @Test
   void without_a_better_command_the_way_out_is_named() throws Exception {
     ProjectFiles project = new ProjectFiles(directory);
     project.file("main.zig", 3, "");
