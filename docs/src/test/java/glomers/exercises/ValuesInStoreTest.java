@@ -52,7 +52,7 @@ class ValuesInStoreTest {
 
   @Test
   void with_a_store_that_shows_old_values_it_is_wrong() throws Exception {
-    Scenario scenario = ScenarioBuilder.of(Challenge.C3B).seed(2).build();
+    Scenario scenario = ScenarioBuilder.of(Challenge.C3B).seed(0).build();
     Path messages = logs.resolve("messages.jsonl");
     Outcome outcome;
     try (JournalWriter journal = new JournalWriter(messages)) {
@@ -61,9 +61,7 @@ class ValuesInStoreTest {
     assertThat(outcome.workload().stale()).hasSizeGreaterThan(20);
     assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(Explainer.explain(outcome, messages).get(0).why())
-        .anyMatch(
-            line ->
-                line.contains("But nodes also asked seq-kv, so it is not known how far it got"));
+        .anyMatch(line -> line.contains("Unlike lin-kv, seq-kv may show an old value."));
   }
 
   /** Without latency, virtual time would stand still. */

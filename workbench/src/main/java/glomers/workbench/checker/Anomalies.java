@@ -29,7 +29,7 @@ import java.util.function.IntFunction;
  */
 public final class Anomalies {
   private static final String WHY_FORGOTTEN =
-      "usual causes: code that starts over with a new list, or removes values from a list that it"
+      "; usual causes: code that starts over with a new list, or removes values from a list that it"
           + " meant to copy; in processes, also concurrent handlers that change values without a"
           + " lock";
 
@@ -40,6 +40,7 @@ public final class Anomalies {
 
   private final IntFunction<String> nodeOf;
   private final Crashes crashes;
+  private final boolean usesService;
   private final FindingListener listener;
   private final Set<Long> broadcast = new LinkedHashSet<>();
   private final Map<Integer, Operation> pendingReads = new LinkedHashMap<>(); // by process
@@ -52,7 +53,9 @@ public final class Anomalies {
    */
   private final Map<String, Read> twoZeros = new TreeMap<>();
 
-  private Anomalies(IntFunction<String> nodeOf, Crashes crashes, FindingListener listener) {
+  private Anomalies(
+      IntFunction<String> nodeOf, Crashes crashes, boolean usesService, FindingListener listener) {
+    this.usesService = usesService;
     this.nodeOf = nodeOf;
     this.crashes = crashes;
     this.listener = listener;
@@ -63,14 +66,16 @@ public final class Anomalies {
    *
    * @param nodeOf the node that a process reads from
    * @param finalReads when the final reads began, in nanoseconds since the operations began
+   * @param usesService whether nodes asked a service, which may have lost what they showed
    */
   public static void find(
       Collection<Operation> history,
       IntFunction<String> nodeOf,
       long finalReads,
       Crashes crashes,
+      boolean usesService,
       FindingListener listener) {
-    Anomalies anomalies = new Anomalies(nodeOf, crashes, listener);
+    Anomalies anomalies = new Anomalies(nodeOf, crashes, usesService, listener);
     history.stream().filter(Operation::byClient).forEach(anomalies::add);
     anomalies.twoZeros.forEach((node, read) -> anomalies.reportRepeated(node, 0, read));
     anomalies.compareLastReads(finalReads);
@@ -158,9 +163,14 @@ public final class Anomalies {
     listener.add(
         node,
         FindingKind.FORGOTTEN_VALUE,
-        "%s showed %d in the read at %s, but no longer in the read at %s%s; %s"
+        "%s showed %d in the read at %s, but no longer in the read at %s%s%s"
             .formatted(
-                node, missing.value(), at(missing.shownBy()), at(read), others, WHY_FORGOTTEN));
+                node,
+                missing.value(),
+                at(missing.shownBy()),
+                at(read),
+                others,
+                usesService ? "" : WHY_FORGOTTEN));
   }
 
   private void compareLastReads(long finalReads) {

@@ -33,6 +33,7 @@ final class Diagnosis {
   private final Question question;
   private final Calls calls;
   private final Dissemination dissemination;
+  private final StoredValues stored;
   private final boolean unseen;
   private final Outcome outcome;
   private final Crashes crashes;
@@ -49,11 +50,13 @@ final class Diagnosis {
       Question question,
       Calls calls,
       Dissemination dissemination,
+      StoredValues stored,
       boolean unseen,
       Outcome outcome) {
     this.question = question;
     this.calls = calls;
     this.dissemination = dissemination;
+    this.stored = stored;
     this.unseen = unseen;
     this.outcome = outcome;
     crashes = new Crashes(outcome.injectedFaults());
@@ -74,8 +77,14 @@ final class Diagnosis {
     tried.stream().limit(NODES_REPORTED).forEach(this::reportAttempts);
     List<String> untried =
         lacking.stream().filter(node -> !dissemination.had(node) && !tried.contains(node)).toList();
-    if (!untried.isEmpty()) {
+    List<String> inStore = stored.sentences(question, lacking);
+    boolean storeLostIt = inStore.size() > 1; // the first sentence says only who stored it
+    if (!untried.isEmpty() && !storeLostIt) {
       reportNotSent(untried, new LinkedHashSet<>(tried));
+    }
+    inStore.forEach(this::say);
+    if (!inStore.isEmpty()) {
+      advice.removeIf(guess -> guess.kind() != Advice.Kind.HANDLER); // they are about its memory
     }
     List<String> thrown = SuspectedExceptions.among(outcome.exceptions(), suspects, question);
     (thrown.isEmpty()

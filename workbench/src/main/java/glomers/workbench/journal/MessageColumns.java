@@ -207,6 +207,11 @@ public final class MessageColumns {
     return isCut() ? OptionalLong.of(most) : OptionalLong.empty();
   }
 
+  /** The file from which they are read. */
+  public Path journal() {
+    return journal;
+  }
+
   /** Opens the journal, to read the bodies of messages in their order. */
   public Bodies bodies() throws IOException {
     return new Bodies();

@@ -1,6 +1,8 @@
 package glomers.workbench.network;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Counts of messages, as in Maelstrom's {@code :net}. Confined to the event-loop thread. */
@@ -8,6 +10,7 @@ public final class NetworkStats {
   private final Count clients = new Count();
   private final Count servers = new Count();
   private final Set<String> services = new TreeSet<>();
+  private final Map<String, Long> serviceRequests = new TreeMap<>(); // by node
 
   /** Counts a message. */
   public void sent(Traffic traffic, boolean isReply) {
@@ -40,8 +43,14 @@ public final class NetworkStats {
   }
 
   /** Records that a node asked a service. */
-  public void asked(String service) {
+  public void asked(String node, String service) {
     services.add(service);
+    serviceRequests.merge(node, 1L, Long::sum);
+  }
+
+  /** The greatest number of requests that one node sent to services. */
+  public long mostServiceRequests() {
+    return serviceRequests.values().stream().max(Long::compare).orElse(0L);
   }
 
   /** The services that nodes asked. */

@@ -179,7 +179,11 @@ public final class TestRun {
         nemeses.stream().flatMap(nemesis -> nemesis.injectedFaults().stream()).toList();
     if (completed) {
       analysis.explain(
-          operations, finalReads, new Crashes(injectedFaults), new CheckResult(stats, workload));
+          operations,
+          finalReads,
+          new Crashes(injectedFaults),
+          new CheckResult(stats, workload),
+          !network.stats().services().isEmpty());
     }
     return new Outcome(
         scenario,
@@ -257,16 +261,19 @@ public final class TestRun {
         new Recovery(
             loop, network, timeouts.recoveryNanos(), watchers.intervals(), this::readFinally);
     watchers.inThisPhase(recovery);
-    coverage.ifPresent(
-        values ->
-            new EarlyEnd(
-                    loop,
-                    recovery,
-                    values,
-                    clients.observer(),
-                    scenario.nodeIds(),
-                    history.operations())
-                .watch());
+    // Each read brings a node's view of seq-kv forward, so an observer would help the program.
+    coverage
+        .filter(any -> !network.stats().services().contains("seq-kv"))
+        .ifPresent(
+            values ->
+                new EarlyEnd(
+                        loop,
+                        recovery,
+                        values,
+                        clients.observer(),
+                        scenario.nodeIds(),
+                        history.operations())
+                    .watch());
   }
 
   private void readFinally(Recovery.Quiescence decided) {

@@ -2,13 +2,15 @@ package glomers.workbench.service;
 
 import glomers.common.protocol.ErrorCode;
 import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The result of a request to a key-value store: {@code read}, {@code write} or {@code cas}, which
- * compares and sets. Keys and values can be any JSON; what is missing is null. Immutable.
+ * compares and sets. Keys and values can be any JSON; what is missing is null. Errors have
+ * Maelstrom's texts, because programs compare them. Immutable.
  *
  * @param written the new value of the key, if the request sets it
  */
@@ -25,11 +27,21 @@ record KeyValueResult(ObjectNode reply, Optional<JsonNode> written) {
    * @return empty if it is not a request to a key-value store
    */
   static Optional<KeyValueResult> of(JsonNode request, Optional<JsonNode> present) {
+    return of(request, present, Edn::of);
+  }
+
+  /**
+   * The same for a store with other words.
+   *
+   * @param expected prints the value that a {@code cas} expected, for the text of its error
+   */
+  static Optional<KeyValueResult> of(
+      JsonNode request, Optional<JsonNode> present, Function<JsonNode, String> expected) {
     return Optional.ofNullable(
         switch (request.path("type").asString("")) {
           case "read" -> present.map(KeyValueResult::read).orElseGet(KeyValueResult::missing);
           case "write" -> written("write_ok", field(request, "value"));
-          case "cas" -> cas(request, present);
+          case "cas" -> cas(request, present, expected);
           default -> null;
         });
   }
@@ -40,7 +52,8 @@ record KeyValueResult(ObjectNode reply, Optional<JsonNode> written) {
     return new KeyValueResult(reply, Optional.empty());
   }
 
-  private static KeyValueResult cas(JsonNode request, Optional<JsonNode> present) {
+  private static KeyValueResult cas(
+      JsonNode request, Optional<JsonNode> present, Function<JsonNode, String> expected) {
     if (present.isEmpty()) {
       JsonNode creates = field(request, "create_if_not_exists");
       return creates.isNull() || creates.equals(JsonNodeFactory.instance.booleanNode(false))
@@ -51,11 +64,12 @@ record KeyValueResult(ObjectNode reply, Optional<JsonNode> written) {
     return present.get().equals(from)
         ? written("cas_ok", field(request, "to"))
         : error(
-            ErrorCode.PRECONDITION_FAILED, "the value is " + present.get() + " and not " + from);
+            ErrorCode.PRECONDITION_FAILED,
+            "current value " + Edn.of(present.get()) + " is not " + expected.apply(from));
   }
 
   static KeyValueResult missing() {
-    return error(ErrorCode.KEY_DOES_NOT_EXIST, "there is no such key");
+    return error(ErrorCode.KEY_DOES_NOT_EXIST, "key does not exist");
   }
 
   private static KeyValueResult written(String type, JsonNode value) {

@@ -12,11 +12,13 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * {@code seq-kv}: all clients see the changes in one order, but some later than others. A request
  * meets a random earlier state, though none before the last that its client has seen. Only a
- * request that would change that state is carried out on the newest one. Confined to the event-loop
- * thread.
+ * request that would change that state is carried out on the newest one.
+ *
+ * <p>As in Maelstrom, the last 32 states form a ring. A client that is further behind meets any of
+ * them, so it can see an older state after a newer one. Confined to the event-loop thread.
  */
 final class SequentialStore implements Service {
-  /** How many changes a client may not have seen. */
+  /** How many changes a reply may lack. */
   static final int MOST_UNSEEN = 31;
 
   private final RandomGenerator random;
@@ -35,14 +37,17 @@ final class SequentialStore implements Service {
   @Override
   public Optional<ObjectNode> handle(String client, JsonNode request) {
     JsonNode key = KeyValueResult.key(request);
-    long oldest = Math.max(seen.getOrDefault(client, 0L), count - changes.size());
+    long oldest = seen.getOrDefault(client, 0L);
     long state = oldest + random.nextLong(count - oldest + 1);
-    Optional<JsonNode> then = valueAfter(state, key);
+    Optional<JsonNode> then = valueAfter(count - (count - state) % (MOST_UNSEEN + 1), key);
     Optional<KeyValueResult> result = KeyValueResult.of(request, then);
-    Optional<JsonNode> written = result.flatMap(KeyValueResult::written);
+    if (result.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<JsonNode> written = result.get().written();
     if (written.isPresent() && !written.equals(then)) {
       result = KeyValueResult.of(request, Optional.ofNullable(values.get(key)));
-      result.flatMap(KeyValueResult::written).ifPresent(value -> change(key, value));
+      change(key, result.flatMap(KeyValueResult::written));
       state = count;
     }
     seen.put(client, state);
@@ -58,8 +63,10 @@ final class SequentialStore implements Service {
         .orElseGet(() -> Optional.ofNullable(values.get(key)));
   }
 
-  private void change(JsonNode key, JsonNode value) {
-    changes.add(new Change(key, Optional.ofNullable(values.put(key, value))));
+  /** A request to the newest state counts as a change, even if it fails there. */
+  private void change(JsonNode key, Optional<JsonNode> written) {
+    changes.add(new Change(key, Optional.ofNullable(values.get(key))));
+    written.ifPresent(value -> values.put(key, value));
     count++;
     if (changes.size() > MOST_UNSEEN) {
       changes.remove();

@@ -48,7 +48,7 @@ public final class Services {
 
   /** As in Maelstrom, the reply to a request without {@code msg_id} has a null for it. */
   private boolean serve(Service service, Packet request) {
-    network.stats().asked(request.dest());
+    network.stats().asked(request.src(), request.dest());
     JsonNode body = request.tree();
     Optional<ObjectNode> reply = service.handle(request.src(), body);
     if (reply.isPresent()) {

@@ -161,6 +161,7 @@ class AnomaliesTest {
         process -> "n" + process,
         finalReads,
         new Crashes(crashes),
+        /* usesService= */ false,
         (node, kind, message) ->
             listener.add(kind + ": " + message.replaceFirst("; usual causes.*", "")));
     return listener;

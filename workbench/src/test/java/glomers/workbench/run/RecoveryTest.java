@@ -66,6 +66,12 @@ class RecoveryTest {
   }
 
   @Test
+  void no_observer_advances_what_nodes_see_of_seq_kv() throws Exception {
+    runAsInRealTime(Habit.ASKS_SEQ_KV);
+    assertThat(requested).hasSize(3);
+  }
+
+  @Test
   void reads_do_not_push_a_value_that_waits_for_the_next_message() throws Exception {
     Outcome outcome = runAsInRealTime(Habit.PASSES_ON_WHEN_READ);
     assertThat(outcome.findings()).extracting(Finding::kind).containsExactly("not-everywhere");
@@ -149,6 +155,8 @@ class RecoveryTest {
     STORES_LATER,
     /** It sends its peer a message with each read. */
     TALKS_WHEN_READ,
+    /** It also reads from seq-kv. */
+    ASKS_SEQ_KV,
     /** It passes nothing on, and asks its peer before it answers a read. */
     FETCHES_WHEN_READ
   }
@@ -174,6 +182,9 @@ class RecoveryTest {
     private void broadcast(Request<Broadcast> request) {
       requested.add(node.nanoTime());
       values.add(request.body().message());
+      if (habit == Habit.ASKS_SEQ_KV) {
+        node.rpc("seq-kv", new Read(), ReadOk.class, Duration.ofSeconds(1));
+      }
       node.reply(request, new BroadcastOk());
       if (habit != Habit.PASSES_ON_WHEN_READ && habit != Habit.FETCHES_WHEN_READ) {
         passOn();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What the services answer, as in Maelstrom. */
 class ServicesTest {
@@ -67,11 +68,11 @@ class ServicesTest {
   void lin_kv_reads_writes_and_compares_and_sets() {
     assertConversation(
         """
-        {"type":"read","key":"a"}               | {"type":"error","code":20,"text":"there is no such key"
-        {"type":"cas","key":"a","from":1,"to":2} | {"type":"error","code":20,"text":"there is no such key"
+        {"type":"read","key":"a"}               | {"type":"error","code":20,"text":"key does not exist"
+        {"type":"cas","key":"a","from":1,"to":2} | {"type":"error","code":20,"text":"key does not exist"
         {"type":"write","key":"a","value":[1]}  | {"type":"write_ok"
         {"type":"read","key":"a"}               | {"type":"read_ok","value":[1]
-        {"type":"cas","key":"a","from":[],"to":2} | {"type":"error","code":22,"text":"the value is [1] and not []"
+        {"type":"cas","key":"a","from":[],"to":2} | {"type":"error","code":22,"text":"current value [1] is not []"
         {"type":"cas","key":"a","from":[1],"to":{"b":2,"c":3}} | {"type":"cas_ok"
         {"type":"cas","key":"a","from":{"c":3,"b":2},"to":7,"create_if_not_exists":true} | {"type":"cas_ok"
         {"type":"read","key":"a"}               | {"type":"read_ok","value":7
@@ -82,8 +83,8 @@ class ServicesTest {
   void a_cas_creates_a_key_only_if_it_is_asked_to() {
     assertConversation(
         """
-        {"type":"cas","key":1,"from":0,"to":2,"create_if_not_exists":false} | {"type":"error","code":20,"text":"there is no such key"
-        {"type":"cas","key":1,"from":0,"to":2,"create_if_not_exists":null} | {"type":"error","code":20,"text":"there is no such key"
+        {"type":"cas","key":1,"from":0,"to":2,"create_if_not_exists":false} | {"type":"error","code":20,"text":"key does not exist"
+        {"type":"cas","key":1,"from":0,"to":2,"create_if_not_exists":null} | {"type":"error","code":20,"text":"key does not exist"
         {"type":"cas","key":1,"from":0,"to":2,"create_if_not_exists":true}  | {"type":"cas_ok"
         {"type":"read","key":1}                 | {"type":"read_ok","value":2
         """);
@@ -101,7 +102,7 @@ class ServicesTest {
         {"type":"read","key":"1"}                    | {"type":"read_ok","value":"text"
         {"type":"read","key":[1,{"a":1.5}]}          | {"type":"read_ok","value":null
         {"type":"read","key":null}                   | {"type":"read_ok","value":"without a key"
-        {"type":"read","key":1.0}                    | {"type":"error","code":20,"text":"there is no such key"
+        {"type":"read","key":1.0}                    | {"type":"error","code":20,"text":"key does not exist"
         """);
   }
 
@@ -144,20 +145,21 @@ class ServicesTest {
   }
 
   @Test
-  void of_seq_kv_a_node_sees_what_it_wrote_and_another_may_see_less_but_never_goes_back() {
+  void
+      of_seq_kv_a_node_sees_what_it_wrote_and_another_that_keeps_up_may_see_less_but_never_goes_back() {
     List<Integer> seen = new ArrayList<>();
     List<Integer> behind = new ArrayList<>();
-    for (int value = 0; value < 1000; value++) {
+    for (int value = 0; value < 200; value++) {
       ask("n0", "seq-kv", "{\"type\":\"write\",\"key\":\"a\",\"value\":" + value + "}");
       assertThat(read("n0", "seq-kv")).isEqualTo(value);
-      if (value % 40 == 0) {
+      if (value % 10 == 0) {
         seen.add(read("n1", "seq-kv"));
         behind.add(value - seen.get(seen.size() - 1));
       }
     }
     assertThat(seen).isSorted();
     assertThat(behind).allMatch(missing -> missing <= SequentialStore.MOST_UNSEEN);
-    assertThat(new TreeSet<>(behind)).hasSizeGreaterThan(10);
+    assertThat(new TreeSet<>(behind)).hasSizeGreaterThan(5);
   }
 
   @Test
@@ -184,20 +186,42 @@ class ServicesTest {
     }
   }
 
-  /** Only one node uses it, and would read its last write in any other store. */
   @Test
-  void lww_kv_shows_old_values_and_loses_writes() {
-    int old = 0;
-    int lost = 0;
-    for (int key = 0; key < 200; key++) {
-      ask("n0", "lww-kv", "{\"type\":\"write\",\"key\":\"a\",\"value\":" + 2 * key + "}");
-      ask("n0", "lww-kv", "{\"type\":\"write\",\"key\":\"a\",\"value\":" + (2 * key + 1) + "}");
-      old += read("n0", "lww-kv") == 2 * key + 1 ? 0 : 1;
-      IntStream.range(0, 50).forEach(again -> read("n0", "lww-kv")); // the replicas agree by then
-      lost += read("n0", "lww-kv") == 2 * key + 1 ? 0 : 1;
+  void half_of_the_reads_of_lww_kv_miss_a_write_for_ever() {
+    ask("n0", "lww-kv", "{\"type\":\"write\",\"key\":\"a\",\"value\":1}");
+    IntStream.range(0, 100).forEach(again -> read("n0", "lww-kv"));
+    assertThat(IntStream.range(0, 200).filter(again -> read("n0", "lww-kv") < 0).count())
+        .isBetween(70L, 130L);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      lin-kv | [1,"a"]                | [3]  | [1 "a"] is not [3]
+      seq-kv | {"a":null,"b":[1.5,{}]} | "x"  | {"a" nil, "b" [1.5 {}]} is not "x"
+      lin-kv | "a\\n"               | null | "a\\n" is not nil
+      lww-kv | "a"                    | "x"  | "a" is not x
+      """)
+  void a_failed_cas_prints_values_as_maelstrom_does(
+      String service, String value, String from, String text) {
+    for (int i = 0; i < 20; i++) { // for each replica
+      ask("n0", service, "{\"type\":\"write\",\"key\":1,\"value\":" + value + "}");
     }
-    assertThat(old).isBetween(20, 180);
-    assertThat(lost).isBetween(5, old);
+    String error = ask("n0", service, "{\"type\":\"cas\",\"key\":1,\"from\":" + from + "}");
+    assertThat(JsonMapper.shared().readTree(error).path("text").asString())
+        .isEqualTo("current value " + text);
+  }
+
+  @Test
+  void a_node_that_is_far_behind_in_seq_kv_may_go_back() {
+    for (int value = 0; value < 5000; value++) {
+      ask("n0", "seq-kv", "{\"type\":\"write\",\"key\":\"a\",\"value\":" + value + "}");
+    }
+    List<Integer> seen = IntStream.range(0, 50).mapToObj(again -> read("n1", "seq-kv")).toList();
+    assertThat(seen).allMatch(value -> value >= 4999 - SequentialStore.MOST_UNSEEN).endsWith(4999);
+    assertThat(seen).isNotEqualTo(seen.stream().sorted().toList());
   }
 
   @Test

@@ -28,7 +28,7 @@ public final class Scenarios {
   static final long SLOW_STORM = 3;
 
   /** The least latency at which a reply takes longer than a program may expect. */
-  static final long SLOW_MILLIS = 600;
+  private static final long SLOW_MILLIS = 600;
 
   /** No node of this run counts as far, and the greatest value comes first. */
   static final List<Long> ECHO_VALUES = List.of(1_000_059L, 1_000_037L);

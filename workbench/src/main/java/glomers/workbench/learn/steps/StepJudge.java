@@ -9,6 +9,7 @@ import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.history.Operation;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.TargetsResult.Status;
+import glomers.workbench.run.Timeouts;
 import glomers.workbench.run.watch.Refusals;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
@@ -33,9 +34,15 @@ public record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> lat
   private static final Set<FindingKind> WRONG_REPLIES =
       Set.of(FindingKind.REPLY_TO_NO_REQUEST, FindingKind.REPLY_WITHOUT_IN_REPLY_TO);
 
-  /** What a program gets if its clients only wait too long. */
+  /** What a program gets if its clients wait too long. */
   private static final Set<FindingKind> LATE =
-      Set.of(FindingKind.NO_ANSWER, FindingKind.LATE_ANSWER, FindingKind.NEVER_OK_BROADCAST);
+      Set.of(
+          FindingKind.NO_ANSWER,
+          FindingKind.LATE_ANSWER,
+          FindingKind.HELD_BACK,
+          FindingKind.SILENCED,
+          FindingKind.NEVER_OK_BROADCAST,
+          FindingKind.NEVER_OK_READ);
 
   public StepJudge {
     others = Set.copyOf(others);
@@ -88,19 +95,26 @@ public record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> lat
   }
 
   private Stream<Finding> counting(Outcome outcome) {
+    boolean waits = waitsForSlowService(outcome);
     return outcome.findings().stream()
         .filter(finding -> finding.isAgainstProgram() && !finding.has(Trait.STRICT))
         .filter(finding -> !others.contains(finding.what()))
-        .filter(finding -> !(LATE.contains(finding.what()) && waitsForSlowService(outcome)));
+        .filter(
+            finding ->
+                !(waits && (LATE.contains(finding.what()) || finding.has(Trait.DEPENDS_ON_TIME))));
   }
 
   /**
-   * Some runs slow the network down to see what nodes send again. That slows services down, too, so
-   * a correct program that asks one several times for a request can't reply in time.
+   * Whether clients gave up because of a latency that the step added, and the challenge lacks. It
+   * slows services down, too, so a correct program that needs enough requests can't reply in time.
+   * Half of a client's patience is enough: the program may also pause between its requests.
    */
   private static boolean waitsForSlowService(Outcome outcome) {
-    return outcome.scenario().latency().meanNanos() >= Scenario.millis(Scenarios.SLOW_MILLIS)
-        && !outcome.net().services().isEmpty();
+    Scenario scenario = outcome.scenario();
+    long waited = outcome.net().mostServiceRequests() * 2 * scenario.latency().meanNanos();
+    return scenario.targets().isEmpty()
+        && waited >= Timeouts.MAELSTROM.answerNanos() / 2
+        && outcome.findings().stream().anyMatch(finding -> LATE.contains(finding.what()));
   }
 
   /** A request that a node can't refuse for good: it has no handler, or the handler failed. */
