@@ -21,6 +21,7 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,17 @@ class ValuesInStoreTest {
     assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(Explainer.explain(outcome, messages).get(0).why())
         .anyMatch(line -> line.contains("Unlike lin-kv, seq-kv may show an old value."));
+  }
+
+  @Test
+  void on_seq_kv_about_half_of_the_runs_lose_a_value_as_under_maelstrom() {
+    assertThat(
+            LongStream.range(0, 40)
+                .mapToObj(seed -> ScenarioBuilder.of(Challenge.C3B).seconds(2).seed(seed).build())
+                .map(scenario -> Simulation.run(scenario, ValuesInStore::new, "seq-kv"))
+                .filter(outcome -> outcome.verdict() == Verdict.INVALID)
+                .count())
+        .isBetween(14L, 30L);
   }
 
   /** Without latency, virtual time would stand still. */

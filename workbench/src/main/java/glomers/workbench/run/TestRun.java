@@ -261,9 +261,8 @@ public final class TestRun {
         new Recovery(
             loop, network, timeouts.recoveryNanos(), watchers.intervals(), this::readFinally);
     watchers.inThisPhase(recovery);
-    // Each read brings a node's view of seq-kv forward, so an observer would help the program.
     coverage
-        .filter(any -> !network.stats().services().contains("seq-kv"))
+        .filter(any -> !readsAdvanceNodes())
         .ifPresent(
             values ->
                 new EarlyEnd(
@@ -282,7 +281,18 @@ public final class TestRun {
     operationsBeforeFinalReads = history.operations().size();
     quiescence = Optional.of(decided);
     watchers.inThisPhase(Watcher.NONE);
+    if (readsAdvanceNodes()) {
+      workload.lineUp();
+    }
     workload.readFinally(this::complete);
+  }
+
+  /**
+   * Each request advances what a node sees of seq-kv. So an observer would help such a program, and
+   * so would a last read that goes to the node that was asked last. Maelstrom does neither.
+   */
+  private boolean readsAdvanceNodes() {
+    return network.stats().services().contains("seq-kv");
   }
 
   private void complete() {

@@ -104,6 +104,13 @@ public final class BroadcastWorkload {
     loop.after(timeLimitNanos, () -> finish(whenDone));
   }
 
+  /** Puts the idle workers in their first order, instead of the one in which they became idle. */
+  public void lineUp() {
+    List<Worker> inOrder = workers.stream().filter(idle::contains).toList();
+    idle.clear();
+    idle.addAll(inOrder);
+  }
+
   /**
    * Makes every worker read once more.
    *
