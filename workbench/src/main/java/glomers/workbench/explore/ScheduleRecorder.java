@@ -134,6 +134,7 @@ final class ScheduleRecorder implements Recording.Run<RuntimeException> {
         List.of(),
         List.of(),
         true,
+        Optional.empty(),
         Schedule.NONE);
   }
 }

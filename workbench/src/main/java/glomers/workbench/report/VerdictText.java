@@ -36,12 +36,13 @@ public final class VerdictText {
 
   /**
    * The rows that tell programs apart: what came through, after how long, and for how many
-   * messages; the findings, unless a value was lost; and why a node lacked a value at the end.
+   * messages; the findings, unless lost values are the reason; and why a node lacked a value at the
+   * end.
    */
   public static String brief(Outcome outcome, List<Explanation> explanations) {
     List<Row> rows =
         ResultRows.of(outcome).stream().filter(row -> BRIEF.contains(row.name())).toList();
-    boolean lost = !outcome.workload().lost().isEmpty();
+    boolean lost = outcome.completed() && !outcome.workload().lost().isEmpty();
     List<Explanation> lacking = explanations.stream().filter(Explanation::isLost).toList();
     return block(rows, lost ? List.of() : findings(outcome), lacking, 1);
   }

@@ -30,9 +30,10 @@ import java.util.concurrent.TimeUnit;
  * @param injectedFaults all faults that were injected
  * @param quiescence whether the nodes became quiescent, which means that they stop sending
  *     messages; empty if the test ended before that
- * @param findings all other observations; if the test was aborted, the last one says why
+ * @param findings all other observations
  * @param exceptions the exceptions that the program threw; their times are those of the history
  * @param completed whether the test ran to its end
+ * @param abortedBy the finding that aborted the test, if one did
  * @param schedule the operations and faults that happened; a scenario with this schedule repeats
  *     them
  */
@@ -49,6 +50,7 @@ public record Outcome(
     List<Finding> findings,
     List<LoggedException> exceptions,
     boolean completed,
+    Optional<Finding> abortedBy,
     Schedule schedule) {
 
   private static final long MAX_LATENESS_MILLIS = 20;
@@ -142,7 +144,8 @@ public record Outcome(
   public Outcome asStopped(String when) {
     List<Finding> all = new ArrayList<>(findings);
     all.removeIf(finding -> finding.has(Trait.SIGNAL));
-    all.add(new Finding(FindingKind.STOPPED, when));
+    Finding stop = new Finding(FindingKind.STOPPED, when);
+    all.add(stop);
     return new Outcome(
         scenario,
         history,
@@ -156,6 +159,7 @@ public record Outcome(
         List.copyOf(all),
         exceptions,
         false,
+        Optional.of(stop),
         schedule);
   }
 
@@ -184,8 +188,9 @@ public record Outcome(
    */
   public Optional<Finding> reason() {
     if (!completed) {
-      // The last finding says why the test ended.
-      return Optional.of(findings.get(findings.size() - 1));
+      // A run may also end at its first missing reply, which is reported last.
+      return abortedBy.or(
+          () -> findings.stream().filter(Finding::isAgainstProgram).reduce((one, later) -> later));
     }
     return switch (verdict()) {
       case VALID -> Optional.empty();

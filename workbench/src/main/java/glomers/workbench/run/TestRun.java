@@ -155,7 +155,7 @@ public final class TestRun {
     } finally {
       cluster.stop();
     }
-    if (completed) { // else the last finding is the reason why the run ended
+    if (completed) {
       cluster.leftRunning().ifPresent(findings::add);
     }
     return outcome();
@@ -198,6 +198,7 @@ public final class TestRun {
         findings.list(),
         completed ? exceptions : exceptions(),
         completed,
+        watchers.abortedBy(),
         RecordedSchedule.of(
             operations.subList(0, Math.min(operations.size(), operationsBeforeFinalReads)),
             scenario::nodeOf,

@@ -67,7 +67,7 @@ final class Watchers implements Cluster.Listener {
   private final boolean strict;
   private boolean endsWhenFailed;
   private boolean examines;
-  private boolean aborted;
+  private Optional<Finding> abortedBy = Optional.empty();
 
   Watchers(
       Scenario scenario,
@@ -127,7 +127,7 @@ final class Watchers implements Cluster.Listener {
           Optional<String> storm = storms.suspected(loop.now()); // which leaves no time for answers
           if (storm.isPresent()) {
             abort(answers.silent().get(0), FindingKind.MESSAGE_STORM, storm.get());
-          } else if (!aborted && !examines) {
+          } else if (abortedBy.isEmpty() && !examines) {
             conclude(began.getAsLong());
           }
         });
@@ -150,6 +150,11 @@ final class Watchers implements Cluster.Listener {
   /** Replaces the watcher of the phase that has ended. */
   void inThisPhase(Watcher watcher) {
     phase = watcher;
+  }
+
+  /** The finding that aborted the run, if one did. */
+  Optional<Finding> abortedBy() {
+    return abortedBy;
   }
 
   Network network() {
@@ -244,7 +249,7 @@ final class Watchers implements Cluster.Listener {
   public void sent(String node, Packet packet, long time) {
     if (silenced.contains(node)) {
       network.ignore(packet, time);
-    } else if (!aborted) {
+    } else if (abortedBy.isEmpty()) {
       show(node, packet);
       network.send(packet, time);
       Optional<String> overload = network.overload();
@@ -346,9 +351,9 @@ final class Watchers implements Cluster.Listener {
 
   /** Aborts the test. Only the first call has an effect, since later failures are consequences. */
   void abort(Finding reason) {
-    if (!aborted) {
-      aborted = true;
-      cluster.races().forEach(findings::add); // the last finding is the reason why the run ended
+    if (abortedBy.isEmpty()) {
+      abortedBy = Optional.of(reason);
+      cluster.races().forEach(findings::add);
       findings.add(reason);
       loop.stop();
     }

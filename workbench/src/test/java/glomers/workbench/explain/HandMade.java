@@ -177,6 +177,7 @@ final class HandMade {
         List.of(),
         exceptions,
         true,
+        Optional.empty(),
         Schedule.of(invocations, List.of()));
   }
 

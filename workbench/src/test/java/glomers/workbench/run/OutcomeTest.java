@@ -47,6 +47,7 @@ class OutcomeTest {
         List.of(findings),
         RIGHT.exceptions(),
         true,
+        RIGHT.abortedBy(),
         RIGHT.schedule());
   }
 }

@@ -114,13 +114,28 @@ public final class MessageStormDetector implements Watcher {
   private void judge(RepeatedBody.OnLink onLink, long now) {
     List<SentMessage> acknowledged = acknowledged(onLink.message);
     long fresh = acknowledged.stream().filter(other -> other.count() == 1).count();
-    if (acknowledged.isEmpty()) {
+    Optional<RepeatedBody.OnLink> resent = resent(onLink);
+    if (acknowledged.isEmpty() && resent.isPresent()) {
+      report(resent.get().src, text.ofResent(resent.get(), seconds(resent.get(), now)));
+    } else if (acknowledged.isEmpty()) {
       report(onLink.src, text.of(onLink.body, seconds(onLink, now)));
     } else if (fresh > onLink.sent / 2) {
       String last = repeated.got(onLink.src).map(Packet::bodyText).orElse("");
       report(onLink.dest, StormText.ofAnswers(onLink, last, seconds(onLink, now)));
     }
     onLink.excused = 2 * onLink.sent;
+  }
+
+  /**
+   * If a link carries a message again and again, and the way back its acknowledgement: the message,
+   * whichever of the two reached the limit.
+   */
+  private Optional<RepeatedBody.OnLink> resent(RepeatedBody.OnLink onLink) {
+    boolean isAcknowledgement = onLink.body.isAcknowledgement;
+    return repeated
+        .mostOn(messages.link(/* src= */ onLink.dest, /* dest= */ onLink.src), !isAcknowledgement)
+        .filter(other -> other.sent > onLink.sent / 2)
+        .map(other -> isAcknowledgement ? other : onLink);
   }
 
   /** A node sent a service a message. A node that asks again at every reply stops virtual time. */
@@ -182,7 +197,11 @@ public final class MessageStormDetector implements Watcher {
                 .most()
                 .filter(body -> !body.loop().isEmpty())
                 .filter(body -> acknowledged(body.most().message).isEmpty())
-                .map(body -> text.ofLoop(body, seconds(body.most(), now))));
+                .map(
+                    body ->
+                        resent(body.most())
+                            .map(resent -> text.ofResent(resent, seconds(resent, now)))
+                            .orElseGet(() -> text.ofLoop(body, seconds(body.most(), now)))));
   }
 
   /** The time that a storm has taken so far, in seconds, of which messages show tenths. */

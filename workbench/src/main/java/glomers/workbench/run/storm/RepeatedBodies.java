@@ -2,6 +2,7 @@ package glomers.workbench.run.storm;
 
 import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessage;
+import glomers.workbench.message.SentMessages;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -36,9 +37,17 @@ final class RepeatedBodies {
    */
   RepeatedBody.OnLink sent(Packet packet, SentMessage sent, int count) {
     RepeatedBody.OnLink onLink =
-        bodies.computeIfAbsent(sent.body(), first -> new RepeatedBody(packet.bodyText())).on(sent);
+        bodies.computeIfAbsent(sent.body(), first -> new RepeatedBody(packet)).on(sent);
     onLink.sent(packet, count, got(packet.src()));
     return onLink;
+  }
+
+  /** The acknowledgement, or the other message, that a link carried most often, if often. */
+  Optional<RepeatedBody.OnLink> mostOn(SentMessages.Link link, boolean acknowledgement) {
+    return bodies.values().stream()
+        .filter(body -> body.isAcknowledgement == acknowledgement)
+        .flatMap(body -> body.on(link).stream())
+        .max(Comparator.comparingInt(onLink -> onLink.sent));
   }
 
   /** What a node got last; empty if that was before a link carried a body often. */

@@ -8,23 +8,38 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The links that carry one body often. Confined to the event-loop thread. */
 final class RepeatedBody {
   /** A link that carries a storm's body less often than this does not belong to the storm. */
   static final long IN_LOOP = 50;
 
+  private static final Pattern ACKNOWLEDGEMENT = Pattern.compile("(?i)(.*_)?(ok|ack)");
+
   final String text;
+  final boolean isAcknowledgement;
   private final Map<SentMessages.Link, OnLink> links = new LinkedHashMap<>();
   private final Map<String, Integer> received = new LinkedHashMap<>(); // by node
 
-  RepeatedBody(String text) {
-    this.text = text;
+  RepeatedBody(Packet packet) {
+    text = packet.bodyText();
+    isAcknowledgement = isAcknowledgement(packet);
+  }
+
+  /** Whether a message without ids is meant as a reply: its type says so, or a null for the id. */
+  private static boolean isAcknowledgement(Packet packet) {
+    return ACKNOWLEDGEMENT.matcher(packet.type()).matches() || packet.tree().has("in_reply_to");
   }
 
   /** One of the links. */
   OnLink on(SentMessage sent) {
     return links.computeIfAbsent(sent.link(), link -> new OnLink(this, sent));
+  }
+
+  /** One of the links; empty if it did not carry the body often. */
+  Optional<OnLink> on(SentMessages.Link link) {
+    return Optional.ofNullable(links.get(link));
   }
 
   /** The link that carried it most often. */

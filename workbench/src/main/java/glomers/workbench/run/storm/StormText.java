@@ -69,12 +69,32 @@ record StormText(boolean realTime) {
             body.text)
         : String.format(
             Locale.ROOT,
-            "the same message goes round and round: the links %s carried it at least %d times"
-                + " each in %.1f s: %s. A node must not pass on a value that it already had",
+            body.isAcknowledgement
+                ? "nodes reply to replies: the links %s carried the same one at least %d times each"
+                    + " in %.1f s: %s. A reply needs no reply"
+                : "the same message goes round and round: the links %s carried it at least %d times"
+                    + " each in %.1f s: %s. A node must not pass on a value that it already had",
             links(loop),
             body.leastSent(loop),
             seconds,
             body.text);
+  }
+
+  /** Describes a storm of a message that is sent again, although it is acknowledged. */
+  String ofResent(RepeatedBody.OnLink resent, double seconds) {
+    if (resent.body.received(resent.src) >= resent.sent / 2) {
+      return ofLoop(resent.body, seconds); // its sender may only pass it on
+    }
+    return String.format(
+        Locale.ROOT,
+        "%s sends %s the same message again and again, at least %d times in %.1f s, though %s"
+            + " acknowledges it: %s. Once a message is acknowledged, stop sending it",
+        resent.src,
+        resent.dest,
+        resent.sent,
+        seconds,
+        resent.dest,
+        resent.body.text);
   }
 
   /** Each link alone: the records do not show that one message took them in a row. */

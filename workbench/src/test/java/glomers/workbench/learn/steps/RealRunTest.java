@@ -125,6 +125,7 @@ class RealRunTest {
           run.findings(),
           run.exceptions(),
           run.completed(),
+          run.abortedBy(),
           run.schedule());
     }
   }

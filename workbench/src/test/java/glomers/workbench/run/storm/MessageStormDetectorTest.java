@@ -149,6 +149,41 @@ class MessageStormDetectorTest {
         .endsWith("n1 answers each with {\"type\":\"broadcast_ok\"}");
   }
 
+  @Test
+  void acknowledgements_that_go_round_are_replies_to_replies() {
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      acknowledge("n0", "n1");
+      acknowledge("n1", "n0");
+    }
+    assertThat(storm.orElseThrow()).startsWith("nodes reply to replies").doesNotContain("value");
+  }
+
+  /** The acknowledgements reach the limit first, because the message changes once. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_node_that_resends_at_each_acknowledgement_is_named(boolean bothDo) {
+    watch = detector(true, true);
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      send("n0", "n1", i < 10 ? 3 : 4);
+      acknowledge("n1", "n0");
+      if (bothDo) {
+        send("n1", "n0", i < 10 ? 5 : 6);
+        acknowledge("n0", "n1");
+      }
+    }
+    assertThat(node).isEqualTo("n0");
+    assertThat(storm.orElseThrow())
+        .startsWith("n0 sends n1 the same message again")
+        .contains("\"message\":4")
+        .doesNotContain("broadcast_ok", "received it only");
+  }
+
+  private void acknowledge(String src, String dest) {
+    Packet packet = Packet.of(Message.send(src, dest, new Body.BroadcastOk()));
+    sent(packet);
+    watch.delivering(packet, now);
+  }
+
   /** Each node sends all its values again, a hundred times a second. */
   @ParameterizedTest
   @ValueSource(ints = {3, 50})
