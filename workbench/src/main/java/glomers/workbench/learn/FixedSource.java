@@ -6,6 +6,7 @@ import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuildAdvice;
 import glomers.workbench.program.executable.BuildCommand;
 import glomers.workbench.program.executable.BuiltFile;
+import glomers.workbench.program.executable.Launch;
 import glomers.workbench.program.executable.ProgramFile;
 import glomers.workbench.program.executable.ProgramSources;
 import glomers.workbench.program.language.Language;
@@ -21,10 +22,20 @@ import java.util.stream.Stream;
  * An executable file, or a part of this workbook, which does not change. A save of one of its
  * source files is a save of the program; if somebody else builds it, only what they build is.
  * Thread-safe.
- *
- * @param build builds the program at each save; empty if somebody else does, or if it needs none
  */
-public record FixedSource(Subject subject, Optional<BuildCommand> build) implements Source {
+public final class FixedSource implements Source {
+  private final Subject subject;
+  private final Optional<BuildCommand> build;
+  private volatile Optional<Launch> launch = Optional.empty(); // at the last attempt
+
+  /**
+   * @param build builds the program at each save; empty if somebody else does, or if it needs none
+   */
+  public FixedSource(Subject subject, Optional<BuildCommand> build) {
+    this.subject = subject;
+    this.build = build;
+  }
+
   /** A program that is not built here. */
   public FixedSource(Subject subject) {
     this(subject, Optional.empty());
@@ -55,15 +66,37 @@ public record FixedSource(Subject subject, Optional<BuildCommand> build) impleme
   @Override
   public Attempt attempt() throws IOException {
     Optional<BuildCommand.Failure> failure =
-        build.isPresent() ? build.get().run(executable().orElseThrow()) : Optional.empty();
+        build.isPresent()
+            ? build.get().run(executable().orElseThrow(), this::launch)
+            : Optional.empty();
     if (failure.isPresent()) {
       Status status = failure.get().built() ? Status.REFUSED : Status.DOES_NOT_COMPILE;
       return new Attempt.Broken(status, failure.get().lines());
+    }
+    if (build.isEmpty()) {
+      launch();
     }
     return executable()
         .flatMap(ProgramFile::problem)
         .<Attempt>map(problem -> new Attempt.Broken(Status.REFUSED, explained(problem)))
         .orElseGet(() -> new Attempt.Ready(subject));
+  }
+
+  /** Finds out anew what the program starts. */
+  private Optional<BuiltFile> launch() {
+    Optional<Launch> found = executable().map(file -> Launch.of(file, subject.program().args()));
+    if (!Thread.currentThread().isInterrupted()) {
+      launch = found;
+    }
+    return found.flatMap(Launch::built);
+  }
+
+  /** The classes that the program was seen to start, or else what its files show today. */
+  private Optional<BuiltFile> built() {
+    return launch
+        .flatMap(Launch::built)
+        .filter(seen -> !seen.classes().isEmpty())
+        .or(() -> executable().flatMap(BuiltFile::of));
   }
 
   /** A build that makes the file anew makes one that is not executable again. */
@@ -76,7 +109,13 @@ public record FixedSource(Subject subject, Optional<BuildCommand> build) impleme
 
   @Override
   public Optional<String> remark() {
-    Optional<String> old = executable().flatMap(BuiltFile::remark);
+    Optional<String> old =
+        executable()
+            .flatMap(
+                file ->
+                    launch
+                        .map(known -> known.remark(file))
+                        .orElseGet(() -> BuiltFile.remark(file)));
     Optional<String> how =
         executable()
             .filter(file -> build.isEmpty())
@@ -104,7 +143,10 @@ public record FixedSource(Subject subject, Optional<BuildCommand> build) impleme
   /** What a build writes is watched only if somebody else builds. */
   @Override
   public List<Path> watched() throws IOException {
-    Optional<BuiltFile> built = executable().flatMap(BuiltFile::of);
+    if (launch.isEmpty() && build.isEmpty()) {
+      launch(); // files that were added later would count as a save
+    }
+    Optional<BuiltFile> built = built();
     List<Path> written =
         built.filter(file -> build.isEmpty()).map(BuiltFile::files).orElse(List.of());
     return executable().filter(written::contains).isPresent()
@@ -114,7 +156,7 @@ public record FixedSource(Subject subject, Optional<BuildCommand> build) impleme
 
   @Override
   public List<Path> sources() throws IOException {
-    return sources(executable().flatMap(BuiltFile::of));
+    return sources(built());
   }
 
   /** The program's project, and the script that starts what is built, if there is one. */
@@ -124,7 +166,7 @@ public record FixedSource(Subject subject, Optional<BuildCommand> build) impleme
     }
     Path own = executable().get();
     Path program = built.map(BuiltFile::file).orElse(own);
-    List<Path> files = new ProgramSources(program).files();
+    List<Path> files = built.map(BuiltFile::project).orElse(new ProgramSources(own)).files();
     boolean isWritten = Files.exists(own) && (built.isEmpty() || !own.equals(program));
     return isWritten && !files.contains(own)
         ? Stream.concat(Stream.of(own), files.stream()).toList()

@@ -16,7 +16,12 @@ import java.util.stream.Collectors;
 final class SaveWatch {
   private static final int NAMED = 5;
 
+  /** To list the files walks directories, so most looks use the last list. */
+  private static final int LOOKS_PER_LIST = 20;
+
   private final FileList files;
+  private List<Path> listed;
+  private int looks;
   private Map<Path, List<Long>> seen;
 
   /** The files to look at, some of which may be new. */
@@ -27,14 +32,20 @@ final class SaveWatch {
 
   SaveWatch(FileList files) throws IOException {
     this.files = files;
+    listed = files.list();
     seen = look();
   }
 
   /**
    * Whether a file was saved, added, deleted or made executable since the last call, or since the
-   * beginning.
+   * beginning. A file that was only added is noticed within {@link #LOOKS_PER_LIST} calls.
    */
   boolean saved() throws IOException {
+    if (++looks < LOOKS_PER_LIST && look().equals(seen)) {
+      return false;
+    }
+    looks = 0;
+    listed = files.list();
     Map<Path, List<Long>> now = look();
     boolean changed = !now.equals(seen);
     seen = now;
@@ -73,9 +84,9 @@ final class SaveWatch {
     return other.startsWith(one) ? one : common(one.getParent(), other);
   }
 
-  private Map<Path, List<Long>> look() throws IOException {
+  private Map<Path, List<Long>> look() {
     Map<Path, List<Long>> found = new LinkedHashMap<>();
-    for (Path file : files.list()) {
+    for (Path file : listed) {
       try {
         long saved = Files.getLastModifiedTime(file).toMillis();
         found.put(file, List.of(saved, Files.size(file), Files.isExecutable(file) ? 1L : 0L));

@@ -9,11 +9,13 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 
 /**
  * A command that builds a program, as a shell runs it. Immutable.
@@ -42,10 +44,12 @@ public record BuildCommand(String line, Path directory) {
    * interrupted.
    *
    * @param program the file that is tested
+   * @param started finds what the program starts, after the build
    * @return why it can't be tested; empty if it is up to date, as far as can be said
    */
-  public Optional<Failure> run(Path program) throws IOException {
-    Optional<FileTime> before = BuiltFile.of(program).map(BuiltFile::time);
+  public Optional<Failure> run(Path program, Supplier<Optional<BuiltFile>> started)
+      throws IOException {
+    FileTime begin = FileTime.from(Instant.now());
     Process process =
         new ProcessBuilder("/bin/sh", "-c", line)
             .directory(directory.toFile())
@@ -59,7 +63,7 @@ public record BuildCommand(String line, Path directory) {
       int status = process.waitFor();
       String printed = output.get();
       return status == 0
-          ? leftOld(program, before, new BuildLog(printed))
+          ? leftOld(program, started.get(), begin, new BuildLog(printed))
           : Optional.of(new Failure(false, failure(status, printed)));
     } catch (ExecutionException e) {
       throw new IOException("the output of the build can't be read: " + line, e.getCause());
@@ -72,11 +76,10 @@ public record BuildCommand(String line, Path directory) {
   }
 
   /** Whether the command built something else: it would be an old program that is tested. */
-  private Optional<Failure> leftOld(Path program, Optional<FileTime> before, BuildLog log)
-      throws IOException {
-    Optional<BuiltFile> built = BuiltFile.of(program);
+  private Optional<Failure> leftOld(
+      Path program, Optional<BuiltFile> built, FileTime begin, BuildLog log) throws IOException {
     if (built.isEmpty()
-        || !built.map(BuiltFile::time).equals(before)
+        || built.get().time().compareTo(begin) >= 0
         || log.saysUpToDate(built.get().file())) {
       return Optional.empty();
     }

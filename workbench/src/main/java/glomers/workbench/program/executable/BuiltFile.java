@@ -15,18 +15,28 @@ import java.util.stream.Stream;
 /**
  * What a build made of a program's source: the program itself, or the file that its script starts.
  * Immutable.
+ *
+ * @param classes the jars and class files that a JVM was seen to use; empty if none was seen
+ * @param project has the source
  */
-public record BuiltFile(Path file) {
+public record BuiltFile(Path file, List<Path> classes, ProgramSources project) {
   private static final String ARCHIVE = "PK\003\004";
   private static final int MOST_FILES = 500;
 
-  /** Empty if people wrote the program, and nothing builds it. */
+  public BuiltFile {
+    classes = List.copyOf(classes);
+  }
+
+  /**
+   * As far as the files show, without a start of the program. Empty if people wrote the program,
+   * and nothing builds it.
+   */
   public static Optional<BuiltFile> of(Path program) {
     return Stream.concat(
             Stream.of(program.toAbsolutePath().normalize()), ShellScript.files(program).stream())
         .filter(BuiltFile::isBuilt)
         .findFirst()
-        .map(BuiltFile::new);
+        .map(file -> new BuiltFile(file, List.of(), new ProgramSources(file)));
   }
 
   private static boolean isBuilt(Path file) {
@@ -42,7 +52,7 @@ public record BuiltFile(Path file) {
   /** The files that the build writes; a compiler of JavaScript writes one for each source file. */
   public List<Path> files() {
     if (!JavaScript.is(file)) {
-      return List.of(file);
+      return classes.isEmpty() ? List.of(file) : classes;
     }
     try (Stream<Path> all = Files.list(file.getParent())) {
       return all.filter(JavaScript::is).sorted().limit(MOST_FILES).toList();
@@ -68,10 +78,10 @@ public record BuiltFile(Path file) {
   private List<Path> code() throws IOException {
     List<Language> interpreted =
         Languages.ALL.stream().filter(Language::isOnlyInterpreted).toList();
-    return new ProgramSources(file)
-        .code().stream()
-            .filter(source -> interpreted.stream().noneMatch(one -> one.isSource(source)))
-            .toList();
+    return project.code().stream()
+        .filter(source -> classes.isEmpty() || LoadedClasses.isSource(source))
+        .filter(source -> interpreted.stream().noneMatch(one -> one.isSource(source)))
+        .toList();
   }
 
   /**
@@ -80,17 +90,23 @@ public record BuiltFile(Path file) {
    */
   public static Optional<String> remark(Path program) {
     try {
-      Optional<BuiltFile> built = of(program.toRealPath());
-      Optional<Path> newer = built.isPresent() ? built.get().newerSource() : Optional.empty();
-      return newer.map(
-          source -> built.get().isOlderThan(source) + ": if it is made from that, build it again");
+      return of(program.toRealPath()).flatMap(built -> built.remark());
+    } catch (IOException e) {
+      return Optional.empty(); // then nothing is known
+    }
+  }
+
+  Optional<String> remark() {
+    try {
+      return newerSource()
+          .map(source -> isOlderThan(source) + ": if it is made from that, build it again");
     } catch (IOException e) {
       return Optional.empty(); // then nothing is known
     }
   }
 
   String isOlderThan(Path source) {
-    Path directory = new ProgramSources(file).directory();
+    Path directory = project.directory();
     return "%s is older than %s".formatted(file.getFileName(), directory.relativize(source));
   }
 

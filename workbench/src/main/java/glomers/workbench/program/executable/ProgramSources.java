@@ -2,14 +2,15 @@ package glomers.workbench.program.executable;
 
 import glomers.workbench.program.language.Languages;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
  */
 public record ProgramSources(Path program) {
   private static final int MOST_FILES = 500;
+
+  /** How many entries of directories are looked at: a script may be in a home directory. */
+  static final int MOST_ENTRIES = 3000;
 
   /** Such as {@code target/release/node}. */
   private static final int MOST_LEVELS = 3;
@@ -64,19 +68,25 @@ public record ProgramSources(Path program) {
   /** The usual names of the file with which a program begins. */
   private static final String USUAL = "main|index|__main__";
 
-  /** The directory of the program's project: the nearest that says how to build it, or its own. */
+  /**
+   * The directory of the program's project: the nearest that says how to build it, or its own. It
+   * may be far above if the program is among the results of its build.
+   */
   public Path directory() {
     Path own = program.toAbsolutePath().normalize().getParent();
-    return Stream.iterate(own, above -> above != null, Path::getParent)
-        .limit(MOST_LEVELS)
+    List<Path> above = Stream.iterate(own, one -> one != null, Path::getParent).toList();
+    return Stream.concat(
+            above.stream().limit(MOST_LEVELS),
+            above.stream()
+                .filter(one -> one.endsWith("build") || one.endsWith("target"))
+                .map(Path::getParent))
         .filter(directory -> isProject(directory))
         .findFirst()
         .orElse(own);
   }
 
   private static boolean isProject(Path directory) {
-    String[] names = directory.toFile().list();
-    return names != null && Stream.of(names).map(Path::of).anyMatch(ProgramSources::isManifest);
+    return entries(directory, MOST_ENTRIES).stream().anyMatch(ProgramSources::isManifest);
   }
 
   static FileTime modified(Path file) {
@@ -90,37 +100,42 @@ public record ProgramSources(Path program) {
   /** The files that people edit, the outermost first, and not what a build writes. */
   public List<Path> files() throws IOException {
     Path top = directory();
-    List<Path> files = new ArrayList<>();
-    Files.walkFileTree(
-        top,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-            String name = String.valueOf(directory.getFileName());
-            return !directory.equals(top) && (name.startsWith(".") || OTHERS.contains(name))
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (isSource(file) && !JavaScript.isGenerated(file)) {
-              files.add(file);
-            }
-            return files.size() < MOST_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException e) {
-            return FileVisitResult.CONTINUE; // deleted meanwhile, or not ours to read
-          }
-        });
+    List<Path> files = walk(top);
     Path own = program.toAbsolutePath().normalize().getParent();
     boolean isOutput = !own.equals(top) && JavaScript.isOutput(own, files);
     return files.stream()
         .filter(file -> !(isOutput && file.startsWith(own)))
         .sorted(Comparator.comparingInt(Path::getNameCount).thenComparing(file -> file))
         .toList();
+  }
+
+  /** Goes level by level, so that the limits leave out the files that are furthest away. */
+  private static List<Path> walk(Path top) {
+    List<Path> files = new ArrayList<>();
+    Deque<Path> directories = new ArrayDeque<>(List.of(top));
+    int left = MOST_ENTRIES;
+    while (!directories.isEmpty() && left > 0 && files.size() < MOST_FILES) {
+      for (Path entry : entries(directories.remove(), left)) {
+        left--;
+        String name = entry.getFileName().toString();
+        if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+          if (!name.startsWith(".") && !OTHERS.contains(name)) {
+            directories.add(entry);
+          }
+        } else if (files.size() < MOST_FILES && isSource(entry) && !JavaScript.isGenerated(entry)) {
+          files.add(entry);
+        }
+      }
+    }
+    return files;
+  }
+
+  private static List<Path> entries(Path directory, int most) {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.limit(most).sorted().toList();
+    } catch (IOException | UncheckedIOException e) {
+      return List.of(); // deleted meanwhile, or not ours to read
+    }
   }
 
   /** The source files without the tests. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -43,11 +44,19 @@ final class ShellScript {
     return EXEC.matcher(text(program)).find();
   }
 
+  /** Whether a program is a shell script. */
+  static boolean is(Path program) {
+    return SHELL.matcher(TextFile.firstLine(program)).matches();
+  }
+
+  static boolean mentionsJava(Path program) {
+    return text(program).toLowerCase(Locale.ROOT).contains("java");
+  }
+
   /** The text of a script without its comments; empty if it is no script. */
   private static String text(Path program) {
     try {
-      return SHELL.matcher(TextFile.firstLine(program)).matches()
-              && Files.size(program) <= MOST_BYTES
+      return is(program) && Files.size(program) <= MOST_BYTES
           ? COMMENT.matcher(TextFile.read(program)).replaceAll("")
           : "";
     } catch (IOException e) {

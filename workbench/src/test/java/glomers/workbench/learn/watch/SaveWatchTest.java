@@ -9,7 +9,9 @@ import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +39,25 @@ class SaveWatchTest {
     assertThat(watch.saved()).isFalse();
     assertThat(main.toFile().setExecutable(true)).isTrue();
     assertThat(watch.saved()).isTrue();
+  }
+
+  @Test
+  void directories_are_listed_seldom_and_a_new_file_is_still_noticed() throws Exception {
+    List<Path> files = new ArrayList<>(List.of(Files.writeString(directory.resolve("a.py"), "")));
+    AtomicInteger lists = new AtomicInteger();
+    SaveWatch watch =
+        new SaveWatch(
+            () -> {
+              lists.incrementAndGet();
+              return List.copyOf(files);
+            });
+    files.add(Files.writeString(directory.resolve("b.py"), ""));
+    int saves = 0;
+    for (int look = 0; look < 40; look++) {
+      saves += watch.saved() ? 1 : 0;
+    }
+    assertThat(saves).isOne();
+    assertThat(lists).hasValue(3);
   }
 
   private String words(Path program) throws Exception {

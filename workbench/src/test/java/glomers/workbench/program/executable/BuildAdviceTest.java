@@ -111,7 +111,10 @@ class BuildAdviceTest {
     for (Optional<String> line : Stream.of(advice.build(), advice.races()).toList()) {
       if (line.isPresent()) {
         ProjectFiles.saved(program, 1);
-        assertThat(new BuildCommand(line.get(), directory).run(program)).as(line.get()).isEmpty();
+        assertThat(
+                new BuildCommand(line.get(), directory).run(program, () -> BuiltFile.of(program)))
+            .as(line.get())
+            .isEmpty();
         assertThat(Files.getLastModifiedTime(program).toMillis())
             .as(line.get())
             .isGreaterThan(1000);

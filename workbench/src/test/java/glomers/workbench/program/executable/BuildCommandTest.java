@@ -28,7 +28,8 @@ class BuildCommandTest {
               Thread.currentThread().interrupt();
               try {
                 BuildCommand build = new BuildCommand("exec sleep 60", directory);
-                results.add(build.run(directory.resolve("node")).orElseThrow().lines());
+                results.add(
+                    build.run(directory.resolve("node"), Optional::empty).orElseThrow().lines());
                 results.add(Thread.currentThread().isInterrupted());
               } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -116,7 +117,7 @@ class BuildCommandTest {
   }
 
   private Optional<BuildCommand.Failure> run(String line, Path program) throws IOException {
-    return new BuildCommand(line, directory).run(program);
+    return new BuildCommand(line, directory).run(program, () -> BuiltFile.of(program));
   }
 
   /** Some threads, and what ended them: in the workbench, that ends the process. */

@@ -3,6 +3,7 @@ package glomers.workbench.program.executable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +115,16 @@ class ProgramSourcesTest {
   void other_files_are_not_watched(String name) throws Exception {
     project.file(name, 1, "");
     assertThat(new ProgramSources(program).files()).isEmpty();
+  }
+
+  @Test
+  void in_a_large_tree_only_the_nearest_files_are_found() throws Exception {
+    Path far = project.file("a/photos/more/far.py", 1, "");
+    for (int i = 0; i < ProgramSources.MOST_ENTRIES; i++) {
+      Files.createFile(far.getParent().resolveSibling(i + ".jpg"));
+    }
+    Path near = project.file("z/near.py", 1, "");
+    assertThat(new ProgramSources(program).files()).containsExactly(near);
   }
 
   @Test

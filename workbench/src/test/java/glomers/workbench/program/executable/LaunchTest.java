@@ -1,0 +1,96 @@
+package glomers.workbench.program.executable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Old classes are found behind any launcher. */
+class LaunchTest {
+  private static final String JAVA =
+      "'"
+          + Path.of(System.getProperty("java.home"), "bin/java")
+          + "' -Xlog:disable -XX:TieredStopAtLevel=1";
+
+  @TempDir private static Path shared;
+  private static ProjectFiles project;
+
+  @BeforeAll
+  static void buildAndEdit() throws Exception {
+    project = new ProjectFiles(shared.resolve("my node"));
+    project.file("build.gradle", 1, "");
+    Path source =
+        project.file(
+            "src/main/java/a/Main.java",
+            3,
+            "package a; class Main { public static void main(String[] args) {} }");
+    Path classes = project.directory().resolve("build/classes");
+    Path jar = project.file("build/install/node/lib/node.jar", 2, "");
+    Files.delete(jar);
+    run("javac", "-proc:none", "-d", classes.toString(), source.toString());
+    run("jar", "cfe", jar.toString(), "a.Main", "-C", classes.toString(), ".");
+    ProjectFiles.saved(classes.resolve("a/Main.class"), 2);
+    ProjectFiles.saved(jar, 2);
+    Files.copy(jar, jar.resolveSibling("new.jar"));
+  }
+
+  private static void run(String tool, String... args) {
+    assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, args))
+        .isZero();
+  }
+
+  @Test
+  void a_build_of_other_classes_than_the_script_starts_is_refused() throws Exception {
+    Path script = script("run", "cd \"${0%/*}\" && exec JAVA -cp build/classes a.Main");
+    BuildCommand build = new BuildCommand("true", project.directory());
+    assertThat(build.run(script, () -> Launch.of(script, List.of()).built()).orElseThrow().lines())
+        .first()
+        .asString()
+        .startsWith("Main.class is older than src/main/java/a/Main.java, and this command did not");
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          absolute                    | JAVA -jar "HOME/build/install/node/lib/node.jar"          | node.jar is older
+          ../elsewhere/run            | JAVA -jar "HOME/build/install/node/lib/node.jar"          | node.jar is older
+          build/install/node/bin/node | top=${0%/*}/..; exec JAVA -cp "$top/lib/node.jar" a.Main | node.jar is older
+          fresh                       | JAVA -jar "HOME/build/install/node/lib/new.jar"           |
+          source                      | cd "HOME"/src/*/*/a && JAVA Main.java                     |
+          """)
+  void what_the_jvm_loads_is_compared_with_its_source(String name, String line, String remark)
+      throws Exception {
+    assertThat(remark(script(name, line)).map(text -> text.replaceFirst(" than src/main.*", "")))
+        .isEqualTo(Optional.ofNullable(remark));
+  }
+
+  @Test
+  void if_no_jvm_tells_the_doubt_is_said() throws Exception {
+    assertThat(remark(script("in-container", "true")))
+        .contains(
+            "learn can't tell what in-container starts, so this verdict may be about an old build.");
+    project.file("node.py", 1, "");
+    assertThat(remark(script("python", "true \"${0%/*}/node.py\""))).isEmpty();
+  }
+
+  private static Optional<String> remark(Path script) {
+    return Launch.of(script, List.of()).remark(script);
+  }
+
+  private static Path script(String name, String line) throws Exception {
+    String filled = line.replace("HOME", project.directory().toString()).replace("JAVA", JAVA);
+    return project.file(name, 1, "#!/bin/sh\n" + filled + "\n").normalize();
+  }
+}
