@@ -23,6 +23,7 @@ public final class ProgramFrames {
           "glomers.workbench.program.",
           "glomers.workbench.races.",
           "glomers.workbench.run.",
+          "glomers.workbench.trace.",
           "glomers.workbench.explore.");
 
   /** Stands in the names of methods that a rewritten program has in addition to its own. */

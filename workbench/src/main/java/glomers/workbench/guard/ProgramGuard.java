@@ -72,6 +72,20 @@ public final class ProgramGuard {
   private boolean hasPrinted;
   private UncheckedIOException unwritable; // null unless the workbench can't write its files
 
+  private final Orders orders;
+
+  /** A guard for code that runs without a scenario. */
+  public ProgramGuard() {
+    this(0);
+  }
+
+  /**
+   * @param seed decides the {@link Orders} of the program's sets and maps
+   */
+  public ProgramGuard(long seed) {
+    orders = new Orders(seed);
+  }
+
   /** A node whose program is guarded. */
   public interface Watched {
     /** Its name. */
@@ -311,6 +325,15 @@ public final class ProgramGuard {
   static Optional<ProgramGuard> running() {
     ProgramGuard guard = CURRENT.get();
     return guard != null && guard.calls % 2 == 1 ? Optional.of(guard) : Optional.empty();
+  }
+
+  Orders orders() {
+    return orders;
+  }
+
+  /** The node whose code runs. Called on the simulation's thread. */
+  String nodeId() {
+    return node.id();
   }
 
   /** Code of the program prints. Called on the simulation's thread. */

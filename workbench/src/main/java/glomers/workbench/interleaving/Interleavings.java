@@ -42,7 +42,7 @@ public final class Interleavings {
   public static Interleavings of(Compiled program, List<String> args) throws ProgramException {
     SourceLines source = new SourceLines(program.project().read());
     Rewriter rewriter = new Rewriter(program.classes(), source);
-    Compiled copy = new Compiled(program.project(), rewriter.classes(), program.notSimulated());
+    Compiled copy = program.with(rewriter.classes());
     return new Interleavings(LoadedProgram.load(copy), rewriter, source, args);
   }
 

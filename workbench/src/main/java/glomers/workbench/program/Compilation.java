@@ -30,13 +30,26 @@ public sealed interface Compilation {
    * @param classes the class files by the binary names of the classes
    * @param notSimulated what the program does that a simulation does not offer, such as threads;
    *     empty if it can be simulated
+   * @param sources the files, as they were compiled
+   * @param warnings a few sentences for each line that may keep a seed from repeating a run
    */
   record Compiled(
-      JavaProject project, SortedMap<String, byte[]> classes, List<SourceProblem> notSimulated)
+      JavaProject project,
+      SortedMap<String, byte[]> classes,
+      List<SourceProblem> notSimulated,
+      List<SourceFile> sources,
+      List<String> warnings)
       implements Compilation {
     public Compiled {
       classes = new TreeMap<>(classes);
       notSimulated = List.copyOf(notSimulated);
+      sources = List.copyOf(sources);
+      warnings = List.copyOf(warnings);
+    }
+
+    /** The same program with rewritten classes. */
+    public Compiled with(SortedMap<String, byte[]> rewritten) {
+      return new Compiled(project, rewritten, notSimulated, sources, warnings);
     }
 
     /**

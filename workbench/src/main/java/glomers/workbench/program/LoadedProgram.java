@@ -2,6 +2,9 @@ package glomers.workbench.program;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.guard.EndableLoops;
+import glomers.workbench.guard.LoggingLines;
+import glomers.workbench.guard.Orders;
+import glomers.workbench.guard.SeededOrders;
 import glomers.workbench.guard.StandardStreams;
 import glomers.workbench.program.Compilation.Compiled;
 import java.lang.reflect.Constructor;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -29,12 +33,15 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
     ISOLATED
   }
 
+  private final Compiled compiled;
   private final SortedMap<String, byte[]> classes;
   private final String className;
   private final Constructor<?> constructor;
   private ClassSharing sharing = ClassSharing.UNKNOWN; // guarded by this
 
-  private LoadedProgram(SortedMap<String, byte[]> classes, Constructor<?> constructor) {
+  private LoadedProgram(
+      Compiled compiled, SortedMap<String, byte[]> classes, Constructor<?> constructor) {
+    this.compiled = compiled;
     this.classes = classes;
     this.constructor = constructor;
     className = constructor.getDeclaringClass().getName();
@@ -49,7 +56,8 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
   public static LoadedProgram load(Compiled compiled) throws ProgramException {
     StandardStreams.guard();
     SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
-    classes.replaceAll((name, classFile) -> EndableLoops.in(classFile));
+    classes.replaceAll((name, classFile) -> EndableLoops.in(SeededOrders.in(classFile)));
+    classes.values().forEach(LoggingLines::guardFor);
     ProgramClassLoader loader = new ProgramClassLoader(classes);
     List<Class<?>> programs = new ArrayList<>();
     for (String name : classes.keySet()) {
@@ -67,7 +75,12 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
                   + " implement NodeProgram, and only one can be the program: "
                   + String.join(", ", programs.stream().map(Class::getName).toList()));
     }
-    return new LoadedProgram(classes, constructor(programs.get(0)));
+    return new LoadedProgram(compiled, classes, constructor(programs.get(0)));
+  }
+
+  /** What it was loaded from. */
+  public Compiled compiled() {
+    return compiled;
   }
 
   /** The class that implements {@link NodeProgram}. */
@@ -111,14 +124,20 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
 
   private synchronized boolean isIsolated() throws ReflectiveOperationException {
     if (sharing == ClassSharing.UNKNOWN) {
-      boolean mutable = false;
-      for (String name : classes.keySet()) {
-        Class<?> type = Class.forName(name, true, constructor.getDeclaringClass().getClassLoader());
-        mutable = mutable || StaticState.isMutable(type);
-      }
-      sharing = mutable ? ClassSharing.ISOLATED : ClassSharing.SHARED;
+      sharing = Orders.withoutSeed(this::initialize);
     }
     return sharing == ClassSharing.ISOLATED;
+  }
+
+  private ClassSharing initialize(Predicate<Object> isImmutable)
+      throws ReflectiveOperationException {
+    StaticState state = new StaticState(isImmutable);
+    boolean mutable = false;
+    for (String name : classes.keySet()) {
+      Class<?> type = Class.forName(name, true, constructor.getDeclaringClass().getClassLoader());
+      mutable = mutable || state.isMutable(type);
+    }
+    return mutable ? ClassSharing.ISOLATED : ClassSharing.SHARED;
   }
 
   private static Class<?> find(ClassLoader loader, String name) throws ProgramException {

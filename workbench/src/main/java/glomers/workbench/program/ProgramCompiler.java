@@ -142,6 +142,7 @@ public final class ProgramCompiler {
     JavacTask task =
         (JavacTask) javac.getTask(new StringWriter(), outputs, diagnostics, options, null, inputs);
     List<SourceProblem> notSimulated = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     try {
       List<CompilationUnitTree> units = new ArrayList<>();
       task.parse().forEach(units::add);
@@ -152,6 +153,7 @@ public final class ProgramCompiler {
         for (CompilationUnitTree unit : units) {
           SourceFile source = bySource.get(unit.getSourceFile().toUri());
           notSimulated.addAll(SimulationRules.check(unit, source, Trees.instance(task), task));
+          warnings.addAll(UnseededOrders.check(unit, source, task));
         }
         task.generate();
       }
@@ -160,7 +162,7 @@ public final class ProgramCompiler {
     }
     List<SourceProblem> errors = errors(diagnostics, bySource);
     return errors.isEmpty()
-        ? new Compilation.Compiled(project, outputs.classes(), notSimulated)
+        ? new Compilation.Compiled(project, outputs.classes(), notSimulated, sources, warnings)
         : new Compilation.Failed(errors);
   }
 

@@ -1,5 +1,6 @@
 package glomers.workbench.program;
 
+import glomers.workbench.guard.Orders;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -8,6 +9,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,15 +31,23 @@ final class StaticState {
           Instant.class,
           Pattern.class,
           Class.class,
-          Object.class); // a lock
+          Logger.class, // the JVM has one for each name anyway
+          Orders.Identity.class); // a lock
 
-  private StaticState() {}
+  private final Predicate<Object> isImmutableCollection;
+
+  /**
+   * @param isImmutableCollection knows those that replace the JDK's
+   */
+  StaticState(Predicate<Object> isImmutableCollection) {
+    this.isImmutableCollection = isImmutableCollection;
+  }
 
   /**
    * Whether a class has such a field. If it can't be told of a value whether it is immutable, it is
    * taken for mutable. Initializes the class.
    */
-  static boolean isMutable(Class<?> type) throws IllegalAccessException {
+  boolean isMutable(Class<?> type) throws IllegalAccessException {
     for (Field field : type.getDeclaredFields()) {
       if (Modifier.isStatic(field.getModifiers()) && !isConstant(type, field)) {
         return true;
@@ -45,7 +56,7 @@ final class StaticState {
     return false;
   }
 
-  private static boolean isConstant(Class<?> type, Field field) throws IllegalAccessException {
+  private boolean isConstant(Class<?> type, Field field) throws IllegalAccessException {
     if (!Modifier.isFinal(field.getModifiers())) {
       return false;
     }
@@ -56,16 +67,17 @@ final class StaticState {
     return isImmutable(field.get(null));
   }
 
-  private static boolean isImmutable(Object value) {
+  private boolean isImmutable(Object value) {
     if (value == null || value instanceof Enum<?> constant && hasFinalFields(constant)) {
       return true;
     }
-    if (value.getClass().getName().startsWith("java.util.ImmutableCollections$")) {
+    if (isImmutableCollection.test(value)
+        || value.getClass().getName().startsWith("java.util.ImmutableCollections$")) {
       Collection<?> elements =
           value instanceof Map<?, ?> map
               ? Stream.concat(map.keySet().stream(), map.values().stream()).toList()
               : (Collection<?>) value;
-      return elements.stream().allMatch(StaticState::isImmutable);
+      return elements.stream().allMatch(this::isImmutable);
     }
     return IMMUTABLE.contains(value.getClass());
   }

@@ -143,6 +143,18 @@ public record SystemUnderTest(String name, String label, Origin origin, List<Str
         : Optional.empty();
   }
 
+  /** Its source and classes, if the workbench compiled it. */
+  public Optional<Compilation.Compiled> compiled() {
+    return inProcess()
+        .filter(LoadedProgram.class::isInstance)
+        .map(program -> ((LoadedProgram) program).compiled());
+  }
+
+  /** What may keep a seed from repeating a simulation of it. */
+  public List<String> warnings() {
+    return compiled().map(Compilation.Compiled::warnings).orElse(List.of());
+  }
+
   /** The names of all node programs on the class path, sorted. */
   public static List<String> namesOnClassPath() {
     return services().map(one -> one.get().name()).sorted().toList();

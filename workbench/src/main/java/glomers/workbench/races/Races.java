@@ -34,9 +34,7 @@ public final class Races {
   private static Report findIn(Compiled program, List<String> args) throws ProgramException {
     SourceLines source = new SourceLines(program.project().read());
     Rewriter rewriter = new Rewriter(program.classes(), source);
-    LoadedProgram copy =
-        LoadedProgram.load(
-            new Compiled(program.project(), rewriter.classes(), program.notSimulated()));
+    LoadedProgram copy = LoadedProgram.load(program.with(rewriter.classes()));
     ProgramGuard guard = new ProgramGuard();
     Recorder recorder = new Recorder(rewriter.sites(), guard::progress);
     return guard.run(

@@ -18,6 +18,11 @@ import java.util.function.Supplier;
 /**
  * Runs a scenario in virtual time, with simulated nodes. The same program, scenario and seed always
  * give the same outcome, on every machine. Thread-safe.
+ *
+ * <p>It takes the program's classes as they are. So if a program loops over {@code Set.of}, {@code
+ * Map.of}, or a hash table of objects without {@code hashCode}, its outcome can change with each
+ * JVM. {@code ProjectClimb} and the commands compile the program, and draw these orders from the
+ * seed.
  */
 public final class Simulation {
   private Simulation() {}
@@ -60,7 +65,7 @@ public final class Simulation {
       Journal journal,
       NodeLog log,
       EventLoop loop) {
-    ProgramGuard guard = new ProgramGuard();
+    ProgramGuard guard = new ProgramGuard(scenario.seed());
     SimulatedCluster cluster = new SimulatedCluster(loop, program, args, scenario, log, guard);
     TestRun test = new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, listener, journal);
     return guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.text()));

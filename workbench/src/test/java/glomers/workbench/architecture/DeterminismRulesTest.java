@@ -47,15 +47,17 @@ class DeterminismRulesTest {
           "run..",
           "explain",
           "shrink",
-          "explore");
+          "explore",
+          "trace");
 
-  /** The classes there that need a clock or threads. */
+  /** The classes there that need what the rules forbid. */
   private static final List<String> EXCEPTIONS =
       List.of(
           "loop.EventLoop", // has a real clock, too
           "guard.ProgramGuard", // these three end a program's endless loop from another thread
           "guard.StallDetector",
           "guard.Overrun",
+          "guard.Orders", // stands in for the JDK's maps and identity hashes
           "program.ProgramCompiler", // compiles on a thread, before a simulation begins
           "run.Sweep"); // runs seeds side by side
 

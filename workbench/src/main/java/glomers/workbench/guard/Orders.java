@@ -1,0 +1,219 @@
+package glomers.workbench.guard;
+
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+
+/**
+ * Draws from a simulation's seed what a JVM draws by itself: the order of immutable sets and maps,
+ * and identity hashes. A {@linkplain SeededOrders rewritten} program calls the static methods
+ * instead of the JDK's. As with processes, each node has its own order. An instance is confined to
+ * the simulation's thread.
+ */
+public final class Orders {
+  private static final long GOLDEN = 0x9e3779b97f4a7c15L;
+
+  /** Those of the static initializers that this thread runs for all simulations; otherwise null. */
+  private static final ThreadLocal<Orders> SHARED = new ThreadLocal<>();
+
+  private final long seed;
+  private final Set<Object> constants = Collections.newSetFromMap(new IdentityHashMap<>());
+  private long hashes;
+
+  Orders(long seed) {
+    this.seed = seed;
+  }
+
+  /** The superclass of a program's classes, and what {@code new Object()} makes. */
+  public static class Identity {
+    private final int hash = nextHash();
+
+    @Override
+    public boolean equals(Object other) {
+      return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+      return hash;
+    }
+  }
+
+  /** Initializes a program's classes. */
+  public interface Initialization<T> {
+    /**
+     * Runs the static initializers.
+     *
+     * @param isImmutable whether an object is an immutable set or map that they made
+     */
+    T run(Predicate<Object> isImmutable) throws ReflectiveOperationException;
+  }
+
+  /**
+   * Makes what all simulations share, so it must not depend on the one that happens to be first.
+   */
+  public static <T> T withoutSeed(Initialization<T> initialization)
+      throws ReflectiveOperationException {
+    Orders shared = new Orders(-1);
+    SHARED.set(shared);
+    try {
+      return initialization.run(shared.constants::contains);
+    } finally {
+      SHARED.remove();
+    }
+  }
+
+  public static int identityHashCode(Object object) {
+    return object instanceof Identity own ? own.hash : System.identityHashCode(object);
+  }
+
+  public static Set<Object> setOf(Object[] elements) {
+    return noted(Collections.unmodifiableSet(new Turned<>(Set.of(elements), List.of(elements))));
+  }
+
+  public static Set<Object> setOf(Object first, Object second) {
+    return setOf(new Object[] {first, second});
+  }
+
+  public static Set<Object> setCopyOf(Collection<?> elements) {
+    return setOf(new LinkedHashSet<>(elements).toArray());
+  }
+
+  public static Map<Object, Object> mapOf(Object[] keysAndValues) {
+    Map.Entry<?, ?>[] entries = new Map.Entry<?, ?>[keysAndValues.length / 2];
+    Arrays.setAll(entries, i -> Map.entry(keysAndValues[2 * i], keysAndValues[2 * i + 1]));
+    return mapOfEntries(entries);
+  }
+
+  public static Map<Object, Object> mapOfEntries(Map.Entry<?, ?>[] entries) {
+    Map<Object, Object> map = Map.ofEntries(entries);
+    List<Map.Entry<Object, Object>> inOrder =
+        Arrays.stream(entries).map(Map.Entry::<Object, Object>copyOf).toList();
+    return noted(Collections.unmodifiableMap(new TurnedMap<>(map, inOrder)));
+  }
+
+  public static Map<Object, Object> mapCopyOf(Map<?, ?> map) {
+    return mapOfEntries(map.entrySet().toArray(new Map.Entry<?, ?>[0]));
+  }
+
+  public static Collector<Object, ?, Set<Object>> toUnmodifiableSet() {
+    return Collectors.collectingAndThen(Collectors.toList(), Orders::setCopyOf);
+  }
+
+  public static Collector<Object, ?, Map<Object, Object>> toUnmodifiableMap(
+      Function<Object, Object> key, Function<Object, Object> value) {
+    return toUnmodifiableMap(
+        key,
+        value,
+        (first, second) -> {
+          throw new IllegalStateException(
+              "Duplicate key (attempted merging values %s and %s)".formatted(first, second));
+        });
+  }
+
+  public static Collector<Object, ?, Map<Object, Object>> toUnmodifiableMap(
+      Function<Object, Object> key, Function<Object, Object> value, BinaryOperator<Object> merge) {
+    return Collectors.collectingAndThen(
+        Collectors.toMap(key, value, merge, LinkedHashMap::new), Orders::mapCopyOf);
+  }
+
+  private static <T> T noted(T collection) {
+    Optional.ofNullable(SHARED.get()).ifPresent(shared -> shared.constants.add(collection));
+    return collection;
+  }
+
+  private static int nextHash() {
+    return Optional.ofNullable(SHARED.get())
+        .or(() -> ProgramGuard.running().map(ProgramGuard::orders))
+        .map(orders -> mixed(orders.seed * GOLDEN + ++orders.hashes))
+        .orElse(0);
+  }
+
+  private static int salt() {
+    return ProgramGuard.running()
+        .filter(guard -> SHARED.get() == null)
+        .map(guard -> mixed(guard.orders().seed * GOLDEN + guard.nodeId().hashCode()))
+        .orElse(0);
+  }
+
+  /** Not negative, like an identity hash. */
+  private static int mixed(long number) {
+    long bits = (number ^ (number >>> 32)) * GOLDEN;
+    return (int) (((bits ^ (bits >>> 29)) * GOLDEN) >>> 33);
+  }
+
+  /**
+   * Like the JDK's sets, it has a salt that decides where an iteration begins, and its direction.
+   */
+  private static final class Turned<E> extends AbstractSet<E> {
+    private final Set<E> set;
+    private final List<E> inOrder;
+
+    Turned(Set<E> set, List<E> inOrder) {
+      this.set = set;
+      this.inOrder = inOrder;
+    }
+
+    @Override
+    public Iterator<E> iterator() {
+      int salt = salt();
+      List<E> turned = new ArrayList<>(inOrder);
+      Collections.rotate(turned, salt / 2);
+      if (salt % 2 == 1) {
+        Collections.reverse(turned);
+      }
+      return turned.iterator();
+    }
+
+    @Override
+    public boolean contains(Object element) {
+      return set.contains(element);
+    }
+
+    @Override
+    public int size() {
+      return inOrder.size();
+    }
+  }
+
+  private static final class TurnedMap<K, V> extends AbstractMap<K, V> {
+    private final Map<K, V> map;
+    private final Set<Entry<K, V>> entries;
+
+    TurnedMap(Map<K, V> map, List<Entry<K, V>> inOrder) {
+      this.map = map;
+      entries = new Turned<>(map.entrySet(), inOrder);
+    }
+
+    @Override
+    public Set<Entry<K, V>> entrySet() {
+      return entries;
+    }
+
+    @Override
+    public boolean containsKey(Object key) {
+      return map.containsKey(key);
+    }
+
+    @Override
+    public V get(Object key) {
+      return map.get(key);
+    }
+  }
+}
