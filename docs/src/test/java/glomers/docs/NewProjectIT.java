@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,12 +43,28 @@ class NewProjectIT {
             "step 2 of " + steps + " to challenge " + challenge + " fails: acknowledges topology",
             "expected  a topology_ok reply to topology within 5 s of virtual time",
             "got       n0 did not answer topology within 5 s",
+            "debug     the test BroadcastNodeTest#replay_the_last_failure",
+            "the smallest failure of the step \"acknowledges topology\" still fails",
+            "Tests run: %d, Failures: 2, Errors: 0, Skipped: %d".formatted(steps + 1, steps - 2),
             "To go on: " + PagesTest.HOME.resolve("glomers") + " learn '" + project + "'")
-        .doesNotContain("[WARN", "COMPILATION ERROR");
+        .doesNotContainPattern("\\[WARN\\S* (?!Tests run)|COMPILATION ERROR");
     Files.writeString(project.resolve(PROGRAM), solution(challenge, part));
+    writeTestsOfReadme(project);
     Run finished = maven("verify", project);
     assertThat(finished.status).as(finished.output).isZero();
-    assertThat(finished.output).contains("Tests run: 1, Failures: 0").doesNotContain("[WARN");
+    assertThat(finished.output)
+        .contains("Tests run: %d, Failures: 0, Errors: 0, Skipped: 1".formatted(steps + 3))
+        .doesNotContainPattern("\\[WARN\\S* (?!Tests run)"); // Maven warns of a skipped test
+  }
+
+  private static void writeTestsOfReadme(Path project) throws Exception {
+    Matcher test =
+        Pattern.compile("```java\n(package [^`]*class (\\w+)[^`]*)```")
+            .matcher(Files.readString(project.resolve("README.md")));
+    while (test.find()) {
+      Files.writeString(
+          project.resolve("src/test/java/broadcast/" + test.group(2) + ".java"), test.group(1));
+    }
   }
 
   @Test

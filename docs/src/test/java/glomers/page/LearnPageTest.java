@@ -96,7 +96,7 @@ class LearnPageTest {
       assertThat(page.texts(".lines dd").get(1)).isEqualTo(came);
       assertThat(page.texts(".facts")).hasSize(1);
       assertThat(page.texts("#page > section > h2"))
-          .containsExactly("Space-time diagram", "Replay");
+          .containsExactly("Space-time diagram", "Inside the program", "Replay");
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -119,9 +119,55 @@ class LearnPageTest {
     climb(solution().replace(TOPOLOGY, "throw new IllegalStateException();"));
     try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
       String thrown = "throw new IllegalStateException();";
-      assertThat(page.texts(".excerpt mark .text")).singleElement().asString().contains(thrown);
-      assertThat(page.count(".excerpt .line")).isEqualTo(5);
+      assertThat(page.texts(".piece > .excerpt mark .text"))
+          .singleElement()
+          .asString()
+          .contains(thrown);
+      assertThat(page.count(".piece > .excerpt .line")).isEqualTo(5);
       assertThat(page.texts(".got dd").get(0)).contains("Mul").doesNotContain(thrown);
+    }
+  }
+
+  @Test
+  void the_trace_of_each_node_stands_beside_the_source_with_the_marked_line() throws Exception {
+    climb(solution().replace("!node.peers().contains(request.src())", "value < 0"));
+    try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
+      assertThat(page.texts("#inside .listing mark .text"))
+          .singleElement()
+          .asString()
+          .contains("value < 0");
+      assertThat(page.count("#inside .events mark")).isEqualTo(1);
+      page.one("#inside .effect button").click();
+      assertThat(page.texts("#inside .chosen .text").get(0)).contains("values.add(value)");
+      page.one("#inside .choice button:last-child").click();
+      assertThat(page.texts("#inside .event strong"))
+          .anyMatch(title -> title.startsWith("n0: "))
+          .anyMatch(title -> title.startsWith("n1: "));
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void the_stderr_of_a_process_stands_beside_the_messages_of_the_same_moment() throws Exception {
+    Path node = directory.resolve("node");
+    Files.writeString(
+        node,
+        """
+        #!/bin/sh
+        read -r init
+        echo '<b>I leave' >&2
+        exit 1
+        """);
+    assertThat(node.toFile().setExecutable(true)).isTrue();
+    CommandRun.of(directory, "test", "3a", "--bin", node.toString());
+    try (Browser page = Browser.open(directory.resolve("store/latest/report.html"))) {
+      assertThat(page.texts("#inside .together > div:first-child div"))
+          .singleElement()
+          .asString()
+          .contains("from c0", "init");
+      assertThat(page.texts("#inside .together > div:last-child div"))
+          .containsExactly("<b>I leave");
+      assertThat(page.complaints()).isEmpty();
     }
   }
 

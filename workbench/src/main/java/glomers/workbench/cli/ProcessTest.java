@@ -93,6 +93,7 @@ record ProcessTest(StoredRun stored, Speed speed) {
       }
       meter.measure(test);
       Outcome outcome = test.run();
+      cluster.tellStderr(journal);
       if (!outcome.completed() && stop.isRequestedWithin(GRACE)) {
         Progress then = test.progress();
         outcome = outcome.asStopped(StopSignal.finding(then.nanos(), then.phase().toString()));

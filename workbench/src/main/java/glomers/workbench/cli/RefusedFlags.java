@@ -50,7 +50,6 @@ final class RefusedFlags {
   private static final Map<String, String> OF_PROCESSES =
       Map.of(
           "--test-count", "is for real processes: --seeds simulates many runs",
-          "--log-stderr", "is for real processes: the store has the logs, in node-logs",
           "--log-net-send", "is for real processes: the store has the messages, in messages.jsonl",
           "--log-net-recv", "is for real processes: the store has the messages, in messages.jsonl");
 

@@ -94,6 +94,7 @@ record SeedSweep(
                   StoredRun.directory(system, store),
                   store,
                   new PictureFlags(),
+                  false,
                   stop)
               .page();
       page.ifPresent(

@@ -4,6 +4,7 @@ import glomers.workbench.explain.Recording;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.page.RunPage.Link;
+import glomers.workbench.page.TraceData;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.FailureNarrative;
@@ -16,6 +17,9 @@ import glomers.workbench.scenario.file.ScenarioFile;
 import glomers.workbench.shrink.Failure;
 import glomers.workbench.shrink.Shrinker;
 import glomers.workbench.shrink.Shrinker.Shrunk;
+import glomers.workbench.text.Lines;
+import glomers.workbench.trace.Trace;
+import glomers.workbench.trace.Tracer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,11 +88,15 @@ final class ShrinkFlag {
     Pictures.write(small, Optional.empty(), title, directory.shrunkPicture());
     FailureNarrative.of(shrunk.get(), small.explanations())
         .forEach(line -> store.say(line.wrapped()));
+    Optional<Trace> trace = Tracer.of(system, small.outcome());
+    trace.ifPresent(inside -> inside.lines(Lines.width()).forEach(store::say));
     if (store.wantsPage()) {
       Map<String, Object> results = Results.of(small.outcome(), small.explanations(), command);
       Path page = directory.shrunkReport();
       List<Link> links = List.of(new Link(name(directory.report()), "The run that was shrunk"));
-      RunPage.write(page, RunPage.data(title, small, results, links));
+      Map<String, Object> data = RunPage.data(title, small, results, links);
+      trace.ifPresent(inside -> data.put("trace", TraceData.of(inside)));
+      RunPage.write(page, data);
       ran.writePage(new Link(name(page), "The smallest scenario found that fails the same way"));
       store.say("report: " + directory.shrunkReport());
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
@@ -64,12 +65,17 @@ final class SimulateCommand implements Callable<Integer> {
   @Mixin private BriefFlag brief;
   @Mixin private ExhaustiveFlags exhaustive;
   @Mixin private RacesFlag races;
+
+  @Option(names = "--log-stderr", description = "Copy what the nodes log to STDERR.")
+  private boolean logStderr;
+
   @ParentCommand private Glomers glomers;
 
   @Override
   public Integer call() throws Exception {
     if (races.wanted(own, flags)) {
       flags.checkChallenge(part);
+      refuseLog("--races");
       Path directory = own.directory();
       OwnProgram.ThreadReport found = OwnProgram.races(directory, glomers.nodeArgs());
       return RacesFlag.print(new JavaProject(directory).name(), found, store);
@@ -82,9 +88,11 @@ final class SimulateCommand implements Callable<Integer> {
     }
     SystemUnderTest system = system(read);
     Supplier<NodeProgram> node = Programs.inProcess(system, flags);
+    system.warnings().forEach(warning -> System.err.println(Lines.wrapped("warning: " + warning)));
     if (exhaustive.wanted(flags)) {
       picture.refuse(flags, "--exhaustive");
       brief.refuse(flags, "--exhaustive");
+      refuseLog("--exhaustive");
       try {
         return exhaustive.run(system, node, flags, store);
       } catch (IOException e) {
@@ -101,6 +109,7 @@ final class SimulateCommand implements Callable<Integer> {
       shrink.refuse(flags, "--seeds");
       picture.refuse(flags, "--seeds");
       brief.refuse(flags, "--seeds");
+      refuseLog("--seeds");
       return new SeedSweep(
               node,
               system,
@@ -122,7 +131,15 @@ final class SimulateCommand implements Callable<Integer> {
       store.say(Lines.wrapped(StoredRun.title(system, scenario)));
       StoredRun ran =
           StoredRun.simulate(
-              system, node, scenario, command, directory, store, picture, glomers.stop());
+              system,
+              node,
+              scenario,
+              command,
+              directory,
+              store,
+              picture,
+              logStderr,
+              glomers.stop());
       brief.show(ran, "", store);
       shrink.apply(
           ran,
@@ -134,6 +151,12 @@ final class SimulateCommand implements Callable<Integer> {
       return VerdictText.exitStatus(ran.recording().outcome().verdict());
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e);
+    }
+  }
+
+  private void refuseLog(String other) {
+    if (logStderr) {
+      throw flags.bad("--log-stderr is for one run, but " + other + " makes many");
     }
   }
 

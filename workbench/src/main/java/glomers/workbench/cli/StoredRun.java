@@ -2,6 +2,7 @@ package glomers.workbench.cli;
 
 import glomers.common.io.LogLevel;
 import glomers.common.node.NodeProgram;
+import glomers.workbench.cluster.CopiedLog;
 import glomers.workbench.cluster.NodeLogFiles;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.Recording;
@@ -47,6 +48,7 @@ record StoredRun(
    *
    * @param store a directory of {@link #directory(SystemUnderTest, StoreFlags)}
    * @param command the command that repeats the run
+   * @param showsLog whether the nodes' logs are copied to STDERR
    * @param stop ends it early
    */
   static StoredRun simulate(
@@ -57,6 +59,7 @@ record StoredRun(
       Store store,
       StoreFlags flags,
       PictureFlags picture,
+      boolean showsLog,
       StopSignal stop)
       throws IOException {
     EventLoop loop = EventLoop.virtual();
@@ -64,12 +67,21 @@ record StoredRun(
     Recording recording;
     try (HistoryWriter history = new HistoryWriter(store.history());
         NodeLogFiles logs = new NodeLogFiles(store.nodeLogs(), LogLevel.isDebug())) {
+      CopiedLog copy = new CopiedLog(logs);
       recording =
           Recording.of(
               store.messages(),
               journal -> {
                 Outcome outcome =
-                    Simulation.run(scenario, node, system.args(), history, journal, logs, loop);
+                    Simulation.run(
+                        scenario,
+                        node,
+                        system.args(),
+                        history,
+                        journal,
+                        showsLog ? copy : logs,
+                        loop);
+                copy.print(System.err);
                 return !outcome.completed() && stop.isRequested()
                     ? outcome.asStopped(StopSignal.finding(loop.now(), "virtual time"))
                     : outcome;

@@ -1,9 +1,14 @@
 package glomers.workbench.cluster;
 
+import glomers.common.node.Environment;
 import glomers.common.protocol.Message;
+import glomers.workbench.message.Packet;
 import java.util.List;
 
-/** Receives the log entries of simulated nodes. Confined to the event-loop thread. */
+/**
+ * Receives the log entries of simulated nodes, and can follow what the nodes do. Confined to the
+ * event-loop thread.
+ */
 @FunctionalInterface
 public interface NodeLog {
   /** A log that discards everything. */
@@ -22,5 +27,25 @@ public interface NodeLog {
   /** Whether it also takes entries of level {@code debug}. */
   default boolean wantsDebug() {
     return false;
+  }
+
+  /** A node is about to start, or to start again. Returns the environment that it gets. */
+  default Environment starts(String node, Environment environment) {
+    return environment;
+  }
+
+  /** Runs the code with which a node handles a message. */
+  default void handles(String node, Packet packet, Runnable code) {
+    code.run();
+  }
+
+  /** A node has crashed. */
+  default void crashed(String node, long now) {
+    add(node, now, "(crashed)");
+  }
+
+  /** A node that crashed is started again. */
+  default void restarted(String node, long now) {
+    add(node, now, "(started again)");
   }
 }

@@ -72,13 +72,13 @@ public final class SimulatedCluster implements Cluster {
   @Override
   public List<String> crash(String node) {
     nodes.get(node).stop();
-    log.add(node, loop.now(), "(crashed)");
+    log.crashed(node, loop.now());
     return List.copyOf(nodes.get(node).outputs().unsynced());
   }
 
   @Override
   public void restart(String node, Consumer<Network.Endpoint> whenStarted) {
-    log.add(node, loop.now(), "(started again)");
+    log.restarted(node, loop.now());
     restarts++;
     SimulatedNode next =
         nodes

@@ -82,7 +82,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
     this.listener = listener;
     this.random = random;
     this.outputs = outputs;
-    runtime = new NodeRuntime(new GuardedEnvironment(this, guard));
+    runtime = new NodeRuntime(new GuardedEnvironment(logFile.starts(id, this), guard));
   }
 
   /** This node when it is started again after a crash. */
@@ -143,7 +143,9 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
     // As in a process, a node has names of its own, which differ from equal ones if compared by ==.
     boolean names = packet.type().equals("init") || packet.type().equals("topology");
     Message message = names ? packet.decoded() : packet.message();
-    runOrQueue(() -> runtime.receive(message), () -> "handling " + packet.text());
+    runOrQueue(
+        () -> logFile.handles(id, packet, () -> runtime.receive(message)),
+        () -> "handling " + packet.text());
     return true;
   }
 

@@ -3,7 +3,9 @@ package glomers.workbench.explain;
 import glomers.workbench.journal.FirstMessages;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
+import glomers.workbench.journal.LoggedRun;
 import glomers.workbench.journal.RetransmissionCounter;
+import glomers.workbench.journal.Tee;
 import glomers.workbench.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,10 +20,13 @@ public final class Recording {
   private final Outcome outcome;
   private final RetransmissionCounter messages;
   private final Path journal;
+  private final LoggedRun logged;
   private Optional<TracedRun> traced; // null until it is asked for
   private List<Explanation> explanations; // likewise
 
-  private Recording(Outcome outcome, RetransmissionCounter messages, Path journal) {
+  private Recording(
+      Outcome outcome, RetransmissionCounter messages, Path journal, LoggedRun logged) {
+    this.logged = logged;
     this.outcome = outcome;
     this.messages = messages;
     this.journal = journal;
@@ -53,13 +58,14 @@ public final class Recording {
       RetransmissionCounter messages =
           new RetransmissionCounter(
               most == Long.MAX_VALUE ? writer : new FirstMessages(writer, most));
-      return new Recording(run.with(messages), messages, journal);
+      LoggedRun logged = new LoggedRun();
+      return new Recording(run.with(Tee.of(messages, logged)), messages, journal, logged);
     }
   }
 
   /** The same run, whose file of messages was moved. */
   public Recording movedTo(Path file) {
-    return new Recording(outcome, messages, file);
+    return new Recording(outcome, messages, file, logged);
   }
 
   public Outcome outcome() {
@@ -69,6 +75,11 @@ public final class Recording {
   /** The counts of the messages. */
   public RetransmissionCounter messages() {
     return messages;
+  }
+
+  /** What its processes wrote to STDERR, if they wrote anything. */
+  public Optional<LoggedRun.Shown> stderr() {
+    return Optional.of(logged).filter(LoggedRun::hasLines).map(LoggedRun::shown);
   }
 
   /** The file of the messages and their fates. */

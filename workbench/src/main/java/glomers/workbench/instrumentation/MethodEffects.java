@@ -13,7 +13,7 @@ import org.objectweb.asm.Type;
  * @param owner the class that has the method, as in class files
  * @param isStatic whether the method is static, so that it has no object of its own
  * @param isSuper whether it is called with {@code super}
- * @param hasResult whether it returns something
+ * @param result the descriptor of what it returns
  * @param changes whether it changes its object, or tells other threads something through it
  * @param orders whether what it tells or learns orders other uses of memory
  * @param forKey what it does with a map that has its first argument as a key already
@@ -27,7 +27,7 @@ public record MethodEffects(
     String name,
     boolean isStatic,
     boolean isSuper,
-    boolean hasResult,
+    String result,
     boolean changes,
     boolean orders,
     ForKey forKey,
@@ -51,7 +51,7 @@ public record MethodEffects(
           "",
           false,
           false,
-          false,
+          "V",
           false,
           true,
           ForKey.SAME,
@@ -113,7 +113,7 @@ public record MethodEffects(
         name,
         isStatic,
         opcode == Opcodes.INVOKESPECIAL,
-        !method.getDesc().endsWith(")V"),
+        Type.getReturnType(method.getDesc()).getDescriptor(),
         changes,
         !ORDERS_NOTHING.matcher(name).matches()
             && !(owner.endsWith("/VarHandle") && name.matches("[gs]et")),
@@ -132,7 +132,7 @@ public record MethodEffects(
         CONSTRUCTOR,
         true,
         false,
-        false,
+        "V",
         false,
         true,
         ForKey.SAME,
@@ -140,6 +140,11 @@ public record MethodEffects(
         false,
         ArgumentEffects.ofCopy(owner),
         false);
+  }
+
+  /** Whether it returns something. */
+  public boolean hasResult() {
+    return !result.equals("V");
   }
 
   /** Whether its result goes through the state later, without the lock of a collection. */

@@ -46,6 +46,13 @@ public interface Journal {
   default void underWay(long id, Packet packet, long sent) {}
 
   /**
+   * A process wrote a line to STDERR. Called after the run.
+   *
+   * @param time when it was read, on the loop's clock, in nanoseconds
+   */
+  default void logged(String node, long time, String line) {}
+
+  /**
    * A message that was delivered or lost. Immutable.
    *
    * @param id the network's number for it; the two copies of a duplicate share it

@@ -25,6 +25,11 @@ public record Tee(List<Journal> journals) implements Journal {
   }
 
   @Override
+  public void logged(String node, long time, String line) {
+    journals.forEach(journal -> journal.logged(node, time, line));
+  }
+
+  @Override
   public void underWay(long id, Packet packet, long sent) {
     journals.forEach(journal -> journal.underWay(id, packet, sent));
   }

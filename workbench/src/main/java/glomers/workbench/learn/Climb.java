@@ -69,6 +69,7 @@ public final class Climb {
   public List<StepReport> run(Subject subject, Listener listener)
       throws IOException, InterruptedException {
     files.clear();
+    files.forgetReplay();
     if (subject.inProcess().isPresent()) {
       return run(subject, step -> simulate(step, subject), listener);
     }
@@ -99,6 +100,7 @@ public final class Climb {
               : report(step, subject, trial)
                   .withoutRemarks(finding -> !remarked.add(finding.what()));
       reports.add(report);
+      files.keepReplay(report, subject.program().args());
       listener.ended(report);
       if (report.stops()) {
         break;

@@ -7,6 +7,7 @@ import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Line;
+import glomers.workbench.text.Lines;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,16 +22,24 @@ public final class LadderText {
   private static final int BAR_WIDTH = 30;
   private static final int SENTENCE_WIDTH = 52;
   private static final int MOST_LATER = 3;
-  private static final String INDENT = " ".repeat(10);
   private static final String LABEL = "%-9s "; // as wide as the longest
 
   private final Ladder ladder;
   private final Ansi ansi;
+  private final String indent;
 
   /**
    * @param ansi whether the text is coloured
    */
   public LadderText(Ladder ladder, Ansi ansi) {
+    this(ladder, ansi, 10);
+  }
+
+  /**
+   * @param indent the columns before an explanation
+   */
+  LadderText(Ladder ladder, Ansi ansi, int indent) {
+    this.indent = " ".repeat(indent);
     this.ladder = ladder;
     this.ansi = ansi;
   }
@@ -85,7 +94,7 @@ public final class LadderText {
     List<String> lines = new ArrayList<>(List.of(""));
     add(lines, Line.of(step.guide().taskFor(file)));
     lines.add("");
-    file.ifPresent(path -> lines.add(INDENT + LABEL.formatted("edit") + path));
+    file.ifPresent(path -> lines.add(indent + LABEL.formatted("edit") + path));
     return lines;
   }
 
@@ -123,7 +132,7 @@ public final class LadderText {
     return lines;
   }
 
-  private static void failure(List<String> lines, Step step, StepFailure failure) {
+  private void failure(List<String> lines, Step step, StepFailure failure) {
     named(lines, "expected", failure.expected());
     named(lines, "got", failure.got());
     step.whyMaelstromPasses(failure.kind())
@@ -136,15 +145,32 @@ public final class LadderText {
       lines.add("");
       failure.lines().forEach(line -> add(lines, line));
     }
-    lines.addAll(List.of("", INDENT + "to repeat it:", INDENT + failure.command()));
-    failure.page().ifPresent(page -> lines.add(INDENT + LABEL.formatted("page") + page));
+    failure
+        .trace()
+        .ifPresent(
+            trace -> {
+              lines.add(""); // a table needs more room than the indentation leaves
+              trace.lines(Lines.width() - 2).forEach(line -> lines.add("  " + line));
+            });
+    lines.addAll(List.of("", indent + "to repeat it:", indent + failure.command()));
+    failure.page().ifPresent(page -> lines.add(indent + LABEL.formatted("page") + page));
+  }
+
+  /** The test that replays a failure; empty if there is none. */
+  public List<String> debug(StepReport report, Source source) {
+    boolean isReplayed =
+        report.result() instanceof StepResult.Failed failed
+            && failed.failure().replayed().isPresent();
+    return source.replayTest().filter(test -> isReplayed).stream()
+        .map(test -> indent + LABEL.formatted("debug") + "the test " + test)
+        .toList();
   }
 
   /** How to go on without a step that failed; empty if the challenge asks for it. */
   public List<String> skip(Step step) {
     return step.extra().isEmpty()
         ? List.of()
-        : List.of(INDENT + "to skip it: press s, or use --skip " + step.id());
+        : List.of(indent + "to skip it: press s, or use --skip " + step.id());
   }
 
   /** A bar that shows how many steps passed. */
@@ -181,12 +207,12 @@ public final class LadderText {
     return ("  %s  %-" + SENTENCE_WIDTH + "s %s").formatted(mark, sentence, end);
   }
 
-  private static void named(List<String> lines, String label, String text) {
+  private void named(List<String> lines, String label, String text) {
     add(lines, new Line(LABEL.formatted(label), text));
   }
 
-  private static void add(List<String> lines, Line line) {
-    line.indented(INDENT).wrapped().lines().forEach(lines::add);
+  private void add(List<String> lines, Line line) {
+    line.indented(indent).wrapped().lines().forEach(lines::add);
   }
 
   private String paint(String text, IStyle... styles) {

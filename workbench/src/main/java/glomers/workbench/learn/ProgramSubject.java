@@ -125,6 +125,8 @@ public record ProgramSubject(
       test.onPhase(phase -> cluster.lengthenInput(phase == Phase.RUNNING ? LONG_LINE_BYTES : 0));
     }
     test.endWhenFailed();
-    return test.run();
+    Outcome outcome = test.run();
+    cluster.tellStderr(journal);
+    return outcome;
   }
 }

@@ -1,36 +1,65 @@
 package glomers.workbench.learn;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.cluster.CopiedLog;
+import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.file.MalformedScenarioException;
+import glomers.workbench.scenario.file.ScenarioFile;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Help.Ansi;
 
 /**
- * The climb of a learner's project in the project's own test, for Maven and IDEs. It compiles and
- * tries the same source in the same way as {@code ./glomers learn --once}.
+ * The steps of a learner's project in the project's own tests, for Maven and IDEs. It compiles and
+ * tests the same source in the same way as {@code ./glomers learn --once}. Immutable.
  */
 public final class ProjectClimb {
-  private ProjectClimb() {}
+  private final JavaProject project;
+  private final Ladder ladder;
+
+  ProjectClimb(JavaProject project, List<String> skipped) {
+    this.project = project;
+    ladder =
+        Ladder.to(project.challenge().flatMap(Challenge::of).orElseGet(Challenge::last))
+            .skipping(skipped);
+  }
 
   /**
-   * Lets a program climb to the challenge in its {@code pom.xml}.
+   * The steps to the challenge in a project's {@code pom.xml}.
    *
    * @param program a class of the project
-   * @throws AssertionError if a step fails; it says which one, what was due, and what came
+   * @param skipped the names of steps that ask for more than the challenge, such as {@code faults}
+   */
+  public static ProjectClimb of(Class<? extends NodeProgram> program, String... skipped) {
+    return new ProjectClimb(projectOf(program), List.of(skipped));
+  }
+
+  /**
+   * Runs the steps to the challenge in a project's {@code pom.xml}.
+   *
+   * @param program a class of the project
+   * @throws AssertionError if a step fails; it says which one, what was expected, and what happened
    */
   public static void requireAllSteps(Class<? extends NodeProgram> program)
       throws IOException, InterruptedException, ProgramException {
@@ -38,72 +67,160 @@ public final class ProjectClimb {
   }
 
   /**
-   * Lets a program climb without some steps.
+   * Runs all steps but some.
    *
    * @param program a class of the project
    * @param skipped the names of steps that ask for more than the challenge, such as {@code faults}
-   * @throws AssertionError if a step fails; it says which one, what was due, and what came
+   * @throws AssertionError if a step fails; it says which one, what was expected, and what happened
    */
   public static void requireAllSteps(Class<? extends NodeProgram> program, String... skipped)
       throws IOException, InterruptedException, ProgramException {
-    JavaProject project = JavaProject.of(directory(program));
-    Source source = new ProjectSource(project, ProgramCompiler.ofThisJdk(), List.of(), List.of());
-    List<String> failure = failure(source, project, List.of(skipped));
-    if (!failure.isEmpty()) {
-      throw new AssertionError(
-          String.join("\n", failure)
-              + (System.getProperty("glomers.name") == null
-                  ? "\nTo go on, in the directory of the workbench: "
-                  : "\nTo go on: ")
-              + RepeatCommand.of(List.of("learn", project.directory().toString()), List.of())
-              + "\n");
+    for (TestedStep step : of(program, skipped).steps("requireAllSteps")) {
+      step.check(reason -> {});
     }
   }
 
-  /** What fails; empty if nothing does. Then it prints habits that only cost messages. */
-  static List<String> failure(Source source, JavaProject project, List<String> skipped)
-      throws IOException, InterruptedException {
+  /** The result of a step, as one row of a test. Immutable. */
+  public static final class TestedStep {
+    private final String name;
+    private final Consumer<Consumer<String>> check;
+
+    private TestedStep(String name, Consumer<Consumer<String>> check) {
+      this.name = name;
+      this.check = check;
+    }
+
+    /** Its number, and what it asks for. */
+    public String name() {
+      return name;
+    }
+
+    /**
+     * Returns if the step has passed.
+     *
+     * @param skip gets the reason if it was not run, such as JUnit's {@code Assumptions::abort}
+     * @throws AssertionError if it has failed
+     */
+    public void check(Consumer<String> skip) {
+      check.accept(skip);
+    }
+  }
+
+  /** Runs the steps until one fails, and returns a result for each step. */
+  public List<TestedStep> steps() throws IOException, InterruptedException, ProgramException {
+    return steps("ProjectClimb.of");
+  }
+
+  /**
+   * @param method the one that takes the steps to skip
+   */
+  private List<TestedStep> steps(String method)
+      throws IOException, InterruptedException, ProgramException {
+    Source source = new ProjectSource(project, ProgramCompiler.ofThisJdk(), List.of(), List.of());
     Attempt attempt = source.attempt();
     if (attempt instanceof Attempt.Broken broken) {
-      return broken.lines();
+      throw new AssertionError(withCommand(broken.lines()));
     }
-    Ladder ladder =
-        Ladder.to(project.challenge().flatMap(Challenge::of).orElseGet(Challenge::last))
-            .skipping(skipped);
-    Path files = project.directory().resolve("target").resolve("learn");
     List<StepReport> reports =
-        new Climb(ladder, new CounterexampleFiles(files))
-            .run(((Attempt.Ready) attempt).subject(), Climb.Listener.NONE);
-    StepReport last = reports.get(reports.size() - 1);
-    if (!last.stops()) {
+        new Climb(ladder, files()).run(((Attempt.Ready) attempt).subject(), Climb.Listener.NONE);
+    if (reports.stream().noneMatch(StepReport::stops)) {
       reports.stream()
           .flatMap(report -> report.remarks().stream())
           .forEach(remark -> System.out.println("remark: " + remark.message()));
-      return List.of();
     }
+    List<TestedStep> steps = new ArrayList<>();
+    for (Step step : ladder.steps()) {
+      int index = steps.size();
+      Consumer<Consumer<String>> check = skip -> {};
+      if (index >= reports.size()) {
+        check = skip -> skip.accept("step " + reports.size() + " must pass first");
+      } else if (reports.get(index).isSkipped()) {
+        check = skip -> skip.accept("the test skips \"" + step.id() + "\"");
+      } else if (reports.get(index).stops()) {
+        String text = failure(reports, source, method);
+        check =
+            skip -> {
+              throw new AssertionError(text);
+            };
+      }
+      steps.add(new TestedStep((index + 1) + ". " + step.sentence(), check));
+    }
+    return steps;
+  }
+
+  /**
+   * Runs the smallest failure of the last attempt, by {@link #steps} or by {@code learn}, exactly
+   * once. So a breakpoint stops only in that run. Virtual time stands still meanwhile. What the
+   * nodes log is printed.
+   *
+   * @param skip gets the reason if there is no such failure
+   * @throws AssertionError if the program still fails in that run
+   */
+  public void replayLastFailure(Consumer<String> skip)
+      throws IOException, ProgramException, MalformedScenarioException {
+    Optional<Step> failed =
+        ladder.steps().stream().filter(step -> Files.exists(files().replay(step))).findFirst();
+    if (failed.isEmpty()) {
+      skip.accept("there is no failing run to replay");
+      return;
+    }
+    ScenarioFile file = ScenarioFile.read(files().replay(failed.get()));
+    CopiedLog log = new CopiedLog(NodeLog.NONE);
+    Outcome outcome =
+        Simulation.run(
+            file.scenario(),
+            ProjectSimulation.load(project),
+            file.args(),
+            call -> {},
+            Journal.NONE,
+            log,
+            EventLoop.virtual());
+    log.print(System.out);
+    Optional<Finding> against = ladder.judge(failed.get()).against(outcome);
+    if (against.isPresent()) {
+      throw new AssertionError(
+          "the smallest failure of the step \"%s\" still fails: %s"
+              .formatted(failed.get().sentence(), against.get().message()));
+    }
+  }
+
+  private CounterexampleFiles files() {
+    return new CounterexampleFiles(project.directory().resolve("target").resolve("learn"));
+  }
+
+  private String failure(List<StepReport> reports, Source source, String method) {
+    StepReport last = reports.get(reports.size() - 1);
     Step step = last.step();
     List<String> lines = new ArrayList<>();
     lines.add(
         "step %d of %d to challenge %s fails: %s"
             .formatted(
                 reports.size(), ladder.steps().size(), ladder.challenge().id(), step.sentence()));
-    new LadderText(ladder, Ansi.OFF)
-        .explanation(last).stream()
-            .map(line -> line.isEmpty() ? line : line.substring(8))
-            .forEach(lines::add);
+    LadderText text = new LadderText(ladder, Ansi.OFF, 2);
+    lines.addAll(text.explanation(last));
+    lines.addAll(text.debug(last, source));
     step.extra()
-        .ifPresent(
-            more -> lines.add("To skip it, add \"%s\" to requireAllSteps.".formatted(step.id())));
-    return lines;
+        .ifPresent(more -> lines.add("To skip it, add \"%s\" to %s.".formatted(step.id(), method)));
+    return withCommand(lines);
   }
 
-  /** The directory of the project that a class was compiled in: the nearest with a pom.xml. */
-  private static Path directory(Class<?> program) {
+  private String withCommand(List<String> lines) {
+    return String.join("\n", lines)
+        + (System.getProperty("glomers.name") == null
+            ? "\nTo go on, in the directory of the workbench: "
+            : "\nTo go on: ")
+        + RepeatCommand.of(List.of("learn", project.directory().toString()), List.of())
+        + "\n";
+  }
+
+  /** The project that a class was compiled in: the nearest with a pom.xml. */
+  static JavaProject projectOf(Class<?> program) {
     try {
       Path classes = Path.of(program.getProtectionDomain().getCodeSource().getLocation().toURI());
       return Stream.iterate(classes, path -> path != null, Path::getParent)
           .filter(path -> Files.isRegularFile(path.resolve("pom.xml")))
           .findFirst()
+          .map(JavaProject::new)
           .orElseThrow(
               () -> new IllegalStateException("no directory above " + classes + " has a pom.xml"));
     } catch (URISyntaxException e) {

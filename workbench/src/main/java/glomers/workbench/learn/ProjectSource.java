@@ -22,6 +22,7 @@ import java.util.Optional;
  */
 public final class ProjectSource implements Source {
   private static final int MOST_PROBLEMS = 5;
+  private static final String REPLAY_TEST = "replay_the_last_failure";
 
   private final JavaProject project;
   private final ProgramCompiler compiler;
@@ -118,6 +119,11 @@ public final class ProjectSource implements Source {
     } catch (ProgramException e) {
       return Optional.empty();
     }
+  }
+
+  @Override
+  public Optional<String> replayTest() {
+    return project.testWith(REPLAY_TEST).map(name -> name + "#" + REPLAY_TEST);
   }
 
   @Override

@@ -31,16 +31,26 @@ public interface Source {
     return Optional.empty();
   }
 
-  /** The first file whose lines the failure of a step names, or else {@link #file}. */
+  /**
+   * The file with the marked line, or the first one whose lines a failure names, or {@link #file}.
+   */
   default Optional<Path> fileToEdit(StepReport report) throws IOException {
     if (!(report.result() instanceof StepResult.Failed failed)) {
       return file();
+    }
+    if (failed.failure().mark().isPresent()) {
+      return Optional.of(failed.failure().mark().get().file());
     }
     List<Path> files = Stream.concat(file().stream(), sources().stream()).toList();
     return SourceExcerpt.fileNames(failed.failure()).stream()
         .flatMap(name -> files.stream().filter(file -> file.endsWith(name)))
         .findFirst()
         .or(this::file);
+  }
+
+  /** The test in its project that replays the last failure, as Maven's {@code -Dtest} names it. */
+  default Optional<String> replayTest() {
+    return Optional.empty();
   }
 
   /** What is said beside each verdict, such as that the program may be an old one. */

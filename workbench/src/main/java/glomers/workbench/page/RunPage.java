@@ -68,6 +68,7 @@ public final class RunPage {
             outcome.failures()));
     data.put("values", ValueColumns.of(outcome.history(), run, nodes));
     data.put("traffic", RunData.traffic(recording.messages()));
+    recording.stderr().ifPresent(stderr -> data.put("stderr", stderr));
     if (run.isPresent()) {
       Set<Long> telling = RunData.telling(outcome, TELLING);
       boolean unseen = run.get().possession().hasUnseenArrivals();

@@ -126,6 +126,20 @@ public record JavaProject(Path directory) {
     return List.copyOf(sources);
   }
 
+  /** The name of the test class that has a method; empty if no readable one has it. */
+  public Optional<String> testWith(String method) {
+    try {
+      for (Path file : find(directory.resolve("src/test/java"), Integer.MAX_VALUE)) {
+        if (TextFile.read(file).contains("void " + method + "(")) {
+          return Optional.of(file.getFileName().toString().replace(".java", ""));
+        }
+      }
+    } catch (IOException | ProgramException e) {
+      // It has no tests.
+    }
+    return Optional.empty();
+  }
+
   /** Why Maven does not compile a program that the workbench compiles; empty if it does. */
   public Optional<String> problemForMaven() {
     int java = Runtime.version().feature();

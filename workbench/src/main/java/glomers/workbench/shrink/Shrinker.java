@@ -4,6 +4,8 @@ import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.scenario.Schedule;
+import glomers.workbench.scenario.ScheduledOperation;
 import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Settings;
 import java.util.LinkedHashMap;
@@ -23,6 +25,8 @@ public final class Shrinker {
    * The usual limit on the number of tests: after it, the smallest scenario so far is the result.
    */
   public static final int MOST_RUNS = 3000;
+
+  private static final long LEAST_PLAIN_VALUE = 100;
 
   private static final List<Reduction> REDUCTIONS =
       List.of(new FewerEvents(), new FewerNodes(), Shrinker::simplerSettings, new ShorterTimes());
@@ -125,7 +129,31 @@ public final class Shrinker {
         best = reduction.reduce(best, candidate -> fails(candidate, smallest));
       }
     } while (!best.equals(before) && runs < mostRuns);
-    return Optional.of(new Shrunk(run.apply(best), failure, begin.faults(), runs));
+    Outcome plainer = run.apply(withPlainValues(best));
+    Outcome outcome = Failure.of(plainer).equals(failure) ? plainer : run.apply(best);
+    return Optional.of(new Shrunk(outcome, failure, begin.faults(), runs));
+  }
+
+  /** Raises small values, which look like indexes and counts beside a program's state. */
+  private static Scenario withPlainValues(Scenario scenario) {
+    List<ScheduledOperation> operations = scenario.schedule().invocations();
+    if (operations.stream()
+        .flatMap(operation -> operation.broadcast().stream())
+        .noneMatch(value -> value >= 0 && value < LEAST_PLAIN_VALUE)) {
+      return scenario;
+    }
+    List<ScheduledOperation> raised =
+        operations.stream()
+            .map(
+                old ->
+                    new ScheduledOperation(
+                        old.atNanos(),
+                        old.node(),
+                        old.broadcast().map(value -> value + LEAST_PLAIN_VALUE)))
+            .toList();
+    return ScenarioBuilder.of(scenario)
+        .schedule(Schedule.of(raised, scenario.schedule().scheduledFaults()))
+        .build();
   }
 
   /** Gives each setting its simplest value, if it has one. */

@@ -11,6 +11,9 @@ public final class Lines {
   /** The launcher knows it; 0 if there is no terminal. */
   private static final int WIDTH = Integer.getInteger("glomers.columns", 0);
 
+  /** The width of tables that are stored, or printed without a terminal. */
+  public static final int TABLE_WIDTH = 120;
+
   /** An object ends where words follow it. */
   private static final String JSON = "\\{.*?\\}(?=[.,;:)]*(?:$| [\\w(]))|\\{.*\\}";
 
@@ -20,6 +23,11 @@ public final class Lines {
           "(?:(?:--\\S+ )?'[^']*'|[^\\s{\\[`]*(?:" + JSON + "|\\[[^\\]]*\\]|`[^`]*`))\\S*|\\S+");
 
   private Lines() {}
+
+  /** The columns that a table may take: those of the terminal, or else enough for most. */
+  public static int width() {
+    return WIDTH == 0 ? TABLE_WIDTH : WIDTH;
+  }
 
   /** Breaks a text that begins at the left edge. */
   public static String wrapped(String text) {

@@ -10,6 +10,7 @@
 //   task       what the step that did not pass asks for; edit is the file to edit; missing if no step failed
 //   source     lines of the program that the failure names: {file, lines}; a line is {number, text, isNamed}
 //   run        the smallest failure, in the format of run.js
+//   trace      in the format of trace.js, for a failure of one node that has no run
 //   costs      what the program costs beside the workbook's: {settings, rows}; the first row is the head
 //   next       commands to go on with, when all steps pass
 // @ts-check
@@ -17,6 +18,7 @@ import { commandLine, h, prose, section } from "glomers/dom";
 import { excerpts, failure, hints, repeat, smallest, stopped, toldOf, words } from "glomers/failure";
 import { follow } from "glomers/follow";
 import { count } from "glomers/format";
+import { inside } from "glomers/trace";
 
 /**
  * @typedef {{id: string, sentence: string, status: "passes"|"skipped"|"fails"|"unknown"|"not reached", remarks?: string[], why?: string, due?: string,
@@ -24,7 +26,7 @@ import { count } from "glomers/format";
  * @typedef {{file: string, lines: {number: number, text: string, isNamed: boolean}[]}} Excerpt
  * @typedef {{settings: string, rows: string[][]}} Costs
  * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, steps: Step[], broken?: string[], task?: string, edit?: string, source?: Excerpt[],
- *     run?: object, costs?: Costs, next?: string[]}} Climb
+ *     run?: object, trace?: import("glomers/trace").Trace, costs?: Costs, next?: string[]}} Climb
  * @typedef {(HTMLElement|null)[]} Elements
  */
 
@@ -40,6 +42,7 @@ const PIECES = [
   [({ broken }) => [broken], compiler],
   [(climb) => [stopped(climb)?.sentence, toldOf(climb)], failure],
   [({ source }) => [source], excerpts],
+  [({ run, trace }) => [trace ? { nodes: [trace.node], trace } : run], inside],
   [(climb) => [stopped(climb)?.id, stopped(climb)?.hints], hints],
   [({ run }) => [run], smallest],
   [(climb) => [stopped(climb)?.counterexample, climb.run !== undefined], words],

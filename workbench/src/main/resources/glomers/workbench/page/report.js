@@ -3,6 +3,7 @@ import { Run } from "glomers/run";
 import { Selection } from "glomers/selection";
 import { reasons, verdict } from "glomers/verdict";
 import { timeline } from "glomers/timeline";
+import { inside } from "glomers/trace";
 import { diagram } from "glomers/diagram";
 import { replay } from "glomers/replay";
 
@@ -16,4 +17,4 @@ const follow = (value) => {
 const sections = run.messages === null ? [timeline] : run.isSmall ? [diagram, replay] : [diagram, timeline, replay];
 const [first, ...others] = sections.map((section) => section(run, selection));
 const why = reasons(run, run.messages && follow, selection.value);
-document.getElementById("page").append(verdict(run), ...(run.messages === null ? [why, first] : [first, why]), ...others);
+document.getElementById("page").append(verdict(run), ...(run.messages === null ? [why, first] : [first, why]), ...inside(run).filter((element) => element !== null), ...others);

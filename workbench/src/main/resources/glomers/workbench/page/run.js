@@ -22,6 +22,7 @@
 //                of "values" it carries); "total" is how many there were in the run; "whole" lists values all of whose messages are
 //                here, whatever else is left out; "unseen" says whether values also reached nodes in ways that no message shows.
 //                Missing if nothing is known about messages.
+//   trace, stderr  see trace.js; either may be missing
 //
 // Times are microseconds since the operations began, and -1 stands for none.
 
@@ -47,6 +48,8 @@ export class Run {
       steps: data.steps ?? null,
       workloadEnd: data.workloadEnd,
       traffic: data.traffic,
+      trace: data.trace,
+      stderr: data.stderr,
     });
     this.operations = new Operations(data.operations);
     this.messages = data.messages ? new Messages(data.messages) : null;

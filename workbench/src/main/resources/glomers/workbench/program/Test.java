@@ -1,13 +1,37 @@
-{{packageLine}}import glomers.workbench.learn.ProjectClimb;
-import org.junit.jupiter.api.Test;
+{{packageLine}}import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-/**
- * Runs the steps to the program's challenge, as {@code ./glomers learn} does. If a step fails, the test says
- * what was expected, and what happened.
- */
+import glomers.workbench.learn.ProjectClimb;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
+
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class {{simpleClass}}Test {
+  private final ProjectClimb climb = ProjectClimb.of({{simpleClass}}.class);
+
+  /**
+   * Runs the steps to the program's challenge, as {@code ./glomers learn} does. A step that fails
+   * says what was expected and what happened, and the later steps are skipped.
+   */
+  @TestFactory
+  @Order(1)
+  Stream<DynamicTest> the_program_passes_every_step_to_its_challenge() throws Exception {
+    return climb.steps().stream()
+        .map(step -> dynamicTest(step.name(), () -> step.check(Assumptions::abort)));
+  }
+
+  /**
+   * Runs the last smallest failure, once. Debug only this test, and a breakpoint stops only in that
+   * run. Virtual time stands still while you look.
+   */
   @Test
-  void the_program_passes_every_step_to_its_challenge() throws Exception {
-    ProjectClimb.requireAllSteps({{simpleClass}}.class);
+  @Order(2)
+  void replay_the_last_failure() throws Exception {
+    climb.replayLastFailure(Assumptions::abort);
   }
 }

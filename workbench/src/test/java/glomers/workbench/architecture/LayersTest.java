@@ -48,6 +48,7 @@ class LayersTest {
           List.of("run"),
           List.of("explain"),
           List.of("shrink", "explore"),
+          List.of("trace"),
           List.of("report", "bench"),
           List.of("page"),
           List.of("learn.steps"),

@@ -122,7 +122,7 @@ class ArgumentErrorsTest {
           test 3a --leave-db-running | --leave-db-running has no meaning here: a node lives on the pipes to the workbench, and ends with it
           test 3a --logging-json    | --logging-json is for Jepsen's log, which is not here: --json prints the results as JSON
           simulate 3a --test-count 3 | --test-count is for real processes: --seeds simulates many runs
-          simulate 3a --log-stderr  | --log-stderr is for real processes: the store has the logs, in node-logs
+          simulate relay --log-stderr --seeds 2 | --log-stderr is for one run, but --seeds makes many
           compare --log-net-send    | --log-net-send is for real processes: the store has the messages, in messages.jsonl
           learn                     | say which program to test: its directory, or --bin FILE, or 3a, 3b or 3c
           learn 3a --bin x          | say which program to test: its directory, or --bin FILE, or 3a, 3b or 3c

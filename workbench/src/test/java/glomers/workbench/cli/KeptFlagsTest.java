@@ -29,7 +29,7 @@ class KeptFlagsTest {
       test simulate compare maelstrom : --topology tree4
       test simulate compare : --program DIR --scenario FILE
       test simulate compare : --store DIR --no-report --open --json
-      test simulate : --brief
+      test simulate : --brief --log-stderr
       analyze : DIR --store DIR --no-report --open --json
       test maelstrom : --bin FILE --test-count 2 --log-stderr --log-net-send --log-net-recv
       test simulate learn maelstrom : 3a

@@ -105,6 +105,9 @@ class LearnCommandTest {
             .takeWhile(line -> !line.contains("to repeat it"))
             .toList();
     assertThat(failure)
+        .anyMatch(line -> line.startsWith("  Inside n0"))
+        .allMatch(line -> line.length() <= 72);
+    assertThat(failure.stream().takeWhile(line -> !line.startsWith("  Inside")))
         .anyMatch(line -> line.contains("The smallest case"))
         .allMatch(line -> line.matches("( {10}.{0,62})?"));
     assertThat(inNarrowTerminal("--json")).containsPattern("The smallest case[^\\\\\"]*, 0 faults");
@@ -115,7 +118,7 @@ class LearnCommandTest {
     CommandLineRun run = learn(SOLUTION, "--once", "--challenge", "3b");
     assertThat(run.out())
         .contains("  fails   tells its peers ")
-        .contains("          got       value 0 is lost")
+        .contains("          got       value 100 is lost")
         .contains("n0 sent it to no other node.")
         .contains("\n  later   shows each value once\n")
         .contains("5 of 9 steps");
@@ -125,7 +128,7 @@ class LearnCommandTest {
         .contains("./glomers simulate --program 'my 3a' --scenario '" + file + "'");
     CommandLineRun again =
         CommandLineRun.of(directory, "simulate", "--program", "my 3a", "--scenario", file);
-    assertThat(again.out()).contains("lost          value 0\n");
+    assertThat(again.out()).contains("lost          value 100\n");
   }
 
   /** A program that shows a value twice if it gets it twice. */

@@ -76,6 +76,28 @@ class OwnProgramTest {
   }
 
   @Test
+  void a_failure_is_traced_to_its_file_and_line_with_what_was_logged() throws Exception {
+    write(SOURCE.replace("values.add(", "if (Filter.passes(node)) values.add("));
+    Path filter = program.resolve("Filter.java");
+    Files.writeString(
+        filter,
+        """
+        class Filter {
+          static boolean passes(glomers.common.node.Node node) {
+            node.log("asked");
+            throw new IllegalStateException();
+          }
+        }
+        """);
+    CommandLineRun shrunk =
+        glomers("simulate", "3a", "--program", "mine", "--shrink", "--log-stderr");
+    assertThat(shrunk.out()).contains("logs \"asked\"", "> 4  throw new IllegalStateException();");
+    assertThat(shrunk.err()).startsWith("n0: asked\n");
+    assertThat(glomers("learn", "mine", "--challenge", "3a", "--once", "--json").out())
+        .containsPattern("\"marked\" : \\{\\s+\"file\" : \".*mine/Filter.java\",\\s+\"line\" : 4");
+  }
+
+  @Test
   void simulate_sweeps_and_explores_it() throws Exception {
     CommandLineRun sweep = glomers("simulate", "3b", "--program", "mine", "--seeds", "3..5");
     assertThat(sweep.out())

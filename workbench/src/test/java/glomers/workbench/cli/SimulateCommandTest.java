@@ -26,7 +26,7 @@ class SimulateCommandTest {
     assertThat(again.status()).isEqualTo(1);
     assertThat(again.out())
         .startsWith("relay: 2 nodes, 0.1 s, 2 written operations, 1 written fault, seed 0\n")
-        .contains("lost          value 0\n")
+        .contains("lost          value 100\n")
         .contains(
             "to repeat it  ./glomers simulate relay --scenario "
                 + directory.toRealPath().relativize(shrunk)

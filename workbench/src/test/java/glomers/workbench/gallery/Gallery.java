@@ -13,83 +13,84 @@ public final class Gallery {
   public static List<Exhibit> all() {
     return List.of(
         Exhibit.of(NoDedup::new, "duplicates", "more than once")
-            .fails(healthy(1).repeatValues(0.5), "1 node: 0 s n0 0, 0 s n0 0", "duplicate-in-read")
+            .fails(
+                healthy(1).repeatValues(0.5), "1 node: 0 s n0 100, 0 s n0 100", "duplicate-in-read")
             .fails(
                 healthy(1).faults(FaultKind.DUPLICATE),
-                "2 nodes: 0 s n0 0; duplicate 100% of the messages 0 s to 0.1 s",
+                "2 nodes: 0 s n0 100; duplicate 100% of the messages 0 s to 0.1 s",
                 "duplicate-in-read"),
         Exhibit.of(NoRetry::new, "partition", "Nobody sent it to n1 again")
             .fails(
                 partitioned(2),
-                "2 nodes: 0 s n1 0, 0 s n0 read; partition n1 -> n0 0 s to 0.1 s",
+                "2 nodes: 0 s n1 100, 0 s n0 read; partition n1 -> n0 0 s to 0.1 s",
                 "lost",
                 "not-everywhere"),
         Exhibit.of(RetryWithoutAcknowledgement::new, "quiet", "the same ones again and again")
-            .fails(slow(3), "2 nodes: 0 s n0 0, 0 s n0 1", "not-quiet"),
+            .fails(slow(3), "2 nodes: 0 s n0 100, 0 s n0 101", "not-quiet"),
         Exhibit.of(AcknowledgesBeforeStoring::new, "stores", "is lost")
-            .fails(lenient(4).faults(FaultKind.PARTITION), "1 node: 0 s n0 0", "lost"),
+            .fails(lenient(4).faults(FaultKind.PARTITION), "1 node: 0 s n0 100", "lost"),
         Exhibit.of(
                 EchoesToSender::new,
                 "storm",
                 "round and round: the links n0 -> n1, n1 -> n0 carried it")
-            .fails(slow(5), "2 nodes: 0 s n0 0, 0 s n1 1; latency 50 ms", "not-quiet")
-            .fails(healthy(5), "2 nodes: 0 s n0 0", "message-storm"),
+            .fails(slow(5), "2 nodes: 0 s n0 100, 0 s n1 101; latency 50 ms", "not-quiet")
+            .fails(healthy(5), "2 nodes: 0 s n0 100", "message-storm"),
         Exhibit.of(ForwardsToItself::new, "storm", "the links n0 -> n0 carried it")
             .fails(
                 slow(6),
-                "1 node: 0 s n0 0, 0 s n0 1; latency 50 ms",
+                "1 node: 0 s n0 100, 0 s n0 101; latency 50 ms",
                 "not-quiet",
                 "sends-to-itself"),
         Exhibit.of(ForgetsOnDuplicate::new, "duplicates", "but no longer")
             .fails(
                 healthy(7).repeatValues(0.5),
-                "1 node: 0 s n0 0, 0 s n0 read, 0 s n0 0",
+                "1 node: 0 s n0 100, 0 s n0 read, 0 s n0 100",
                 "lost",
                 "forgotten-value"),
         Exhibit.of(FirstPeerOnly::new, "peers", "is lost")
-            .fails(healthy(8), "3 nodes: 0 s n2 0, 0 s n1 read", "lost", "not-everywhere"),
+            .fails(healthy(8), "3 nodes: 0 s n2 100, 0 s n1 read", "lost", "not-everywhere"),
         Exhibit.of(NeighboursOnly::new, "peers", "is lost")
-            .fails(healthy(9), "3 nodes: 0 s n1 0, 0 s n2 read", "lost", "not-everywhere"),
+            .fails(healthy(9), "3 nodes: 0 s n1 100, 0 s n2 read", "lost", "not-everywhere"),
         Exhibit.of(RetriesOnce::new, "partition", "is lost")
             .fails(
                 partitioned(10),
-                "2 nodes: 0 s n1 0, 0 s n0 read; partition n1 -> n0 0 s to 0.6 s",
+                "2 nodes: 0 s n1 100, 0 s n0 read; partition n1 -> n0 0 s to 0.6 s",
                 "lost",
                 "not-everywhere"),
         Exhibit.of(GivesUpAtTimeout::new, "partition", "is lost")
             .fails(
                 partitioned(21),
-                "2 nodes: 0 s n1 0, 0 s n0 read; partition n1 -> n0 0 s to 0.1 s",
+                "2 nodes: 0 s n1 100, 0 s n0 read; partition n1 -> n0 0 s to 0.1 s",
                 "lost",
                 "not-everywhere"),
         Exhibit.of(StoresFromClientsOnly::new, "peers", "No read of n1 ever showed it")
-            .fails(healthy(12), "2 nodes: 0 s n0 0, 0 s n1 read", "lost", "not-everywhere"),
+            .fails(healthy(12), "2 nodes: 0 s n0 100, 0 s n1 read", "lost", "not-everywhere"),
         Exhibit.of(StaleReads::new, "stores", "is lost")
-            .fails(healthy(13), "1 node: 0 s n0 0", "lost"),
+            .fails(healthy(13), "1 node: 0 s n0 100", "lost"),
         Exhibit.of(StartsOverWithTopology::new, "stores", "but no longer")
-            .fails(healthy(14), "1 node: 0 s n0 0, 0 s n0 read", "lost", "forgotten-value"),
+            .fails(healthy(14), "1 node: 0 s n0 100, 0 s n0 read", "lost", "forgotten-value"),
         Exhibit.of(OneAcknowledgementForAll::new, "partition", "is lost")
             .fails(
                 partitioned(15),
-                "3 nodes: 0 s n2 0, 0 s n0 read; partition n2 -> n0 0 s to 0.1 s",
+                "3 nodes: 0 s n2 100, 0 s n0 read; partition n2 -> n0 0 s to 0.1 s",
                 "lost",
                 "not-everywhere"),
         Exhibit.of(TakesAnyAcknowledgement::new, "faults", "lacked values at the end")
             .fails(
                 partitioned(10).latency(100),
-                "2 nodes: 0 s n0 0, 0 s n0 1, 0 s n0 2, 0.4 s n1 read;"
+                "2 nodes: 0 s n0 100, 0 s n0 101, 0 s n0 102, 0.4 s n1 read;"
                     + " partition n0 -> n1 0.4 s to 0.5 s; latency 100 ms",
                 "lost",
                 "not-everywhere"),
         Exhibit.of(PassesOnLater::new, "peers", "is lost")
-            .fails(healthy(17), "2 nodes: 0 s n1 0, 0 s n0 read", "lost", "not-everywhere"),
+            .fails(healthy(17), "2 nodes: 0 s n1 100, 0 s n0 read", "lost", "not-everywhere"),
         Exhibit.of(WaitsForPeers::new, "challenge-3c", "Answer each request right away")
             .fails(
                 lenient(18).faults(FaultKind.PARTITION),
-                "2 nodes: 0 s n0 0, 0 s n0 1; partition n0 -> n1 0 s to 6.0 s",
+                "2 nodes: 0 s n0 100, 0 s n0 101; partition n0 -> n1 0 s to 6.0 s",
                 "silenced"),
         Exhibit.of(AnswersUnasked::new, "partition", "is lost")
-            .fails(healthy(16), "1 node: 0 s n0 0", "reply-without-in-reply-to"));
+            .fails(healthy(16), "1 node: 0 s n0 100", "reply-without-in-reply-to"));
   }
 
   private static ScenarioBuilder healthy(long seed) {

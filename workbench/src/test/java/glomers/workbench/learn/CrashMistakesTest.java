@@ -46,12 +46,12 @@ class CrashMistakesTest {
       textBlock =
           """
           keeps its values in memory               | restart  | n0 crashed at 0.100 s (crash 1), and came back without it.
-          never syncs                              | restart  | n0 had appended 0 to its disk, without a sync.
+          never syncs                              | restart  | n0 had appended 100 to its disk, without a sync.
           stores only what clients send            | received | n1 had it then.
-          syncs only what clients send             | received | n0 had appended 0 to its disk, without a sync.
+          syncs only what clients send             | received | n0 had appended 100 to its disk, without a sync.
           sends nothing again after a crash        | resend   | n1 crashed at 0.100 s (crash 1), and has not sent it since.
           sends its values once after a crash      | resend   | Nobody sent it to n0 again.
-          syncs after a while                      | safe     | n0 had appended 0 to its disk, without a sync.
+          syncs after a while                      | safe     | n0 had appended 100 to its disk, without a sync.
           replies before it syncs                  | safe     | in the middle of a handler (crash 1), and came back without it.
           replies before it tells anybody, and asks its peers | safe | No other node had it then.
           numbers its requests from 1              | replies  | Nobody sent it to n0 again.
@@ -119,7 +119,7 @@ class CrashMistakesTest {
         .containsSubsequence(
             "values that stay once a read has shown them",
             "n0 had shown it in the read at",
-            "n0 had appended 0 to its disk, without a sync.")
+            "n0 had appended 100 to its disk, without a sync.")
         .doesNotContain("every acknowledged value");
   }
 
@@ -133,7 +133,7 @@ class CrashMistakesTest {
         .containsSubsequence(
             "every acknowledged value",
             "2 broadcasts",
-            "n0 had appended 0 to its disk, without a sync.");
+            "n0 had appended 100 to its disk, without a sync.");
   }
 
   @Test

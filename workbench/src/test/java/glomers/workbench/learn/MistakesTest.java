@@ -66,7 +66,7 @@ class MistakesTest {
           registers a handler twice               | init         | Read has a handler already
           has no handler for topology             | topology     | no handler for topology
           answers topology with broadcast_ok      | topology     | a message of the type broadcast_ok, not topology_ok
-          never stores                            | stores       | value 0 is lost
+          never stores                            | stores       | value 100 is lost
           keeps only the last value               | stores       | but no longer
           crashes on the second value             | stores       | Index 1 out of bounds
           makes a list with zeros                 | stores       | n0 showed 1 value after 1 zero: as many zeros as values

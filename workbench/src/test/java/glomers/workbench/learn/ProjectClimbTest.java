@@ -1,12 +1,18 @@
 package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,16 +53,43 @@ class ProjectClimbTest {
   void a_test_can_skip_a_step_that_asks_for_more_than_the_challenge() throws Exception {
     Files.writeString(directory.resolve("pom.xml"), "<challenge>3b</challenge>");
     Files.writeString(directory.resolve("Mine.java"), SHOWS_TWICE);
-    assertThat(failure())
+    List<String> rows = rows(climb());
+    assertThat(rows.subList(0, 6)).containsOnly("passes");
+    assertThat(rows.get(6))
         .startsWith("step 7 of 9 to challenge 3b fails: shows each value once")
-        .anyMatch(line -> line.contains("Maelstrom would pass this program in challenge 3b"))
-        .endsWith("To skip it, add \"duplicates\" to requireAllSteps.");
-    assertThat(failure("duplicates")).isEmpty();
+        .contains("Maelstrom would pass this program in challenge 3b")
+        .contains("To skip it, add \"duplicates\" to ProjectClimb.of.");
+    assertThat(rows.subList(7, 9)).containsOnly("step 7 must pass first");
+    assertThat(result(climb()::replayLastFailure)).contains("still fails");
+
+    assertThat(rows(climb("duplicates"))).containsOnly("passes", "the test skips \"duplicates\"");
+    assertThat(result(climb()::replayLastFailure)).isEqualTo("there is no failing run to replay");
   }
 
-  private List<String> failure(String... skipped) throws Exception {
-    JavaProject project = JavaProject.of(directory);
-    Source source = new ProjectSource(project, ProgramCompiler.ofThisJdk(), List.of(), List.of());
-    return ProjectClimb.failure(source, project, List.of(skipped));
+  @Test
+  void a_simulation_that_fails_explains_why_and_what_the_code_did() throws Exception {
+    Files.writeString(directory.resolve("Mine.java"), SHOWS_TWICE);
+    Scenario cut = ScenarioBuilder.of(Challenge.C3C).nodes(2).seconds(2).seed(7).build();
+    assertThatThrownBy(() -> ProjectSimulation.requireValid(JavaProject.of(directory), cut))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("partition 1 stopped", "The smallest case", "Inside n");
+  }
+
+  private ProjectClimb climb(String... skipped) throws Exception {
+    return new ProjectClimb(JavaProject.of(directory), List.of(skipped));
+  }
+
+  private static List<String> rows(ProjectClimb climb) throws Exception {
+    return climb.steps().stream().map(step -> result(step::check)).toList();
+  }
+
+  private interface Row {
+    void check(Consumer<String> skip) throws Exception;
+  }
+
+  private static String result(Row row) {
+    List<String> skips = new ArrayList<>();
+    Throwable failure = catchThrowable(() -> row.check(skips::add));
+    return failure != null ? failure.getMessage() : skips.isEmpty() ? "passes" : skips.get(0);
   }
 }

@@ -53,7 +53,7 @@ class ShrinkerTest {
     assertThat(
             scenario.schedule().invocations().stream().filter(ask -> ask.broadcast().isPresent()))
         .singleElement()
-        .matches(ask -> ask.broadcast().equals(Optional.of(0L)) && ask.atNanos() == 0);
+        .matches(ask -> ask.broadcast().equals(Optional.of(100L)) && ask.atNanos() == 0);
     assertThat(scenario.schedule().scheduledFaults()).hasSize(1);
     assertThat(scenario.schedule().scheduledFaults().get(0).fault())
         .satisfies(fault -> assertThat(fault.links()).hasSize(1));
@@ -149,7 +149,8 @@ class ShrinkerTest {
     assertThat(story)
         .hasSizeLessThan(10)
         .contains("0.000 s       partition 1 (" + link + ") begins")
-        .contains("0.000 s       " + link.from() + " is asked to broadcast 0, and acknowledges it")
+        .contains(
+            "0.000 s       " + link.from() + " is asked to broadcast 100, and acknowledges it")
         .contains("0.000 s       " + link.to() + " is asked to read, and shows []")
         .contains("0.100 s       partition 1 (" + link + ") ends")
         .contains("Nobody sent it to " + link.to() + " again.");

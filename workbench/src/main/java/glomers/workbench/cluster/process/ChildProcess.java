@@ -74,6 +74,10 @@ public final class ChildProcess {
     }
   }
 
+  StampedLines stderrLines() {
+    return stderr.lines();
+  }
+
   /** Its STDIN. */
   public OutputStream stdin() {
     return process.getOutputStream();

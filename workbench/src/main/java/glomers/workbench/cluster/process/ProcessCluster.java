@@ -7,6 +7,7 @@ import glomers.workbench.diagnosis.PostMortem;
 import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.machine.Daemon;
 import glomers.workbench.message.Packet;
@@ -18,8 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -37,6 +40,7 @@ public final class ProcessCluster implements Cluster {
   private final Map<String, ProcessNode> nodes = new ConcurrentHashMap<>(); // the last of each
   private final Map<String, Integer> restarts = new LinkedHashMap<>();
   private final Map<String, CompletableFuture<?>> lastSteps = new LinkedHashMap<>();
+  private final Queue<Map.Entry<String, StampedLines>> stamped = new ConcurrentLinkedQueue<>();
   private ProcessGroup processes; // both null until the start
   private Listener listener;
   private Optional<PostMortem> postMortem = Optional.empty();
@@ -78,6 +82,16 @@ public final class ProcessCluster implements Cluster {
     writers.lengthen(bytes);
   }
 
+  /** Tells a journal the first lines that each process wrote to STDERR. Called after the run. */
+  public void tellStderr(Journal journal) {
+    long origin = System.nanoTime() - loop.now();
+    for (Map.Entry<String, StampedLines> process : stamped) {
+      for (StampedLines.Stamped line : process.getValue().lines()) {
+        journal.logged(process.getKey(), line.nanoTime() - origin, line.text());
+      }
+    }
+  }
+
   /** Starts a process, unless the JVM is ending. On any thread; returns what the loop does next. */
   private Runnable launch(String id, int restarts, Consumer<Network.Endpoint> whenStarted) {
     try {
@@ -85,7 +99,11 @@ public final class ProcessCluster implements Cluster {
       Optional<ProcessNode> started =
           processes
               .start(command, logs.resolve(id + ".log"), restarts)
-              .map(child -> new ProcessNode(id, child, loop, listener, limits, writers).start());
+              .map(
+                  child -> {
+                    stamped.add(Map.entry(id, child.stderrLines()));
+                    return new ProcessNode(id, child, loop, listener, limits, writers).start();
+                  });
       started.ifPresent(node -> nodes.put(id, node));
       return () -> started.ifPresent(whenStarted);
     } catch (IOException e) {

@@ -15,7 +15,10 @@ final class StderrLog {
 
   private final Thread thread;
 
-  private StderrLog(Thread thread) {
+  private final StampedLines lines;
+
+  private StderrLog(Thread thread, StampedLines lines) {
+    this.lines = lines;
     this.thread = thread;
   }
 
@@ -25,10 +28,15 @@ final class StderrLog {
    * @param log receives the bytes, and is closed at the end
    */
   static StderrLog start(InputStream stderr, OutputStream log) {
-    Thread thread = new Thread(() -> copy(stderr, log), "stderr-log");
+    StampedLines lines = new StampedLines();
+    Thread thread = new Thread(() -> copy(stderr, log, lines), "stderr-log");
     thread.setDaemon(true);
     thread.start();
-    return new StderrLog(thread);
+    return new StderrLog(thread, lines);
+  }
+
+  StampedLines lines() {
+    return lines;
   }
 
   /** Waits for the end of STDERR. Returns whether it came before the timeout. */
@@ -38,11 +46,12 @@ final class StderrLog {
   }
 
   /** Reads on if the log can't be written: the process would stop when the pipe is full. */
-  private static void copy(InputStream stderr, OutputStream log) {
+  private static void copy(InputStream stderr, OutputStream log, StampedLines lines) {
     byte[] buffer = new byte[BUFFER_BYTES];
     boolean writes = true;
     try (log) {
       for (int count = stderr.read(buffer); count >= 0; count = stderr.read(buffer)) {
+        lines.add(buffer, count);
         if (writes) {
           writes = write(log, buffer, count);
         }

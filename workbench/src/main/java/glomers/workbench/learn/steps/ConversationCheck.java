@@ -8,6 +8,7 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledOperation;
+import glomers.workbench.trace.Tracer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,7 @@ record ConversationCheck(String next) implements Check {
       return new StepResult.Passed();
     }
     return new StepResult.Failed(
-        StepFailure.withoutPage(against.get(), subject, outcome, transcript.lines()));
+        StepFailure.withoutPage(against.get(), subject, outcome, transcript.lines())
+            .in(SCENARIO, Tracer.of(subject.program(), outcome), subject));
   }
 }

@@ -5,10 +5,12 @@ import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.Tee;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.page.RunPage;
+import glomers.workbench.page.TraceData;
 import glomers.workbench.report.Results;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.trace.Trace;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -46,6 +48,29 @@ public final class CounterexampleFiles {
     for (Path file : List.of(messages(), page())) {
       Files.deleteIfExists(file);
     }
+  }
+
+  /** Keeps the run of a failure for {@link #replay}, until the next attempt begins. */
+  public void keepReplay(StepReport report, List<String> args) throws IOException {
+    if (report.result() instanceof StepResult.Failed failed
+        && failed.failure().replayed().isPresent()) {
+      Files.createDirectories(directory);
+      new ScenarioFile(Optional.empty(), args, failed.failure().replayed().get())
+          .write(replay(report.step()));
+    }
+  }
+
+  public void forgetReplay() throws IOException {
+    for (Step step : Ladder.all()) {
+      Files.deleteIfExists(replay(step));
+    }
+  }
+
+  /**
+   * The scenario that a project's test replays. It exists only if the last attempt failed there.
+   */
+  public Path replay(Step step) {
+    return directory.resolve("replay-" + step.id() + ".json");
   }
 
   /** What the page of the last failure shows; empty if it has none. */
@@ -123,12 +148,14 @@ public final class CounterexampleFiles {
   }
 
   /** Writes the page of a run whose messages are in the file of messages. */
-  Path write(Ran ran, String title, String command, String due, String came) throws IOException {
+  Path write(Ran ran, Optional<Trace> trace, String title, String command, String due, String came)
+      throws IOException {
     Map<String, Object> results = Results.of(ran.outcome(), ran.recording.explanations(), command);
     Map<String, Object> data = RunPage.data(title, ran.recording, results, List.of());
     List<Object> lines = new ArrayList<>(List.of(List.of("expected", due), List.of("got", came)));
     lines.addAll((List<?>) data.get("lines"));
     data.put("lines", lines);
+    trace.ifPresent(inside -> data.put("trace", TraceData.of(inside)));
     RunPage.write(page(), data);
     shown = Optional.of(data);
     return page();

@@ -16,6 +16,8 @@ import glomers.workbench.shrink.Failure;
 import glomers.workbench.shrink.Shrinker;
 import glomers.workbench.shrink.Shrinker.Shrunk;
 import glomers.workbench.text.Line;
+import glomers.workbench.trace.Trace;
+import glomers.workbench.trace.Tracer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +46,8 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
       throws IOException, InterruptedException {
     if (outcome.isHandlerTimeout()) { // each run would take as long again
       return StepFailure.withoutPage(
-          against, subject, outcome, List.of(settings(outcome.scenario())));
+              against, subject, outcome, List.of(settings(outcome.scenario())))
+          .in(outcome.scenario(), Optional.empty(), subject);
     }
     Optional<Shrunk> shrunk =
         Failure.of(outcome).isFailure()
@@ -62,17 +65,19 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     Finding found = judge.against(small.outcome()).orElse(against);
     String expected = StepFailure.expected(found.what(), subject);
     String got = Got.of(found, small.outcome(), subject) + figures(outcome);
+    Optional<Trace> trace = Tracer.of(subject.program(), small.outcome());
     return new StepFailure(
-        found.what(),
-        Got.cause(found.what(), small.outcome()),
-        expected,
-        got,
-        lines.stream()
-            .filter(line -> !line.text().contains(found.message()))
-            .toList(), // said already
-        outcome.scenario().seed(),
-        command,
-        page(small, command, expected, got));
+            found.what(),
+            Got.cause(found.what(), small.outcome()),
+            expected,
+            got,
+            lines.stream()
+                .filter(line -> !line.text().contains(found.message()))
+                .toList(), // said already
+            outcome.scenario().seed(),
+            command,
+            page(small, trace, command, expected, got))
+        .in(smallest, trace, subject);
   }
 
   /** The failure of a program whose nodes are processes. */
@@ -139,7 +144,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
         lines,
         outcome.scenario().seed(),
         command,
-        page(ran, command, expected, got));
+        page(ran, Optional.empty(), command, expected, got));
   }
 
   /** What the targets are about, if the challenge has some: not of the smallest run that fails. */
@@ -156,10 +161,11 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     }
   }
 
-  private Optional<Path> page(Ran ran, String command, String expected, String got)
+  private Optional<Path> page(
+      Ran ran, Optional<Trace> trace, String command, String expected, String got)
       throws IOException {
     String title = subject.program().name() + ": " + settings(ran.outcome().scenario());
-    return Optional.of(files.write(ran, title, command, expected, got));
+    return Optional.of(files.write(ran, trace, title, command, expected, got));
   }
 
   /** The settings, without terms that a learner does not know yet. */

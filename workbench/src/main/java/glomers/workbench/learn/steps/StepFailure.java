@@ -5,7 +5,9 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Line;
+import glomers.workbench.trace.Trace;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +21,8 @@ import java.util.Optional;
  * @param seed the seed of the run that failed
  * @param command the command that repeats it
  * @param page a page that shows the counterexample, if there is one
+ * @param replayed the simulated run that a debugger can stop in, if there is one
+ * @param trace what the program's code did in that run, if that is known
  */
 public record StepFailure(
     FindingKind kind,
@@ -28,9 +32,38 @@ public record StepFailure(
     List<Line> lines,
     long seed,
     String command,
-    Optional<Path> page) {
+    Optional<Path> page,
+    Optional<Scenario> replayed,
+    Optional<Trace> trace) {
   public StepFailure {
     lines = List.copyOf(lines);
+  }
+
+  /** A failure of which nothing inside the program is known. */
+  public StepFailure(
+      FindingKind kind,
+      FindingKind cause,
+      String expected,
+      String got,
+      List<Line> lines,
+      long seed,
+      String command,
+      Optional<Path> page) {
+    this(
+        kind, cause, expected, got, lines, seed, command, page, Optional.empty(), Optional.empty());
+  }
+
+  /** The same failure with its simulated run, and with what may keep that run from repeating. */
+  StepFailure in(Scenario scenario, Optional<Trace> inside, Subject subject) {
+    List<Line> all = new ArrayList<>(lines);
+    subject.program().warnings().forEach(warning -> all.add(Line.of(warning)));
+    return new StepFailure(
+        kind, cause, expected, got, all, seed, command, page, Optional.of(scenario), inside);
+  }
+
+  /** The decisive line, if one was found. */
+  public Optional<Trace.Mark> mark() {
+    return trace.flatMap(Trace::mark);
   }
 
   /** Its lines, each of them whole. */

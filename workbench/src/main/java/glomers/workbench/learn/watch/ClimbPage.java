@@ -6,6 +6,7 @@ import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.page.LivePage;
+import glomers.workbench.page.TraceData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -75,6 +76,11 @@ final class ClimbPage {
     source.fileToEdit(last).ifPresent(file -> data.put("edit", file.toString()));
     if (last.result() instanceof StepResult.Failed failed) {
       data.put("source", SourceExcerpt.of(failed.failure(), source.sources()));
+      failed
+          .failure()
+          .trace()
+          .filter(any -> run.isEmpty())
+          .ifPresent(trace -> data.put("trace", TraceData.of(trace)));
     }
     run.ifPresent(shown -> data.put("run", shown));
     write(data);

@@ -10,6 +10,8 @@ import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.report.Results;
+import glomers.workbench.text.Lines;
+import glomers.workbench.trace.Trace;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,6 +121,8 @@ public final class LadderJson {
           .whyMaelstromPasses(failure.kind())
           .ifPresent(sentence -> step.put("optional", sentence));
       step.put("counterexample", failure.counterexample());
+      failure.trace().ifPresent(trace -> step.put("trace", trace.lines(Lines.TABLE_WIDTH)));
+      failure.mark().ifPresent(mark -> step.put("marked", marked(mark)));
       step.put("seed", failure.seed());
       step.put("command", failure.command());
       failure.page().ifPresent(file -> step.put("page", file.toString()));
@@ -133,6 +137,13 @@ public final class LadderJson {
     map.put("sentence", step.sentence());
     map.put("status", status);
     return map;
+  }
+
+  private static Map<String, Object> marked(Trace.Mark mark) {
+    Map<String, Object> marked = new LinkedHashMap<>();
+    marked.put("file", mark.file().toString());
+    marked.put("line", mark.line());
+    return marked;
   }
 
   private static String word(StepResult result) {

@@ -158,6 +158,7 @@ public final class PrintedClimb implements Climb.Listener {
     }
     text.explanation(report).forEach(out::println);
     if (report.result() instanceof StepResult.Failed) {
+      text.debug(report, source).forEach(out::println);
       text.skip(report.step()).forEach(out::println);
       out.println();
     }

@@ -55,7 +55,7 @@ class LoopTest {
         .startsWith("watching program in " + directory + "\n")
         .contains(
             "  passes  acknowledges topology ", "  fails   stores values and reads them back ")
-        .contains("expected ", "got       value 0 is lost", "[############", "Edit and save: ")
+        .contains("expected ", "got       value 100 is lost", "[############", "Edit and save: ")
         .contains("2 of 5 steps, ")
         .doesNotContain("after the save");
     save("does not compile");

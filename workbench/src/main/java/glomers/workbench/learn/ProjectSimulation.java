@@ -1,0 +1,109 @@
+package glomers.workbench.learn;
+
+import glomers.common.node.NodeProgram;
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.explain.Recording;
+import glomers.workbench.journal.Journal;
+import glomers.workbench.program.Compilation;
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.SourceProblem;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.FailureNarrative;
+import glomers.workbench.report.VerdictText;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.shrink.Failure;
+import glomers.workbench.shrink.Shrinker;
+import glomers.workbench.text.Lines;
+import glomers.workbench.trace.Tracer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Simulations in the tests of a learner's project. Unlike {@link Simulation}, it compiles the
+ * project's source as {@code ./glomers simulate --program} does, and explains a failure.
+ */
+public final class ProjectSimulation {
+  private final LoadedProgram nodes;
+  private final SystemUnderTest system;
+
+  private ProjectSimulation(JavaProject project) throws ProgramException {
+    nodes = load(project);
+    system = SystemUnderTest.simulated(project, nodes, List.of());
+  }
+
+  /**
+   * Simulates a program once.
+   *
+   * @param program a class of the project
+   * @return the outcome, which is valid
+   * @throws AssertionError if it is not; it says why, and describes the smallest failure
+   */
+  public static Outcome requireValid(Class<? extends NodeProgram> program, Scenario scenario)
+      throws IOException, ProgramException {
+    return requireValid(ProjectClimb.projectOf(program), scenario);
+  }
+
+  static Outcome requireValid(JavaProject project, Scenario scenario)
+      throws IOException, ProgramException {
+    ProjectSimulation simulation = new ProjectSimulation(project);
+    Path messages = Files.createTempFile("glomers-messages", ".jsonl");
+    try {
+      Recording run = Recording.of(messages, journal -> simulation.run(scenario, journal));
+      if (run.outcome().verdict() != Verdict.VALID) {
+        throw new AssertionError(String.join("\n", simulation.explain(run)) + "\n");
+      }
+      return run.outcome();
+    } finally {
+      Files.deleteIfExists(messages);
+    }
+  }
+
+  /** Compiles and loads a project's program. None of its code runs yet. */
+  static LoadedProgram load(JavaProject project) throws ProgramException {
+    Compilation compilation = ProgramCompiler.ofThisJdk().compile(project);
+    List<SourceProblem> problems =
+        compilation instanceof Compilation.Failed failed
+            ? failed.errors()
+            : ((Compilation.Compiled) compilation).notSimulated();
+    if (!problems.isEmpty()) {
+      throw new ProgramException(
+          project.name() + " can't be simulated:\n" + problems.get(0).text());
+    }
+    return LoadedProgram.load((Compilation.Compiled) compilation);
+  }
+
+  private List<String> explain(Recording run) throws IOException {
+    Outcome outcome = run.outcome();
+    List<String> lines = new ArrayList<>();
+    lines.add("the run with seed " + outcome.scenario().seed() + " is not valid:");
+    lines.add(VerdictText.block(outcome, run.explanations()));
+    lines.addAll(system.warnings());
+    Optional<Shrinker.Shrunk> shrunk =
+        Failure.of(outcome).isFailure() && !outcome.isHandlerTimeout()
+            ? Shrinker.shrink(
+                outcome, smaller -> run(smaller, Journal.NONE), Shrinker.Progress.NONE)
+            : Optional.empty();
+    if (shrunk.isPresent()) {
+      Recording small =
+          Recording.of(run.journal(), journal -> run(shrunk.get().scenario(), journal));
+      FailureNarrative.of(shrunk.get(), small.explanations())
+          .forEach(line -> lines.add(line.whole()));
+      Tracer.of(system, small.outcome())
+          .ifPresent(trace -> lines.addAll(trace.lines(Lines.width())));
+    }
+    return lines;
+  }
+
+  private Outcome run(Scenario scenario, Journal journal) {
+    return Simulation.run(scenario, nodes, List.of(), call -> {}, journal);
+  }
+}

@@ -1,0 +1,62 @@
+package glomers.workbench.trace;
+
+import glomers.workbench.explain.FinalReads;
+import glomers.workbench.history.Operation;
+import glomers.workbench.message.Packet;
+import glomers.workbench.run.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A value that some nodes lack at the end of a run. Immutable.
+ *
+ * @param nodes those whose last read does not show it
+ * @param expected all values that a node acknowledged or showed
+ */
+record Loss(long value, List<String> nodes, SortedSet<Long> expected) {
+  /** The loss of the smallest such value. */
+  static Optional<Loss> in(Outcome outcome) {
+    FinalReads reads = FinalReads.of(outcome);
+    SortedSet<Long> expected = new TreeSet<>();
+    for (Operation operation : outcome.history()) {
+      if (operation.isBroadcast()
+          && (operation.type() == Operation.Type.OK
+              || reads.nodes().stream()
+                  .anyMatch(node -> shows(reads, node, operation.broadcastValue())))) {
+        expected.add(operation.broadcastValue());
+      }
+    }
+    List<String> read =
+        reads.nodes().stream().filter(node -> reads.shown(node).isPresent()).toList();
+    return expected.stream()
+        .map(
+            value ->
+                new Loss(
+                    value,
+                    read.stream().filter(node -> !shows(reads, node, value)).toList(),
+                    expected))
+        .filter(loss -> !loss.nodes.isEmpty())
+        .findFirst();
+  }
+
+  /** Whether every node gets every value in another run, and nothing throws. */
+  boolean isAvoidedIn(Outcome other) {
+    if (!other.completed() || !other.exceptions().isEmpty()) {
+      return false;
+    }
+    FinalReads reads = FinalReads.of(other);
+    return reads.nodes().stream()
+        .allMatch(node -> expected.stream().allMatch(each -> shows(reads, node, each)));
+  }
+
+  /** Whether the value is among the numbers of a message. */
+  boolean isIn(Packet packet) {
+    return Snapshot.mentions(Words.fields(packet), value);
+  }
+
+  private static boolean shows(FinalReads reads, String node, long value) {
+    return reads.shown(node).filter(shown -> shown.contains(value)).isPresent();
+  }
+}

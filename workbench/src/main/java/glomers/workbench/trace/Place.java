@@ -1,0 +1,34 @@
+package glomers.workbench.trace;
+
+import glomers.workbench.guard.ProgramFrames;
+
+/**
+ * A line of the program's source. Immutable.
+ *
+ * @param file the name of its file
+ * @param line its number, from 1; 0 if no line is known
+ */
+public record Place(String file, int line) {
+  static final Place NONE = new Place("", 0);
+
+  /** The innermost line of the program in an exception's stack. */
+  static Place of(Throwable thrown) {
+    return ProgramFrames.line(thrown.getStackTrace()).map(Place::parse).orElse(NONE);
+  }
+
+  /** The line of the program that this thread runs. */
+  static Place current() {
+    return of(new Throwable());
+  }
+
+  /** A place such as {@code Node.java:12}. */
+  static Place parse(String place) {
+    int colon = place.lastIndexOf(':');
+    int line = Integer.parseInt(place.substring(colon + 1));
+    return line > 0 ? new Place(place.substring(0, colon), line) : NONE;
+  }
+
+  boolean isKnown() {
+    return line > 0;
+  }
+}

@@ -1,0 +1,24 @@
+package glomers.workbench.trace;
+
+import glomers.workbench.instrumentation.Rewriter;
+import glomers.workbench.instrumentation.Site;
+import glomers.workbench.program.Compilation.Compiled;
+import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.SourceLines;
+import glomers.workbench.trace.FlowProbes.Point;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A copy of a program that reports its uses of state, and its flow. Thread-safe. */
+record ProbedProgram(LoadedProgram nodes, List<String> args, List<Site> sites, List<Point> points) {
+  static ProbedProgram of(Compiled program, List<String> args) throws ProgramException {
+    FlowProbes flow = new FlowProbes();
+    SortedMap<String, byte[]> classes = new TreeMap<>(program.classes());
+    classes.replaceAll((name, classFile) -> flow.rewrite(classFile));
+    Rewriter state = new Rewriter(classes, new SourceLines(List.of()));
+    LoadedProgram nodes = LoadedProgram.load(program.with(state.classes()));
+    return new ProbedProgram(nodes, args, state.sites(), flow.points());
+  }
+}

@@ -1,0 +1,233 @@
+package glomers.workbench.trace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.program.Compilation;
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.trace.Trace.Mark;
+import glomers.workbench.trace.Trace.Row;
+import glomers.workbench.trace.Trace.Rule;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Traces of one program, whose arguments choose its mistake. */
+class TracerTest {
+  private static final String PROGRAM =
+      """
+      import glomers.common.node.*;
+      import glomers.common.protocol.Body.*;
+      import java.time.Duration;
+      import java.util.*;
+
+      public class Mine implements NodeProgram {
+        private final Set<Long> values = new LinkedHashSet<>();
+        private final Outbox outbox = new Outbox();
+        private final Map<String, Integer> recent = new LinkedHashMap<>(4, 1, true);
+        private final Map<Integer, Integer> large = new HashMap<>();
+        private final Set<Long> sorted = new TreeSet<>((a, b) -> { looks++; return Long.compare(a, b); });
+        private final Object shy = new Object() { public String toString() { return "" + looks++; } };
+        private Set<Long> view = Set.of();
+        private static int looks;
+        private Environment.Timer timer;
+        private boolean isClosed;
+        private String mistake;
+        private Node node;
+
+        public String name() { return "mine"; }
+
+        public void start(Node node, List<String> args) {
+          this.node = node;
+          mistake = args.get(0);
+          recent.put("a", 0);
+          recent.put("b", 0);
+          for (String record : node.disk().records()) {
+            values.add(Long.parseLong(record.substring(1))); // parses
+          }
+          node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
+          node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
+          node.on(Broadcast.class, this::broadcast);
+          timer = node.runLater(Duration.ofMillis(300), this::tick);
+        }
+
+        private void broadcast(Request<Broadcast> request) {
+          long value = request.body().message();
+          values.add(value);
+          if (!node.peers().contains(request.src())) {
+            node.peers().forEach(peer -> outbox.values.add(value));
+            make(value);
+          }
+          node.reply(request, new BroadcastOk());
+        }
+
+        private void make(long value) {
+          switch (mistake) {
+            case "throws" -> List.of().get(0); // throws
+            case "cancels" -> timer.cancel(); // cancels
+            case "closes" -> isClosed = true;
+            case "unsynced" -> node.disk().append("" + value); // unsynced
+            case "parses" -> { node.disk().append("" + value); node.disk().sync(); }
+            case "logs" -> {
+              node.log("first");
+              System.err.println("second");
+              java.util.logging.Logger.getLogger("mine").info("third");
+              System.err.print("fourth");
+            }
+            case "awkward" -> {
+              sorted.add(value);
+              view = ((TreeSet<Long>) sorted).headSet(1000L);
+              for (int i = 0; i < 1000; i++) large.put(i, i);
+              node.send("n1", new Broadcast(1000 + looks + recent.keySet().iterator().next().charAt(0)));
+              outbox.clear();
+            }
+            case "differs" -> {
+              node.send("n1", new Broadcast(new Throwable().getStackTrace().length));
+              outbox.clear();
+            }
+            default -> {}
+          }
+        }
+
+        private void tick() {
+          if (!isClosed) { // closes
+            for (long value : List.copyOf(outbox.values)) {
+              var reply = node.rpc(node.peers().get(0), new Broadcast(value), BroadcastOk.class, Duration.ofMillis(100));
+              switch (mistake) {
+                case "always" -> reply.whenComplete((ok, error) -> outbox.values.remove(value)); // always
+                case "clears" -> outbox.clear();
+                case "counts" -> outbox.values = new ArrayList<>(); // counts
+                default -> reply.thenRun(() -> outbox.values.remove(value));
+              }
+            }
+          }
+          timer = node.runLater(Duration.ofMillis(300), this::tick);
+        }
+      }
+      """;
+
+  private static final String OUTBOX =
+      """
+      class Outbox {
+        java.util.List<Long> values = new java.util.ArrayList<>();
+
+        void clear() {
+          values.clear(); // clears
+        }
+      }
+      """;
+
+  @TempDir private static Path directory;
+  private static LoadedProgram program;
+
+  @BeforeAll
+  static void compile() throws Exception {
+    Files.writeString(directory.resolve("Mine.java"), PROGRAM);
+    Files.writeString(directory.resolve("Outbox.java"), OUTBOX);
+    Compilation compiled = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
+    program = LoadedProgram.load((Compilation.Compiled) compiled);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "throws, cut 0.4, EXCEPTION, Mine.java",
+    "unsynced, crash, DISK, Mine.java",
+    "parses, crash, DISK, Mine.java",
+    "clears, cut 0.4, ONCE, Outbox.java",
+    "counts, cut 0.4, ONCE, Mine.java",
+    "cancels, cut 0.4, ONCE, Mine.java",
+    "closes, cut 0.1, ONCE, Mine.java",
+    "always, cut 1, ALWAYS, Mine.java"
+  })
+  void each_rule_marks_its_line(String mistake, String fault, Rule rule, String file)
+      throws Exception {
+    Mark mark = trace(mistake, fault).orElseThrow().mark().orElseThrow();
+    assertThat(mark.code()).endsWith("// " + mistake);
+    assertThat(mark.rule()).isEqualTo(rule);
+    assertThat(mark.file()).isEqualTo(directory.resolve(file));
+  }
+
+  @Test
+  void the_terminal_shows_the_events_of_one_node_and_folds_equal_ones() throws Exception {
+    assertThat(String.join("\n", trace("clears", "cut 0.4").orElseThrow().lines(80)))
+        .isEqualTo(
+            """
+            Inside n0, with the lines of Mine.java (12 of 13 rows):
+              0.000 s  starts                 24  mistake: null -> clears
+                                              25  recent: {} -> {a=0}
+                                              26  recent: {a=0} -> {a=0, b=0}
+                                              33  timer: null -> timer#1
+              0.000 s  broadcast 100          38  values: [] -> [100]
+                                              40  outbox.values: [] -> [100]
+              0.300 s  timer tick             77  sends broadcast 100 to n1 (lost)
+                                      > Outbox:5  outbox.values: [100] -> []
+                                              86  timer: timer#1 -> timer#3
+              0.400 s  no reply from n1
+              0.600 s  timer tick (33 times)  86  timer: timer#3 -> timer#69
+                                                  sends nothing
+            > Outbox.java:5  values.clear(); // clears
+              In a replay where this line is skipped, just once, n1 gets 100.""");
+  }
+
+  @Test
+  void looking_runs_no_code_of_the_program_and_reorders_nothing() throws Exception {
+    Trace trace = trace("awkward", "cut 0.4").orElseThrow();
+    assertThat(trace.rows())
+        .extracting(Row::text)
+        .contains("view: [] -> ?")
+        .anyMatch(text -> text.startsWith("looks: 0 -> "));
+    assertThat(trace.mark().orElseThrow().code()).endsWith("// clears");
+    assertThat(trace.lines(80)).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void log_lines_are_shown_in_order_even_if_nothing_is_lost() throws Exception {
+    Trace trace = trace("logs", "cut 0.4").orElseThrow();
+    assertThat(trace.mark()).isEmpty();
+    assertThat(trace.rows()).filteredOn(row -> row.weight() == Trace.Weight.LOG).hasSize(4);
+    assertThat(String.join("\n", trace.lines(80)))
+        .containsSubsequence("\"first\"", "\"second\"", "\"INFO: third\"", "\"fourth\"", "timer");
+  }
+
+  @Test
+  void a_run_in_which_nothing_is_lost_thrown_or_logged_has_no_trace() throws Exception {
+    assertThat(trace("none", "cut 0.4")).isEmpty();
+  }
+
+  @Test
+  void a_replay_that_differs_from_the_failure_is_not_shown() throws Exception {
+    assertThat(trace("differs", "cut 0.4")).isEmpty();
+  }
+
+  private static Optional<Trace> trace(String mistake, String fault) throws Exception {
+    String written =
+        fault.equals("crash")
+            ? "\"fault\": \"crash\", \"from\": \"0.1 s\", \"to\": \"0.2 s\", \"nodes\": [\"n0\"]"
+            : "\"fault\": \"partition\", \"from\": \"0 s\", \"to\": \"%s s\", \"cut\": [\"n0 -> n1\"]"
+                .formatted(fault.substring("cut ".length()));
+    Path file = Files.createTempFile(directory, "scenario", ".json");
+    Files.writeString(
+        file,
+        """
+        {"node-count": 2, "operations": [{"at": "0 s", "node": "n0", "broadcast": 100}],
+         "faults": [{%s}]}
+        """
+            .formatted(written));
+    Scenario scenario = ScenarioFile.read(file).scenario();
+    Outcome outcome = Simulation.run(scenario, program, mistake);
+    JavaProject project = JavaProject.of(directory);
+    return Tracer.of(SystemUnderTest.simulated(project, program, List.of(mistake)), outcome);
+  }
+}
