@@ -1,5 +1,6 @@
 package glomers.docs;
 
+import java.util.regex.MatchResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.RepeatCommand;
@@ -42,6 +43,23 @@ class MaelstromPageTest {
     }
     assertThat(made).hasSize(6);
     assertThat(page).contains("\n```sh\n" + made.get(2) + "```\n");
+  }
+
+  @Test
+  void the_readmes_commands_run_each_part_in_its_challenge() throws Exception {
+    List<MatchResult> shown =
+        Pattern.compile("`maelstrom test (.*--bin )part-(3.)/node( .*)`")
+            .matcher(Files.readString(PagesTest.HOME.resolve("README.md")))
+            .results()
+            .toList();
+    assertThat(shown).extracting(command -> command.group(2)).containsExactly("3a", "3b", "3c");
+    for (MatchResult command : shown) {
+      List<String> words = new ArrayList<>(List.of(("maelstrom --dry-run " + command.group(1)).split(" ")));
+      words.add(PagesTest.HOME.resolve("part-" + command.group(2) + "/node").toString());
+      words.addAll(List.of(command.group(3).strip().split(" ")));
+      assertThat(CommandRun.of(directory, words.toArray(String[]::new)))
+          .isEqualTo(CommandRun.of(directory, "maelstrom", "--dry-run", command.group(2)));
+    }
   }
 
   @Test
