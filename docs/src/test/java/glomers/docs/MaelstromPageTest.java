@@ -1,6 +1,5 @@
 package glomers.docs;
 
-import java.util.regex.MatchResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.RepeatCommand;
@@ -8,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +54,8 @@ class MaelstromPageTest {
             .toList();
     assertThat(shown).extracting(command -> command.group(2)).containsExactly("3a", "3b", "3c");
     for (MatchResult command : shown) {
-      List<String> words = new ArrayList<>(List.of(("maelstrom --dry-run " + command.group(1)).split(" ")));
+      List<String> words =
+          new ArrayList<>(List.of(("maelstrom --dry-run " + command.group(1)).split(" ")));
       words.add(PagesTest.HOME.resolve("part-" + command.group(2) + "/node").toString());
       words.addAll(List.of(command.group(3).strip().split(" ")));
       assertThat(CommandRun.of(directory, words.toArray(String[]::new)))

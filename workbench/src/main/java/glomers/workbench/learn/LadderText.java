@@ -90,9 +90,9 @@ public final class LadderText {
    *
    * @param file the file to edit, if it is known
    */
-  public List<String> task(Step step, Optional<Path> file) {
+  public List<String> task(StepReport report, Optional<Path> file) {
     List<String> lines = new ArrayList<>(List.of(""));
-    add(lines, Line.of(step.guide().taskFor(file)));
+    add(lines, Line.of(report.guide().taskFor(file)));
     lines.add("");
     file.ifPresent(path -> lines.add(indent + LABEL.formatted("edit") + path));
     return lines;
@@ -135,7 +135,7 @@ public final class LadderText {
   private void failure(List<String> lines, Step step, StepFailure failure) {
     named(lines, "expected", failure.expected());
     named(lines, "got", failure.got());
-    step.whyMaelstromPasses(failure.kind())
+    step.whyMaelstromPasses(failure)
         .ifPresent(
             sentence -> {
               lines.add("");
@@ -167,10 +167,10 @@ public final class LadderText {
   }
 
   /** How to go on without a step that failed; empty if the challenge asks for it. */
-  public List<String> skip(Step step) {
-    return step.extra().isEmpty()
+  public List<String> skip(StepReport report) {
+    return !report.isWorthSkipping()
         ? List.of()
-        : List.of(indent + "to skip it: press s, or use --skip " + step.id());
+        : List.of(indent + "to skip it: press s, or use --skip " + report.step().id());
   }
 
   /** A bar that shows how many steps passed. */

@@ -199,8 +199,9 @@ public final class ProjectClimb {
     LadderText text = new LadderText(ladder, Ansi.OFF, 2);
     lines.addAll(text.explanation(last));
     lines.addAll(text.debug(last, source));
-    step.extra()
-        .ifPresent(more -> lines.add("To skip it, add \"%s\" to %s.".formatted(step.id(), method)));
+    if (last.isWorthSkipping()) {
+      lines.add("To skip it, add \"%s\" to %s.".formatted(step.id(), method));
+    }
     return withCommand(lines);
   }
 

@@ -18,6 +18,9 @@ import glomers.workbench.learn.watch.Hints;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.FaultKind;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,15 +71,47 @@ class LadderTest {
   }
 
   @Test
-  void maelstrom_would_not_pass_what_fails_before_the_first_operation() {
-    Step step = step(Ladder.to(Challenge.C3C), "faults");
-    assertThat(step.whyMaelstromPasses(FindingKind.LOST))
+  void maelstrom_would_pass_a_failure_only_if_the_steps_reason_fits_it() {
+    Scenario lossy = ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.LOSS).build();
+    Scenario cut = ScenarioBuilder.of(Challenge.C3C).build();
+    assertThat(whyMaelstromPasses("faults", FindingKind.LOST, lossy))
         .contains(
             "If the other steps pass, Maelstrom would pass this program in challenge 3c, because partitions are its only"
                 + " faults.");
-    assertThat(step.whyMaelstromPasses(FindingKind.NO_TOPOLOGY_OK)).isEmpty();
-    assertThat(step(Ladder.to(Challenge.C3C), "partition").whyMaelstromPasses(FindingKind.LOST))
-        .isEmpty();
+    assertThat(whyMaelstromPasses("faults", FindingKind.LOST, cut)).isEmpty();
+    assertThat(whyMaelstromPasses("faults", FindingKind.NO_TOPOLOGY_OK, lossy)).isEmpty();
+    assertThat(whyMaelstromPasses("partition", FindingKind.LOST, cut)).isEmpty();
+    assertThat(whyMaelstromPasses("quiet", FindingKind.NOT_QUIET, cut)).isPresent();
+    assertThat(whyMaelstromPasses("quiet", FindingKind.LOST, cut)).isEmpty();
+    assertThat(whyMaelstromPasses("duplicates", FindingKind.LOST, cut)).isEmpty();
+  }
+
+  private static Optional<String> whyMaelstromPasses(
+      String step, FindingKind kind, Scenario smallest) {
+    return step(Ladder.to(Challenge.C3C), step)
+        .whyMaelstromPasses(
+            new StepFailure(
+                kind,
+                kind,
+                "",
+                "",
+                List.of(),
+                0,
+                "",
+                Optional.empty(),
+                Optional.of(smallest),
+                Optional.empty()));
+  }
+
+  @Test
+  void a_lost_value_gets_the_words_for_a_lost_value_in_a_step_about_messages() {
+    Step quiet = step(Ladder.to(Challenge.C3C), "quiet");
+    StepReport lost = failed(quiet, FindingKind.LOST);
+    assertThat(lost.guide().task()).startsWith("A value was lost");
+    assertThat(Hints.of(lost, Optional.empty()).texts()).containsAll(lost.guide().hints());
+    assertThat(lost.isWorthSkipping()).isFalse();
+    assertThat(failed(quiet, FindingKind.NOT_QUIET).guide()).isEqualTo(quiet.guide());
+    assertThat(failed(quiet, FindingKind.NOT_QUIET).isWorthSkipping()).isTrue();
   }
 
   @Test

@@ -4,6 +4,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.steps.RealRun.Trait;
 import glomers.workbench.races.Sharing;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -79,7 +80,7 @@ final class GlomersSteps {
                           List.of(RealRun.of(Scenarios.rush()).with(Trait.ALONE))),
                       MistakeCheck.order(Sharing.CLIENTS)))
               .about(FindingKind.DATA_RACE)
-              .beyond("its only client sends one request at a time"),
+              .beyond("its only client sends one request at a time", failure -> true),
           Step.solving(
               Challenge.C3A,
               new Guide(
@@ -121,7 +122,7 @@ final class GlomersSteps {
                           "If a read ends in the middle of a line, where could your program keep that part"
                               + " until the rest arrives?")),
                   new ProcessCheck(List.of(RealRun.of(Scenarios.atOnce()).with(Trait.LONG_LINES))))
-              .beyond("lines are that long only if your nodes write them"),
+              .beyond("lines are that long only if your nodes write them", failure -> true),
           new Step(
                   "duplicates",
                   Challenge.C3B,
@@ -148,7 +149,8 @@ final class GlomersSteps {
               .about(FindingKind.DUPLICATE_IN_READ)
               .beyond(
                   "its network copies no messages, its clients repeat no requests, and it accepts"
-                      + " a read that shows a value twice"),
+                      + " a read that shows a value twice",
+                  GlomersSteps::needsCopies),
           new Step(
                   "storm",
                   Challenge.C3B,
@@ -226,7 +228,7 @@ final class GlomersSteps {
                           "A paused node does not notice the pause. When it continues, what does it believe"
                               + " that is no longer true?")),
                   check(40, Scenarios::faults, Scenarios.faultsShortly()))
-              .beyond("partitions are its only faults"),
+              .beyond("partitions are its only faults", GlomersSteps::needsOtherFaults),
           Step.solving(
               Challenge.C3C,
               new Guide(
@@ -262,6 +264,28 @@ final class GlomersSteps {
                   .inJava("node.runLater runs a task after a delay.")));
 
   private GlomersSteps() {}
+
+  /** A failure of processes is not shrunk, so it is taken to need the step's copies. */
+  private static boolean needsCopies(StepFailure failure) {
+    return failure.kind() == FindingKind.DUPLICATE_IN_READ
+        || failure.replayed().map(GlomersSteps::hasCopies).orElse(true);
+  }
+
+  private static boolean hasCopies(Scenario smallest) {
+    List<Long> values =
+        smallest.schedule().invocations().stream()
+            .flatMap(operation -> operation.broadcast().stream())
+            .toList();
+    return smallest.faults().contains(FaultKind.DUPLICATE)
+        || values.stream().distinct().count() < values.size();
+  }
+
+  /** The shrinker replaces other faults with a partition if that is enough to fail. */
+  private static boolean needsOtherFaults(StepFailure failure) {
+    return failure.replayed().stream()
+        .flatMap(smallest -> smallest.faults().stream())
+        .anyMatch(kind -> kind != FaultKind.PARTITION);
+  }
 
   private static Step targets(Challenge challenge, Guide guide) {
     return new Step(

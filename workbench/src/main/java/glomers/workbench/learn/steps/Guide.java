@@ -16,6 +16,14 @@ import java.util.stream.Stream;
  * @param javaHint what Java and {@code Node} offer for the step
  */
 public record Guide(String task, List<String> hints, Optional<String> javaHint) {
+  /** For a lost value in a step that is about something else. */
+  static final Guide LOST =
+      new Guide(
+          "A value was lost during this step. However the replies arrive, every acknowledged value must reach every node.",
+          List.of(
+              "Follow the lost value by hand: which line should have sent it, and why did that line not run?",
+              "A reply can arrive after your node has sent more. Which values does that reply acknowledge?"));
+
   public Guide {
     hints = List.copyOf(hints);
   }

@@ -5,6 +5,7 @@ import glomers.workbench.scenario.Challenge;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A step of the ladder. Immutable.
@@ -58,24 +59,24 @@ public record Step(
    * Why Maelstrom passes programs that fail a step.
    *
    * @param because the reason, as the end of a sentence
-   * @param butNot kinds of failures that can happen in Maelstrom, too
+   * @param fits whether the reason holds for a failure
    */
-  public record Extra(String because, Set<FindingKind> butNot) {
-    public Extra {
-      butNot = Set.copyOf(butNot);
-    }
-  }
+  public record Extra(String because, Predicate<StepFailure> fits) {}
 
   /** The same step, which asks for more than the challenge. */
-  Step beyond(String because, FindingKind... butNot) {
+  Step beyond(String because, Predicate<StepFailure> fits) {
     return new Step(
-        id,
-        challenge,
-        sentence,
-        guide,
-        check,
-        kinds,
-        Optional.of(new Extra(because, Set.of(butNot))));
+        id, challenge, sentence, guide, check, kinds, Optional.of(new Extra(because, fits)));
+  }
+
+  /** The same step, whose own kinds of findings Maelstrom ignores. */
+  Step beyond(String because) {
+    return beyond(because, failure -> kinds.contains(failure.kind()));
+  }
+
+  /** Whether a failure only happened in this step, and is not what the step is about. */
+  public boolean isBeside(StepFailure failure) {
+    return !kinds.isEmpty() && extra.filter(more -> !more.fits.test(failure)).isPresent();
   }
 
   /** The same step with another check. */
@@ -87,9 +88,9 @@ public record Step(
    * Says why Maelstrom would not notice this failure; empty if it could. The later steps have not
    * been tried, so the program may still fail its challenge.
    */
-  public Optional<String> whyMaelstromPasses(FindingKind kind) {
+  public Optional<String> whyMaelstromPasses(StepFailure failure) {
     return extra
-        .filter(more -> !AT_THE_START.contains(kind) && !more.butNot.contains(kind))
+        .filter(more -> !AT_THE_START.contains(failure.kind()) && more.fits.test(failure))
         .map(
             more ->
                 "If the other steps pass, Maelstrom would pass this program in challenge %s, because %s."

@@ -1,8 +1,10 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -11,6 +13,27 @@ import java.util.function.Predicate;
  * @param millis how long it took, in milliseconds
  */
 public record StepReport(Step step, StepResult result, long millis) {
+  private static final Set<FindingKind> LOSSES =
+      Set.of(FindingKind.LOST, FindingKind.LOST_AFTER_READ, FindingKind.NOT_EVERYWHERE);
+
+  /** The words for what happened: the step's own, unless it lost a value by the way. */
+  public Guide guide() {
+    return besideTheStep().filter(failure -> LOSSES.contains(failure.kind())).isPresent()
+        ? Guide.LOST
+        : step.guide();
+  }
+
+  /** Whether skipping the step would leave its failure behind. */
+  public boolean isWorthSkipping() {
+    return step.extra().isPresent() && besideTheStep().isEmpty();
+  }
+
+  private Optional<StepFailure> besideTheStep() {
+    return result instanceof StepResult.Failed failed
+        ? Optional.of(failed.failure()).filter(step::isBeside)
+        : Optional.empty();
+  }
+
   public boolean passed() {
     return result instanceof StepResult.Passed;
   }

@@ -72,7 +72,7 @@ final class ClimbPage {
   void stopped(List<StepReport> reports, Optional<Map<String, Object>> run) throws IOException {
     Map<String, Object> data = data(reports);
     StepReport last = reports.get(reports.size() - 1);
-    data.put("task", last.step().guide().taskFor(source.file()));
+    data.put("task", last.guide().taskFor(source.file()));
     source.fileToEdit(last).ifPresent(file -> data.put("edit", file.toString()));
     if (last.result() instanceof StepResult.Failed failed) {
       data.put("source", SourceExcerpt.of(failed.failure(), source.sources()));

@@ -53,7 +53,9 @@ public record Hints(String topic, List<String> texts) {
     }
     Optional<Language> language = file.flatMap(Language::of);
     boolean java = language.filter(Languages.JAVA::equals).isPresent();
-    return of(about, java);
+    return about.equals(failed.step())
+        ? withChapter(about.id(), failed.guide().hintsFor(java), about)
+        : of(about, java);
   }
 
   public static Hints of(Step step, boolean java) {

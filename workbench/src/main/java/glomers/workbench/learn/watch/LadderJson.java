@@ -118,7 +118,7 @@ public final class LadderJson {
       step.put("came", failure.got());
       report
           .step()
-          .whyMaelstromPasses(failure.kind())
+          .whyMaelstromPasses(failure)
           .ifPresent(sentence -> step.put("optional", sentence));
       step.put("counterexample", failure.counterexample());
       failure.trace().ifPresent(trace -> step.put("trace", trace.lines(Lines.TABLE_WIDTH)));

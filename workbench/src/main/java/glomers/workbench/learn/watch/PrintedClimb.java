@@ -154,12 +154,12 @@ public final class PrintedClimb implements Climb.Listener {
         page.climbing(done);
       }
     } else {
-      text.task(report.step(), source.fileToEdit(report)).forEach(out::println);
+      text.task(report, source.fileToEdit(report)).forEach(out::println);
     }
     text.explanation(report).forEach(out::println);
     if (report.result() instanceof StepResult.Failed) {
       text.debug(report, source).forEach(out::println);
-      text.skip(report.step()).forEach(out::println);
+      text.skip(report).forEach(out::println);
       out.println();
     }
   }
