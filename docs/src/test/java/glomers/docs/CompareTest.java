@@ -49,7 +49,7 @@ class CompareTest {
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.output())
         .startsWith("cut.json: 2 nodes, ")
-        .contains("2 written operations, 1 written fault, seed 0")
+        .contains("2 scheduled operations, 1 scheduled fault, seed 0")
         .contains("lost value 0: its nodes send each other no messages")
         .contains("lost value 0: 1 message was stopped, none was repeated")
         .containsPattern("3c flood +valid +0 ");

@@ -222,12 +222,8 @@ final class Diagnosis {
           "It was sent on %d more %s%s, but did not arrive."
               .formatted(more, more == 1 ? "link" : "links", question.byThen()));
     }
-    if (links.isEmpty() && reported.isEmpty()) {
-      String unsent =
-          holders.size() == 1
-              ? holders.get(0) + " sent it to no other node"
-              : "These nodes sent it to none of the others";
-      say(unsent + question.byThen() + ".");
+    if (links.isEmpty() && reported.isEmpty() && holders.size() == 1) {
+      say(holders.get(0) + " sent it to no other node" + question.byThen() + ".");
     }
     holders.stream()
         .flatMap(holder -> dissemination.silentLinks(holder).stream())

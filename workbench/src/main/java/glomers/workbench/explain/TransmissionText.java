@@ -131,10 +131,14 @@ final class TransmissionText {
       String down = message.dest() + " was down";
       return described.add(name) ? down + " " + times(by.get()) + " (" + name + ")" : down;
     }
-    String did = name + " " + by.get().fault().stopped(what);
-    return described.add(name)
-        ? did + " (" + by.get().detail() + ", " + times(by.get()) + ")"
-        : did;
+    String about = by.get().detail() + ", " + times(by.get());
+    if (by.get().fault().kind().target() != FaultKind.Target.LINKS) {
+      return "the network lost %s (%s)"
+          .formatted(what, described.add(name) ? name + ": " + about : name);
+    }
+    boolean wasInFlight = message.sent() < by.get().begin();
+    String did = name + (wasInFlight ? " began before the delivery, and" : "") + " stopped " + what;
+    return described.add(name) ? did + " (" + about + ")" : did;
   }
 
   private String slowed(Transmission message) {

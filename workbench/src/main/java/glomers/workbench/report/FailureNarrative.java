@@ -59,15 +59,15 @@ public final class FailureNarrative {
         scenario.schedule().invocations().stream()
             .filter(ask -> ask.broadcast().isPresent())
             .count();
+    long reads = scenario.schedule().invocations().size() - broadcasts;
     String title =
-        ("The smallest case found that fails the same way (%s), in %s: %s, %s and %s before the"
-                + " last reads, %s%s")
+        "The smallest case found that fails the same way (%s), in %s: %s, %s, %s%s%s"
             .formatted(
                 shrunk.failure(),
                 count(shrunk.runs(), "run"),
                 count(scenario.nodeCount(), "node"),
                 count(broadcasts, "broadcast"),
-                count(scenario.schedule().invocations().size() - broadcasts, "read"),
+                reads == 0 ? "" : count(reads, "read") + ", ",
                 count(scenario.schedule().scheduledFaults().size(), "fault"),
                 ScenarioText.latencyIfAny(scenario));
     lines.add(Line.of(title));
@@ -84,10 +84,9 @@ public final class FailureNarrative {
     List<Event> events = new ArrayList<>();
     List<Event> inHandlers = new ArrayList<>(); // crashes, which follow the request that is handled
     for (InjectedFault injected : outcome.injectedFaults()) {
-      String name = injected.name() + " (" + injected.detail() + ")";
       List<Event> own = injected.fault().atOutput() > 0 ? inHandlers : events;
-      own.add(new Event(injected.begin(), name + " begins"));
-      injected.end().ifPresent(end -> own.add(new Event(end, name + " ends")));
+      own.add(new Event(injected.begin(), begin(injected)));
+      injected.end().ifPresent(end -> own.add(new Event(end, end(injected))));
     }
     events.addAll(operations());
     events.addAll(inHandlers);
@@ -96,6 +95,23 @@ public final class FailureNarrative {
     if (events.size() > MOST_EVENTS) {
       sentence("and " + (events.size() - MOST_EVENTS) + " more events, which the file lists");
     }
+  }
+
+  private static String begin(InjectedFault fault) {
+    return fault.fault().kind().crashes()
+        ? crashed(fault, " crashes", " crash") + " (" + fault.name() + ")"
+        : fault.name() + " (" + fault.detail() + ") begins";
+  }
+
+  private static String end(InjectedFault fault) {
+    return fault.fault().kind().crashes()
+        ? crashed(fault, " restarts", " restart")
+        : fault.name() + " (" + fault.detail() + ") ends";
+  }
+
+  private static String crashed(InjectedFault crash, String ofOne, String ofSeveral) {
+    List<String> nodes = crash.fault().crashed();
+    return String.join(", ", nodes) + (nodes.size() == 1 ? ofOne : ofSeveral);
   }
 
   /** The operations and their results, without the final reads. */

@@ -262,9 +262,4 @@ public record Fault(
     }
     return simpler;
   }
-
-  /** What it did to a message that it stopped. */
-  public String stopped(String message) {
-    return (kind.target() == FaultKind.Target.LINKS ? "stopped " : "lost ") + message;
-  }
 }

@@ -89,7 +89,7 @@ public final class Settings {
               it ->
                   it.schedule()
                       .operations()
-                      .map(written -> count(written.size(), "written operation"))
+                      .map(written -> count(written.size(), "scheduled operation"))
                       .orElseGet(() -> "rate " + plain(it.rate())))
           .forTargets();
 
@@ -160,7 +160,7 @@ public final class Settings {
               it ->
                   it.schedule()
                       .faults()
-                      .map(written -> count(written.size(), "written fault"))
+                      .map(written -> count(written.size(), "scheduled fault"))
                       .orElseGet(() -> faults(it)))
           .maelstromLacks(
               it -> !List.of(FaultKind.PARTITION).containsAll(it.faults()),

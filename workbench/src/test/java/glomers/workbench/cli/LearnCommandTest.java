@@ -340,7 +340,7 @@ class LearnCommandTest {
             .orElseThrow();
     String[] words = command.substring(command.indexOf("./glomers ") + 10).split(" ");
     CommandLineRun again = CommandLineRun.of(directory, words);
-    assertThat(again.out()).contains("7 written operations", died);
+    assertThat(again.out()).contains("7 scheduled operations", died);
   }
 
   @Test

@@ -19,13 +19,13 @@ class SimulateCommandTest {
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.out())
         .contains("The smallest case found that fails the same way (lost)")
-        .contains("2 nodes, 1 broadcast and 1 read before the last reads, 1 fault")
+        .contains("2 nodes, 1 broadcast, 1 read, 1 fault")
         .containsPattern("to run it: \\./glomers simulate relay --scenario store/\\S+/shrunk.json");
     Path shrunk = directory.resolve("store/latest/shrunk.json").toRealPath();
     CommandLineRun again = simulate("--scenario", shrunk.toString());
     assertThat(again.status()).isEqualTo(1);
     assertThat(again.out())
-        .startsWith("relay: 2 nodes, 0.1 s, 2 written operations, 1 written fault, seed 0\n")
+        .startsWith("relay: 2 nodes, 0.1 s, 2 scheduled operations, 1 scheduled fault, seed 0\n")
         .contains("lost          value 100\n")
         .contains(
             "to repeat it  ./glomers simulate relay --scenario "
@@ -64,7 +64,8 @@ class SimulateCommandTest {
         """);
     CommandLineRun run = simulate("--scenario", "s.json", "--latency", "1", "--seeds", "3..5");
     assertThat(run.out())
-        .startsWith("relay: 2 nodes, 0.1 s, 2 written operations, latency 1 ms, 1 written fault,")
+        .startsWith(
+            "relay: 2 nodes, 0.1 s, 2 scheduled operations, latency 1 ms, 1 scheduled fault,")
         .contains("runs          3: 0 valid, 3 invalid, 0 unknown\n")
         .contains("seed 4        invalid: 1 of 1 values lost")
         .contains(

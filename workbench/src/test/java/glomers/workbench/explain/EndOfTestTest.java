@@ -56,8 +56,7 @@ class EndOfTestTest {
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "At the end, n0 showed it, and n2 did not; n1 did not answer its last read; no client"
                 + " read from n3.",
-            "Nobody sent it to n2: it got no further than n0, n1, n3.",
-            "These nodes sent it to none of the others.");
+            "Nobody sent it to n2: it got no further than n0, n1, n3.");
   }
 
   @Test

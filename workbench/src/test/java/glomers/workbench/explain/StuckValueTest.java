@@ -273,8 +273,7 @@ class StuckValueTest {
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "At the end, n0, n1 showed it, and n2, n3 did not.",
-            "Nobody sent it to n2, n3: it got no further than n0, n1.",
-            "These nodes sent it to none of the others.");
+            "Nobody sent it to n2, n3: it got no further than n0, n1.");
   }
 
   @Test
@@ -311,7 +310,7 @@ class StuckValueTest {
             .read("n1", 9000);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but loss 1 lost it (20% of"
+            "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but the network lost it (loss 1: 20% of"
                 + " the messages, from 0.500 s to 2.000 s).",
             "n0 sent it to n1 at 1.200 s (message 1, type broadcast), but n1 did not read its"
                 + " input, so the message was dropped at 1.200 s.",
@@ -334,7 +333,6 @@ class StuckValueTest {
     assertThat(test.why(7, directory))
         .containsExactly(
             "Nobody sent it to n2 by then: it got no further than n0, n1.",
-            "These nodes sent it to none of the others by then.",
             "n1 was paused from 0.900 s to 6.000 s (pause 1).",
             "It finally reached n2: n0 -> n1 at 1.101 s, n1 -> n2 at 6.100 s.");
   }
@@ -377,7 +375,7 @@ class StuckValueTest {
         .containsExactly(
             "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 4.001"
                 + " s.",
-            "n0 sent it to n1 at 1.500 s (message 1, type broadcast), but loss 1 lost it (50% of"
+            "n0 sent it to n1 at 1.500 s (message 1, type broadcast), but the network lost it (loss 1: 50% of"
                 + " the messages, from 0.500 s to 2.000 s).",
             "n1 got it at 4.001 s, from n0.");
   }
@@ -398,7 +396,6 @@ class StuckValueTest {
             "n1 was asked to broadcast it again at 2.000 s, and did not reply in time.",
             "n2 still did not show it in the read at 3.000 s.",
             "Nobody sent it to n2 by then: it got no further than n0, n1.",
-            "These nodes sent it to none of the others by then.",
             "n2 got it at 4.000 s, from n1.");
   }
 }

@@ -99,7 +99,7 @@ class CrashMistakesTest {
   @Test
   void a_request_whose_handler_crashed_is_told_before_the_crash() throws Exception {
     assertThat(text(last(LADDER, "replies before it syncs")))
-        .containsSubsequence("and acknowledges it", "crash 1 (n0) begins", "crash 1 (n0) ends");
+        .containsSubsequence("and acknowledges it", "n0 crashes (crash 1)", "n0 restarts");
   }
 
   /** Its read to a peer has no value, but neither has the read of the peer, which never had one. */

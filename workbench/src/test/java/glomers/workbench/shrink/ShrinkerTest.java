@@ -154,9 +154,7 @@ class ShrinkerTest {
         .contains("0.000 s       " + link.to() + " is asked to read, and shows []")
         .contains("0.100 s       partition 1 (" + link + ") ends")
         .contains("Nobody sent it to " + link.to() + " again.");
-    assertThat(story.get(0))
-        .contains("(lost)")
-        .contains("2 nodes, 1 broadcast and 1 read before the last reads, 1 fault");
+    assertThat(story.get(0)).contains("(lost)").contains("2 nodes, 1 broadcast, 1 read, 1 fault");
     assertThat(story).anyMatch(line -> line.matches("at the end +n0 shows .*, n1 shows .*"));
   }
 

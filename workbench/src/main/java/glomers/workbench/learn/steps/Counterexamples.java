@@ -175,7 +175,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
         .operations()
         .map(
             requests ->
-                "%s, %s from clients before the last reads, %s%s"
+                "%s, %s from clients, %s%s"
                     .formatted(
                         count(scenario.nodeCount(), "node"),
                         count(requests.size(), "request"),

@@ -31,7 +31,7 @@ record Costs(List<Program> programs, Optional<String> problem) {
   private static final int LATENCY_MILLIS = 100;
 
   private static final String SETTINGS =
-      "Costs without faults, when each message takes %d ms (--seed 0). Times run from a value's acknowledgement to the last read without it, and are 0 ms if no read missed it:"
+      "Costs without faults, when each message takes %d ms (--seed 0). A value's delay is how long reads lacked it after its acknowledgement:"
           .formatted(LATENCY_MILLIS);
 
   private static final String NOT_KNOWN =
@@ -39,7 +39,7 @@ record Costs(List<Program> programs, Optional<String> problem) {
           .formatted(LATENCY_MILLIS);
 
   private static final List<String> HEAD =
-      List.of("", "messages a value", "half everywhere", "all everywhere");
+      List.of("", "messages a value", "median delay", "longest delay");
 
   Costs {
     programs = List.copyOf(programs);

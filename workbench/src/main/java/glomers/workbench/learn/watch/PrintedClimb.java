@@ -1,5 +1,6 @@
 package glomers.workbench.learn.watch;
 
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.learn.Attempt;
 import glomers.workbench.learn.Climb;
 import glomers.workbench.learn.LadderText;
@@ -110,7 +111,7 @@ public final class PrintedClimb implements Climb.Listener {
       source.solved();
     } else {
       if (done < best) {
-        out.printf("It got further before: past %d steps.%n", best);
+        out.printf("An earlier attempt passed %s.%n", Phrases.count(best, "step"));
       }
       page.stopped(reports, files.shown());
     }
