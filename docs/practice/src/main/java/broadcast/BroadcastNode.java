@@ -1,4 +1,4 @@
-package glomers.exercises.mistake;
+package broadcast;
 
 import glomers.common.io.StdioNode;
 import glomers.common.node.Node;
@@ -35,7 +35,7 @@ public final class BroadcastNode implements NodeProgram {
 
   @Override
   public String name() {
-    return "mistake";
+    return "practice";
   }
 
   @Override
