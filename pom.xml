@@ -648,8 +648,6 @@
                   <targetClasses>${mutated}</targetClasses>
                   <targetTests>${mutated}</targetTests>
                   <excludedGroups>slow</excludedGroups>
-    <!-- How many seeds the parts' simulation tests run. -->
-    <seeds>100</seeds>
                   <failWhenNoMutations>false</failWhenNoMutations>
                   <!-- In ms. A test that is slow because the machine is busy has not noticed the change. -->
                   <timeoutConstant>15000</timeoutConstant>
