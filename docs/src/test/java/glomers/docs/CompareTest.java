@@ -167,6 +167,8 @@ class CompareTest {
          "faults": [{"fault": "crash", "from": "1 s", "to": "1.1 s", "nodes": ["n0"]}]}
         """);
     assertThat(compare("--real", "--scenario", "crash.json").output())
+        .startsWith("5 tests ")
+        .contains("The verdict covers all rows: ")
         .containsPattern("\ndisk +valid +0 ")
         .containsPattern("\n3a +invalid ");
   }
@@ -186,14 +188,6 @@ class CompareTest {
         .containsPattern("part-3b +valid ")
         .contains("The verdict covers the program of --bin: 1 of 1 valid\n");
     assertThat(directory.resolve("store/part-3b/latest/results.json")).exists();
-  }
-
-  @Test
-  @Tag("slow")
-  void with_crashes_of_processes_only_the_parts_run() throws Exception {
-    CommandRun run =
-        compare("--real", "--nemesis", "blackout", "--node-count", "1", "--time-limit", "0.5");
-    assertThat(run.output()).startsWith("4 tests ").contains("The verdict covers all rows: ");
   }
 
   @Test

@@ -70,7 +70,7 @@ class OwnProgramTest {
     assertThat(run.out())
         .contains(
             "The smallest case found that fails the same way (lost), in ",
-            ": 2 nodes, 1 broadcast and 1 read")
+            ": 2 nodes, 1 broadcast, 1 read")
         .contains("to run it: ./glomers simulate --program mine --scenario store/");
     assertThat(run.status()).isEqualTo(1);
   }

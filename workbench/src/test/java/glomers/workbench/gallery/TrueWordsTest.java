@@ -52,13 +52,15 @@ class TrueWordsTest {
       Pattern.compile(
           "(n\\d+ sent it to )([n\\d, ]+, n\\d+)( at [\\d.]+ s \\(message)s"
               + " (\\d[\\d, ]*)(, type [a-z_]+\\), but .*)");
+  private static final Pattern CUT_SINCE =
+      Pattern.compile("( began before the delivery, and)? stopped it \\(.*, from ([\\d.]+) s");
   private static final Pattern AGAIN =
       Pattern.compile("Nobody sent it to ([n\\d, ]+) again( by then)?\\.");
   private static final Pattern NOBODY =
       Pattern.compile(
           "Nobody sent it to ([n\\d, ]+)( by then)?: it got no further than ([n\\d, ]+)\\.");
   private static final Pattern NO_FURTHER =
-      Pattern.compile("(These|n\\d+) sent it to no other node( by then)?\\.");
+      Pattern.compile("(n\\d+) sent it to no other node( by then)?\\.");
   private static final Pattern MORE =
       Pattern.compile(
           "(n\\d+) sent it to (n\\d+) (\\d+) more times, the last time at ([\\d.]+) s: .*");
@@ -276,7 +278,17 @@ class TrueWordsTest {
         assertThat(entries)
             .as(match.group())
             .allMatch(entry -> entry.arrived.equals("lost"))
-            .anyMatch(entry -> fate.startsWith("but " + entry.lostBy + " "));
+            .anyMatch(
+                entry -> fate.matches("but (the network lost it \\()?" + entry.lostBy + "\\b.*"));
+        found(
+            CUT_SINCE,
+            fate,
+            cut -> {
+              double ahead = Double.parseDouble(cut.group(2)) - Double.parseDouble(match.group(3));
+              assertThat(cut.group(1) == null ? -ahead : ahead)
+                  .as(match.group())
+                  .isGreaterThanOrEqualTo(-0.0001);
+            });
       } else {
         assertThat(fate).startsWith("and it was still in flight");
         assertThat(entries).as(match.group()).noneMatch(entry -> entry.arrived.matches("[\\d.]+"));

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class ServiceProgramsTest {
   private static final StepJudge JUDGE = new StepJudge(Set.of(), Map.of());
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 5, 200})
+  @ValueSource(ints = {1, 5})
   void a_correct_program_passes_however_many_requests_a_read_needs(int reads) {
     for (Scenario scenario :
         List.of(
@@ -41,6 +42,13 @@ class ServiceProgramsTest {
             Scenarios.faults(3))) {
       assertThat(against(scenario, reads, Adds.WITH_CAS)).isEmpty();
     }
+  }
+
+  @Tag("slow")
+  @Test
+  void even_two_hundred_requests_are_no_storm() {
+    assertThat(against(Scenarios.storm(Scenarios.SLOW_STORM), 200, Adds.WITH_CAS)).isEmpty();
+    assertThat(against(Scenarios.peers(0), 200, Adds.WITH_CAS)).isEmpty();
   }
 
   @Test
