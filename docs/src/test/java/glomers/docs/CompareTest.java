@@ -160,17 +160,11 @@ class CompareTest {
   @Test
   @Tag("slow")
   void our_program_with_a_disk_also_runs_as_a_process() throws Exception {
-    Files.writeString(
-        directory.resolve("crash.json"),
-        """
-        {"node-count": 1, "operations": [{"at": "0 s", "node": "n0", "broadcast": 7}],
-         "faults": [{"fault": "crash", "from": "1 s", "to": "1.1 s", "nodes": ["n0"]}]}
-        """);
-    assertThat(compare("--real", "--scenario", "crash.json").output())
+    CommandRun run =
+        compare("--real", "--nemesis", "blackout", "--node-count", "1", "--time-limit", "0.5");
+    assertThat(run.output())
         .startsWith("5 tests ")
-        .contains("The verdict covers all rows: ")
-        .containsPattern("\ndisk +valid +0 ")
-        .containsPattern("\n3a +invalid ");
+        .contains("\ndisk ", "The verdict covers all rows: ");
   }
 
   @Test

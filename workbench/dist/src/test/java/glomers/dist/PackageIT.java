@@ -15,18 +15,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The packages on a machine that has neither Maven nor a clone, and in one case no Java. One test
- * after another, since many nodes at once would be too slow for tests in real time.
- */
-@Execution(ExecutionMode.SAME_THREAD)
+/** The packages on a machine that has neither Maven nor a clone, and in one case no Java. */
 class PackageIT {
   private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
+
+  /** Tests with this lock run one after another: more nodes at once would be too slow. */
+  private static final String FIVE_NODES = "five nodes in real time";
 
   /** The commands that the scripts need. */
   private static final List<String> TOOLS =
@@ -37,6 +35,7 @@ class PackageIT {
   private Path home;
   private Map<String, String> environment;
 
+  @ResourceLock(FIVE_NODES)
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void an_unpacked_package_runs_from_a_link_on_the_path(boolean hasRuntime) throws Exception {
@@ -51,6 +50,7 @@ class PackageIT {
   }
 
   /** Each key has its effect, also after the key that goes on to the next challenge. */
+  @ResourceLock(FIVE_NODES)
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_learner_comes_from_an_empty_project_to_a_green_3c(boolean hasRuntime) throws Exception {
