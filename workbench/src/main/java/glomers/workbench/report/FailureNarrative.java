@@ -43,10 +43,7 @@ public final class FailureNarrative {
     narrative.title(shrunk);
     narrative.events();
     narrative.end();
-    explanations.stream()
-        .filter(Explanation::isLost)
-        .flatMap(explanation -> explanation.why().stream())
-        .forEach(narrative::sentence);
+    explanations.stream().filter(Explanation::isLost).forEach(narrative::why);
     narrative.outcome.findings().stream()
         .filter(finding -> shrunk.failure().kinds().contains(finding.kind()))
         .forEach(narrative::finding);
@@ -171,6 +168,15 @@ public final class FailureNarrative {
 
   private void event(Event event) {
     lines.add(line(Operation.seconds(event.time) + " s", event.text));
+  }
+
+  /** The sentences call the value "it", so the first one has the value beside it. */
+  private void why(Explanation explanation) {
+    String name = "value " + explanation.value();
+    for (String sentence : explanation.why()) {
+      lines.add(line(name, sentence));
+      name = "";
+    }
   }
 
   private void sentence(String text) {

@@ -97,7 +97,7 @@ final class GlomersSteps {
                   "tells its peers",
                   new Guide(
                           "There are several nodes, and a client sends a value to only one of them. Pass it on,"
-                              + " so that every node shows it.",
+                              + " so that every node shows it, however soon the next value follows.",
                           List.of(
                               "Who are the other nodes? init lists them, and arrives after start; topology"
                                   + " lists only some of them.",
@@ -201,7 +201,7 @@ final class GlomersSteps {
           new Step(
                   "quiet",
                   Challenge.C3C,
-                  "sends at most steady gossip when nothing is new",
+                  "stops retrying when nothing is new",
                   new Guide(
                           "When every node has every value, there is nothing left to send. Stop then, even if a"
                               + " reply takes longer than a second.",
