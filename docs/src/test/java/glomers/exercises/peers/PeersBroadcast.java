@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Nodes that crash, without a disk: a node that comes back reads the values of its peers. */
@@ -66,16 +66,16 @@ public final class PeersBroadcast implements NodeProgram {
 
   private <R extends Body> void askUntilAnswered(
       String peer, Body request, Class<R> replyType, Consumer<R> then) {
-    CompletableFuture<R> reply = new CompletableFuture<>(); // the first one, to any attempt
-    reply.thenAccept(then);
-    ask(peer, request, replyType, reply);
+    ask(peer, request, replyType, then, new AtomicBoolean());
   }
 
+  /** All attempts share {@code answered}, so a late reply to any of them ends the retries. */
   private <R extends Body> void ask(
-      String peer, Body request, Class<R> replyType, CompletableFuture<R> reply) {
-    if (!reply.isDone()) {
-      node.rpc(peer, request, replyType, RPC_TIMEOUT).thenAccept(reply::complete);
-      node.runLater(RETRY_INTERVAL, () -> ask(peer, request, replyType, reply));
+      String peer, Body request, Class<R> replyType, Consumer<R> then, AtomicBoolean answered) {
+    if (!answered.get()) {
+      node.rpc(peer, request, replyType, RPC_TIMEOUT)
+          .thenAccept(then.andThen(reply -> answered.set(true)));
+      node.runLater(RETRY_INTERVAL, () -> ask(peer, request, replyType, then, answered));
     }
   }
 

@@ -15,8 +15,9 @@ final class InternalErrors {
   private InternalErrors() {}
 
   /**
+   * Returns the lines for people.
+   *
    * @param directory where the file is written
-   * @return the lines for people
    */
   static List<String> report(Throwable bug, Path directory) {
     String what =

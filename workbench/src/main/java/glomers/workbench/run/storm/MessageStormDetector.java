@@ -169,7 +169,8 @@ public final class MessageStormDetector implements Watcher {
    * seconds later, so there it is enough if the whole run has as many.
    */
   private List<SentMessage> acknowledged(SentMessage sent) {
-    SentMessages.Link back = messages.link(sent.link().dest(), sent.link().src());
+    SentMessages.Link back =
+        messages.link(/* src= */ sent.link().dest(), /* dest= */ sent.link().src());
     List<SentMessage> others =
         messages
             .all()

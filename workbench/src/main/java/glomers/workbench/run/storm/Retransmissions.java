@@ -85,10 +85,12 @@ public final class Retransmissions {
    * @param now in nanoseconds
    */
   public void arrived(Packet packet, long now) {
+    String asker = packet.dest();
+    String peer = packet.src();
     if (!packet.isReply()) {
-      heard.put(messages.link(packet.dest(), packet.src()), now);
+      heard.put(messages.link(asker, peer), now);
     } else if (packet.inReplyTo().isPresent() && answers.size() < MAX_KEPT) {
-      answers.putIfAbsent(new Request(packet.dest(), packet.src(), packet.inReplyTo()), now);
+      answers.putIfAbsent(new Request(asker, peer, packet.inReplyTo()), now);
     }
   }
 

@@ -217,7 +217,7 @@ public final class AnswerMonitor implements Answers, Watcher {
   /** Whether a packet is an answer that was due; any is, if no answer is missing. */
   public boolean wasDue(Packet answer) {
     return nodes.values().stream().noneMatch(NodeAnswers::hasMissed)
-        || nodes.containsKey(answer.src()) && nodes.get(answer.src()).hasMissed(answer);
+        || (nodes.containsKey(answer.src()) && nodes.get(answer.src()).hasMissed(answer));
   }
 
   /**

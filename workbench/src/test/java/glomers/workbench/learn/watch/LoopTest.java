@@ -69,10 +69,12 @@ class LoopTest {
         .contains(
             "5 of 5 steps, ",
             " s after the save\n",
-            "All steps pass. Attempts so far: 3.\n"
-                + "Look for races.\n"
-                + "What comes next:\n"
-                + "  ./glomers new 3b\n");
+            """
+            All steps pass. Attempts so far: 3.
+            Look for races.
+            What comes next:
+              ./glomers new 3b
+            """);
     keys.add('q');
     assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
   }

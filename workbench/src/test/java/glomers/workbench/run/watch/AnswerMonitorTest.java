@@ -128,7 +128,9 @@ class AnswerMonitorTest {
     watch.missing(read(2), BEGAN);
     now += SECOND;
     watch.late(read(2), answer(2), BEGAN, true);
-    assertThat(texts()).extracting(text -> text.split(":")[0]).endsWith("late-answer", "silenced");
+    assertThat(texts())
+        .extracting(text -> text.split(":", 2)[0])
+        .endsWith("late-answer", "silenced");
   }
 
   @Test
