@@ -20,6 +20,8 @@ def offer(peer, value):
     global last_id
     ids = [msg_id for msg_id in asked if asked[msg_id] == (peer, value) and "keeps ids" in mistake]
     last_id += not ids
+    if mistake == "rounds large ids":
+        last_id |= 1  # whatever the clock says, no id is the rounded form of another
     msg_id = ids[0] if ids else last_id
     lacking.add((peer, value))
     asked[msg_id] = (peer, value)
