@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,26 @@ class LauncherIT {
     assertThat(version(Map.of("JAVA_TOOL_OPTIONS", option)))
         .startsWith("glomers: ignoring JAVA_TOOL_OPTIONS")
         .hasLineCount(2);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_node_is_paused_on_a_system_without_an_executable_for_kill() throws Exception {
+    String script =
+        """
+        mkdir bin
+        (IFS=:; for each in $PATH; do ln -s "$each"/* bin 2>/dev/null; done)
+        rm -f bin/kill
+        PATH=$PWD/bin "$0" test 3a --nemesis pause --nemesis-interval 0.5 --time-limit 2
+        """;
+    Process process =
+        new ProcessBuilder("sh", "-c", script, PagesTest.HOME.resolve("glomers").toString())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isIn(0, 2); // valid, or nothing proved
+    assertThat(directory.resolve("store/latest/history.jsonl")).content().contains("pause");
   }
 
   private String version(Map<String, String> environment) throws Exception {

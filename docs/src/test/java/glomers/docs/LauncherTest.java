@@ -108,6 +108,16 @@ class LauncherTest {
     assertThat(launch().output()).contains("building, because ").contains("\n-cp\n");
   }
 
+  @Test
+  void the_launcher_runs_in_a_clone_that_git_for_windows_made() throws Exception {
+    assumeTrue(start("sh", "-c", "command -v git").status() == 0, "needs git");
+    Files.copy(PagesTest.HOME.resolve(".gitattributes"), home.resolve(".gitattributes"));
+    String checkOut =
+        "git init && git add glomers && rm glomers && git -c core.autocrlf=true checkout glomers";
+    assertThat(start("sh", "-c", "unset GIT_DIR GIT_INDEX_FILE; " + checkOut).status()).isZero();
+    assertThat(launch().output()).contains("\n-cp\n");
+  }
+
   /** Maven would keep the class of the version that it replaces, since that is newer. */
   @Test
   void a_file_that_was_moved_back_is_compiled_again() throws Exception {
