@@ -54,6 +54,7 @@ class ExercisesTest {
     return List.of(BackoffBroadcast::new, AntiEntropyBroadcast::new, BatchBroadcast::new);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("solutionsForPartitions")
   void a_solution_for_a_network_that_fails_loses_nothing(Supplier<NodeProgram> solution) {
@@ -121,6 +122,7 @@ class ExercisesTest {
     assertThat(run.status()).as(run.output()).isZero();
   }
 
+  @Tag("slow")
   @Test
   void peers_hand_over_what_they_have_unless_all_crash_at_once() {
     assertThat(verdicts(PeersBroadcast::new, CrashKind.CRASH)).containsOnly(Verdict.VALID);

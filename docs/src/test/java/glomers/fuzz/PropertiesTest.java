@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each property holds for random inputs. {@code .ci/fuzz} looks for others that break them. */
 class PropertiesTest {
-  private static final int INPUTS = 200;
+  private static final int INPUTS = Math.min(200, Integer.getInteger("seeds", 1000) / 2);
 
   @ParameterizedTest
   @EnumSource

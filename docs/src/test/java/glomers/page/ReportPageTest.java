@@ -124,6 +124,7 @@ class ReportPageTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void a_dot_stands_out_from_the_band_of_a_fault() throws Exception {
     Report report = Report.of("simulate", "3c", "--seed", "1");
