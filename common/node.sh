@@ -28,7 +28,9 @@ if [ -d "$part/target/edited" ] && isCurrent edited; then
 elif isCurrent built-source; then
   classes=$jar
 else
-  echo "$file has changed since it was compiled: run 'glomers simulate ${name%.jar}' once, which compiles it." >&2
+  home=$(CDPATH= cd "$part/.." && pwd -P)
+  if [ -f "$home/bin/glomers" ]; then launcher=bin/glomers; else launcher=./glomers; fi
+  echo "$file has changed since it was compiled: run '$launcher simulate ${name%.jar}' once in $home, which compiles it." >&2
   exit 1
 fi
 main=glomers.part${name%.jar}.Main

@@ -108,8 +108,12 @@ class NodeScriptIT {
     write(target.resolve("built-source").resolve(source), "built", 1);
     write(copy.resolveSibling(source), "edited", 0);
     Outcome refused = run(dir, Map.of(), copy.toString());
-    assertThat(refused.err()).contains("Node.java has changed since it was compiled");
+    String advice = " simulate " + part.name() + "' once in " + dir.toRealPath();
+    assertThat(refused.err())
+        .contains("Node.java has changed since it was compiled: run './glomers" + advice);
     assertThat(refused.status()).isEqualTo(1);
+    write(dir.resolve("bin/glomers"), "as in a package", 0);
+    assertThat(run(dir, Map.of(), copy.toString()).err()).contains("'bin/glomers" + advice);
 
     write(target.resolve("edited").resolve(source), "edited", 2);
     write(target.resolve("edited/glomers/part" + part.name() + "/Main.class"), "no class", 2);

@@ -64,12 +64,15 @@ class CompareTest {
     CommandRun run = compare("--time-limit", "2", "--topology", "line", "--concurrency", "2n");
     assertThat(run.output())
         .startsWith("as the flags say: 5 nodes, 2 s, rate 5, 10 clients, topology line, seed 1\n")
+        .contains("The verdict covers all rows: 3 of 4 valid, and 1 not: 3a\nThe page is ")
         .endsWith(
-            "The verdict covers all rows: 3 of 4 valid, and 1 not: 3a\n"
+            "comparison.html\nNext, open that page, and read chapter 1: ./glomers manual setup\n"
                 + "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
     assertThat(run.status()).isEqualTo(1);
-    CommandRun good = compare("--challenge", "3a", "--time-limit", "1");
-    assertThat(good.output()).contains("The verdict covers all rows: 4 of 4 valid\nEverything");
+    CommandRun good = compare("--challenge", "3a", "--time-limit", "1", "--no-report");
+    assertThat(good.output())
+        .startsWith("Challenge 3a: 1 node, ")
+        .contains("The verdict covers all rows: 4 of 4 valid\nNext, read chapter 1: ");
     assertThat(good.status()).isZero();
   }
 
@@ -84,6 +87,23 @@ class CompareTest {
     }
     assertThat(rows).hasSize(16).startsWith("3a 3a", "3a 3b", "3a 3c flood", "3a 3c origin");
     assertThat(run.status()).isZero();
+  }
+
+  @Test
+  void the_lesson_follows_the_results_and_only_our_programs_fail_as_intended() throws Exception {
+    Path copy = Files.createDirectories(directory.resolve("mine/3a"));
+    Files.copy(BrokenPart.source(Path.of("part-3a.md")), copy.resolve("SingleNodeBroadcast.java"));
+    CommandRun run = compare("--program", "mine/3a", "--time-limit", "2", "--no-report");
+    assertThat(run.output())
+        .contains(
+            """
+            3a        one node: a list behind a lock   fails as intended
+            3b        send to each peer, only once     passes
+            3c flood  retry until acknowledged, relay  passes
+            3c origin retry until acknowledged         passes
+            3a        your program                     fails
+            """);
+    assertThat(run.output().lines()).allMatch(line -> line.length() <= 80);
   }
 
   @Test
@@ -153,6 +173,7 @@ class CompareTest {
     CommandRun run = compare("--program", "mine/disk", "--challenge", "crash", "--node-count", "3");
     assertThat(run.output())
         .containsPattern("\ndisk +valid +0 ")
+        .contains("\ndisk      retry, and keep values on a disk passes\n")
         .containsPattern("\nmine/disk\\s+invalid ")
         .contains("The verdict covers the program of --program: 0 of 1 valid");
   }

@@ -116,7 +116,12 @@ final class CompareCommand implements Callable<Integer> {
         Heading heading = new Heading(summary.verdict(), summary.toString(), command());
         page = Optional.of(Comparison.writePage(store, heading, systems, own, runs));
       }
-      show(runs, summary, page, stopped);
+      StringBuilder lesson = new StringBuilder(ComparisonTable.LEGEND);
+      for (SystemUnderTest system : systems) {
+        List<Row> its = summary("", entries, rows, entry -> entry.system().equals(system)).rows();
+        lesson.append(new Lesson(system, !own.contains(system), its).line()).append("\n");
+      }
+      show(runs, lesson.toString(), summary, page, stopped);
       store.open(page);
       return VerdictText.exitStatus(summary.verdict());
     } catch (IOException | UncheckedIOException e) {
@@ -124,16 +129,23 @@ final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  private void show(List<ComparedRun> runs, Summary summary, Optional<Path> page, boolean stopped) {
+  private void show(
+      List<ComparedRun> runs,
+      String lesson,
+      Summary summary,
+      Optional<Path> page,
+      boolean stopped) {
     if (store.json()) {
       System.out.println(Results.json(runs.stream().map(ComparedRun::json).toList()));
     } else {
       Paint paint = Paint.stdout();
       System.out.print(
-          paint.table(ComparisonTable.of(runs.stream().map(ComparedRun::row).toList())));
+          paint.table(ComparisonTable.of(runs.stream().map(ComparedRun::row).toList())) + lesson);
       bins.forEach(bin -> BuiltFile.remark(bin).map(Lines::wrapped).ifPresent(System.out::println));
-      page.ifPresent(file -> System.out.println("The page is " + file));
       System.out.println(summary);
+      page.ifPresent(file -> System.out.println("The page is " + file));
+      String next = page.isPresent() ? "Next, open that page, and read" : "Next, read";
+      System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
       System.out.println(stopped ? paint.stopped() : paint.lastLine(summary.verdict()));
     }
   }

@@ -199,7 +199,7 @@ public final class Glomers implements Runnable {
   private static int explain(ParameterException e) {
     CommandLine command = e.getCommandLine();
     command.getErr().println("glomers: " + printable(ArgumentErrors.message(e)));
-    command.getErr().println("See: glomers " + helpFor(command));
+    command.getErr().println("See: " + RepeatCommand.launcher() + " " + helpFor(command));
     return BAD_ARGUMENTS;
   }
 

@@ -67,7 +67,7 @@ final class LearnCommand implements Callable<Integer> {
       paramLabel = "PROGRAM",
       completionCandidates = Completions.Parts.class,
       description =
-          "Your program's directory, which `glomers new` makes; or ${bundle:a-part}, for our"
+          "Your program's directory, which the command `new` makes; or ${bundle:a-part}, for our"
               + " solution.")
   private Optional<String> program = Optional.empty();
 

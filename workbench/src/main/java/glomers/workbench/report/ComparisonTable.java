@@ -6,6 +6,7 @@ import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Recovery;
+import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Line;
 import java.util.List;
@@ -27,6 +28,17 @@ public final class ComparisonTable {
           "retries",
           "quiet ms",
           "");
+
+  /** What the columns mean, and what the rows are. */
+  public static final String LEGEND =
+      """
+      lost: values missing at the end; retries: messages that were sent again
+      half ms, all ms: time until half of the values, and all, were in every read
+      msgs/op, /value: messages between nodes per client request, and per value
+      quiet ms: time until messages stopped; met, missed: targets for cost and speed
+
+      Each of our programs, or parts, is written for one challenge, not for the next:
+      """;
 
   /** Longest line of a problem, in characters. */
   private static final int WIDTH = 100;
@@ -54,6 +66,7 @@ public final class ComparisonTable {
         table.append(settings.isEmpty() ? "" : "\n");
         settings = row.settings;
         Scenario scenario = row.outcome.scenario();
+        table.append(Challenge.of(settings).isPresent() ? "Challenge " : "");
         table.append(settings).append(": ").append(ScenarioText.settings(scenario));
         table.append(", seed ").append(scenario.seed()).append("\n").append(HEADS);
       }

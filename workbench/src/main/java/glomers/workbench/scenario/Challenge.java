@@ -116,6 +116,23 @@ public enum Challenge {
         : List.of(List.of());
   }
 
+  /** The idea of our solution with these arguments, in a few words. */
+  public String idea(List<String> args) {
+    return switch (solved()) {
+      case C3A -> "one node: a list behind a lock";
+      case C3B -> "send to each peer, only once";
+      case CRASH -> "retry, and keep values on a disk";
+      default -> "retry until acknowledged" + (args.contains("flood") ? ", relay" : "");
+    };
+  }
+
+  /** Whether a solution to this challenge must be valid in a scenario. */
+  public boolean covers(Scenario scenario) {
+    Challenge healthy = scenario.nodeCount() == 1 ? C3A : C3B;
+    return compareTo(scenario.hasCrashes() ? CRASH : scenario.faults().isEmpty() ? healthy : C3C)
+        >= 0;
+  }
+
   /** The performance targets of the challenge; empty if it has none. */
   public Optional<Targets> targets() {
     return switch (this) {

@@ -154,7 +154,7 @@ class ArgumentErrorsTest {
     assertThat(refusal(args))
         .startsWith("glomers: " + text + "\n")
         .hasLineCount(2)
-        .containsPattern("\nSee: glomers [a-z ]*--help\n");
+        .containsPattern("\nSee: ./glomers [a-z ]*--help\n");
   }
 
   @Test

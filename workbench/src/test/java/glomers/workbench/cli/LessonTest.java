@@ -1,0 +1,58 @@
+package glomers.workbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.node.NodeProgram;
+import glomers.workbench.journal.RetransmissionCounter.Counts;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.ComparisonTable.Row;
+import glomers.workbench.run.RelayNode;
+import glomers.workbench.run.SampleProgram;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.FaultKind;
+import glomers.workbench.scenario.ScenarioBuilder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** The lesson of a comparison says only what its rows show. */
+class LessonTest {
+  private static final Supplier<NodeProgram> DEAF = SampleProgram.stateless((node, args) -> {});
+
+  @Test
+  void a_part_fails_as_intended_only_while_it_passes_what_it_is_written_for() {
+    Row passed = row("3b", ScenarioBuilder.of(Challenge.C3B), RelayNode::new);
+    Row broken = row("3b", ScenarioBuilder.of(Challenge.C3B), DEAF);
+    Row later = row("3c", ScenarioBuilder.of(Challenge.C3C), DEAF);
+    assertThat(line(Challenge.C3B, passed, later)).endsWith(" passes 3b; fails 3c as intended");
+    assertThat(line(Challenge.C3B, broken, later)).endsWith(" fails 3b 3c");
+    assertThat(line(Challenge.C3C, passed, later)).endsWith(" passes 3b; fails 3c");
+  }
+
+  @Test
+  void the_settings_decide_what_is_intended_and_not_their_name() {
+    Row alone = row("3b", ScenarioBuilder.of(Challenge.C3B).nodes(1), DEAF);
+    assertThat(line(Challenge.C3A, alone)).endsWith(" fails");
+    Row crash = row("crash", ScenarioBuilder.of(Challenge.CRASH), DEAF);
+    assertThat(line(Challenge.C3C, crash)).endsWith(" fails as intended");
+  }
+
+  @Test
+  void a_run_without_a_verdict_does_not_pass() {
+    ScenarioBuilder vacuous = ScenarioBuilder.of(Challenge.C3A).faults(FaultKind.LOSS);
+    assertThat(line(Challenge.C3A, row("3a", vacuous, RelayNode::new))).endsWith(" undecided");
+  }
+
+  private static String line(Challenge solves, Row... rows) {
+    return new Lesson(
+            SystemUnderTest.part(solves.id(), Path.of("node"), List.of()), true, List.of(rows))
+        .line();
+  }
+
+  private static Row row(String name, ScenarioBuilder scenario, Supplier<NodeProgram> program) {
+    Counts none = new Counts(0, 0, 0, 0, true);
+    return new Row(name, "ours", Simulation.run(scenario.seconds(2).build(), program), none);
+  }
+}
