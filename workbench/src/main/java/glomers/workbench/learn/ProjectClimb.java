@@ -161,7 +161,13 @@ public final class ProjectClimb {
     Optional<Step> failed =
         ladder.steps().stream().filter(step -> Files.exists(files().replay(step))).findFirst();
     if (failed.isEmpty()) {
-      skip.accept("there is no failing run to replay");
+      String reason = "there is no failing run to replay";
+      // Maven counts a skipped test, but does not print why it was skipped.
+      System.out.println(
+          "Skipped the replay: "
+              + reason
+              + ". First let a step fail, in learn or in the other test.");
+      skip.accept(reason);
       return;
     }
     ScenarioFile file = ScenarioFile.read(files().replay(failed.get()));

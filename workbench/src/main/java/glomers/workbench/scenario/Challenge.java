@@ -100,10 +100,10 @@ public enum Challenge {
     return targets().isPresent() ? last() : this;
   }
 
-  /** The challenges that can come next, the usual one first. Neither needs the other. */
+  /** The challenges that can come next, in the order of the chapters. Neither needs the other. */
   public List<Challenge> next() {
     Stream<Challenge> usual = all().skip(ordinal()).limit(1);
-    return Stream.concat(usual, Stream.of(CRASH).filter(own -> this == C3C)).toList();
+    return Stream.concat(Stream.of(CRASH).filter(own -> this == C3C), usual).toList();
   }
 
   /**

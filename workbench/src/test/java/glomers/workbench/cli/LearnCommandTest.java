@@ -302,24 +302,25 @@ class LearnCommandTest {
 
   /** Neither needs the other. */
   @Test
-  void after_3c_come_3d_and_crashes() {
+  void after_3c_come_crashes_and_3d_as_in_the_chapters() {
     CommandLine glomers = Glomers.commandLine(directory, List.of(), new StopSignal());
     glomers.parseArgs("learn", "--bin", "node", "--challenge", "3c");
     LearnCommand learn = glomers.getSubcommands().get("learn").getCommand();
     assertThat(learn.afterwards().next().commands())
         .startsWith(
-            "./glomers learn --bin %s/node --challenge 3d".formatted(directory),
             "./glomers learn --bin %s/node --challenge crash  # nodes that crash"
-                .formatted(directory));
+                .formatted(directory),
+            "./glomers learn --bin %s/node --challenge 3d".formatted(directory));
     Afterwards project =
         new Afterwards(
             Challenge.C3C, List.of("my-3c"), Optional.of(directory.resolve("my-3c")), List.of());
-    assertThat(project.next().words()).isEqualTo("next: goes on to 3d");
+    assertThat(project.next().words())
+        .isEqualTo("next: makes %s/my-crash from this program, for crash".formatted(directory));
     assertThat(project.next().commands())
         .startsWith(
-            "./glomers learn my-3c --challenge 3d",
             "./glomers new crash %1$s/my-crash --from %1$s/my-3c  # nodes that crash"
-                .formatted(directory));
+                .formatted(directory),
+            "./glomers learn my-3c --challenge 3d");
   }
 
   @Test

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import glomers.workbench.guard.StandardStreams;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,7 +66,11 @@ class ProjectClimbTest {
     assertThat(result(climb()::replayLastFailure)).contains("still fails");
 
     assertThat(rows(climb("duplicates"))).containsOnly("passes", "the test skips \"duplicates\"");
-    assertThat(result(climb()::replayLastFailure)).isEqualTo("there is no failing run to replay");
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    assertThat(StandardStreams.capture(printed, printed, () -> result(climb()::replayLastFailure)))
+        .isEqualTo("there is no failing run to replay");
+    assertThat(printed.toString(StandardCharsets.UTF_8))
+        .contains("there is no failing run to replay");
   }
 
   @Test

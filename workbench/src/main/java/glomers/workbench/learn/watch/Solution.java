@@ -45,20 +45,22 @@ public record Solution(Path file) {
   }
 
   /**
-   * The unified difference to those of a learner's files that contain the program. Methods that are
-   * only in another place don't differ.
+   * The unified difference to a learner's files. Our solution has only one, so it stands beside the
+   * program's class, and lacks all lines of the others. Methods that are only in another place
+   * don't differ.
    */
   List<String> diff(List<Path> files) throws IOException {
     List<String> ours = TextFile.read(file).lines().toList();
     List<String> lines = new ArrayList<>();
     for (Path own : files) {
       List<String> theirs = TextFile.read(own).lines().toList();
-      if (theirs.stream().anyMatch(line -> line.contains("implements NodeProgram"))) {
-        List<String> sorted = Methods.inOrderOf(theirs, ours);
-        lines.addAll(
-            UnifiedDiffUtils.generateUnifiedDiff(
-                own.toString(), file.toString(), theirs, DiffUtils.diff(theirs, sorted), CONTEXT));
-      }
+      boolean isProgram = theirs.stream().anyMatch(line -> line.contains("implements NodeProgram"));
+      List<String> other = isProgram ? Methods.inOrderOf(theirs, ours) : List.of();
+      String name = isProgram ? file.toString() : "/dev/null";
+      lines.addAll(
+          isProgram ? 0 : lines.size(),
+          UnifiedDiffUtils.generateUnifiedDiff(
+              own.toString(), name, theirs, DiffUtils.diff(theirs, other), CONTEXT));
     }
     return lines;
   }

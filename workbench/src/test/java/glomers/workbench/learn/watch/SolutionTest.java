@@ -42,6 +42,15 @@ class SolutionTest {
         .containsExactly("-    value++;", "+    value--;");
   }
 
+  @Test
+  void the_other_files_of_a_program_follow_the_one_with_its_class() throws Exception {
+    Path helper = Files.writeString(directory.resolve("Helper.java"), "class Helper {}\n");
+    Path own = Files.writeString(directory.resolve("Node.java"), HEAD + READ + "}\n");
+    Solution ours = new Solution(Files.writeString(directory.resolve("B.java"), HEAD + "}\n"));
+    assertThat(ours.diff(List.of(helper, own)))
+        .containsSubsequence("--- " + own, "-  /** Reads. */", "--- " + helper, "-class Helper {}");
+  }
+
   private List<String> diff(String theirs, String ours) throws Exception {
     Path own = Files.writeString(directory.resolve("A.java"), theirs);
     return new Solution(Files.writeString(directory.resolve("B.java"), ours)).diff(List.of(own));
