@@ -1,31 +1,28 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.explain.Recording;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.page.RunPage.Link;
 import glomers.workbench.page.TraceData;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.report.FailureNarrative;
 import glomers.workbench.report.Pictures;
 import glomers.workbench.report.Results;
+import glomers.workbench.report.SmallestFailure;
 import glomers.workbench.report.Store;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.shrink.Budget;
 import glomers.workbench.shrink.Failure;
 import glomers.workbench.shrink.Shrinker;
-import glomers.workbench.shrink.Shrinker.Shrunk;
 import glomers.workbench.text.Lines;
 import glomers.workbench.trace.Trace;
-import glomers.workbench.trace.Tracer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import picocli.CommandLine.Option;
 
 /** The flag that searches for the smallest scenario that still fails. */
@@ -47,11 +44,7 @@ final class ShrinkFlag {
    *
    * @param run simulates the program in a scenario
    */
-  void apply(
-      StoredRun ran,
-      SystemUnderTest system,
-      BiFunction<Scenario, Journal, Outcome> run,
-      StoreFlags store)
+  void apply(StoredRun ran, SystemUnderTest system, Budget.Runner run, StoreFlags store)
       throws IOException {
     Outcome outcome = ran.recording().outcome();
     Store directory = ran.store();
@@ -67,13 +60,12 @@ final class ShrinkFlag {
       store.say("Not shrunk: each try would wait for the handler that does not return.");
       return;
     }
-    Optional<Shrunk> shrunk;
-    try (ProgressLine line = ProgressLine.of("shrinking", " runs", Shrinker.MOST_RUNS)) {
+    Optional<SmallestFailure> shrunk;
+    try (ProgressLine line = ProgressLine.of("shrinking", " runs", Budget.MOST_RUNS)) {
+      Shrinker.Progress progress = (runs, failing) -> line.show(runs, sizes(failing));
       shrunk =
-          Shrinker.shrink(
-              outcome,
-              scenario -> run.apply(scenario, Journal.NONE),
-              (runs, failing) -> line.show(runs, sizes(failing)));
+          SmallestFailure.of(
+              system, outcome, Budget.ample(run), progress, directory.shrunkMessages());
     }
     if (shrunk.isEmpty()) {
       store.say("Not shrunk: the same requests and faults did not fail again.");
@@ -81,14 +73,12 @@ final class ShrinkFlag {
     }
     Scenario smallest = shrunk.get().scenario();
     new ScenarioFile(Optional.of(system.name()), system.args(), smallest).write(directory.shrunk());
-    Recording small =
-        Recording.of(directory.shrunkMessages(), journal -> run.apply(smallest, journal));
+    Recording small = shrunk.get().run();
     String title = StoredRun.title(system, smallest);
     String command = RepeatCommand.of("simulate", system, directory.shrunk());
     Pictures.write(small, Optional.empty(), title, directory.shrunkPicture());
-    FailureNarrative.of(shrunk.get(), small.explanations())
-        .forEach(line -> store.say(line.wrapped()));
-    Optional<Trace> trace = Tracer.of(system, small.outcome());
+    shrunk.get().narrative().forEach(line -> store.say(line.wrapped()));
+    Optional<Trace> trace = shrunk.get().trace();
     trace.ifPresent(inside -> inside.lines(Lines.width()).forEach(store::say));
     if (store.wantsPage()) {
       Map<String, Object> results = Results.of(small.outcome(), small.explanations(), command);

@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
@@ -144,8 +145,8 @@ final class SimulateCommand implements Callable<Integer> {
       shrink.apply(
           ran,
           system,
-          (smaller, journal) ->
-              Simulation.run(smaller, node, system.args(), operation -> {}, journal),
+          (smaller, journal, loop) ->
+              Simulation.run(smaller, node, system.args(), call -> {}, journal, NodeLog.NONE, loop),
           store);
       store.open(ran.page());
       return VerdictText.exitStatus(ran.recording().outcome().verdict());

@@ -2,8 +2,10 @@ package glomers.workbench.learn;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.journal.Journal;
+import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
@@ -11,21 +13,19 @@ import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SourceProblem;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.report.FailureNarrative;
+import glomers.workbench.report.SmallestFailure;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
-import glomers.workbench.shrink.Failure;
+import glomers.workbench.shrink.Budget;
 import glomers.workbench.shrink.Shrinker;
 import glomers.workbench.text.Lines;
-import glomers.workbench.trace.Tracer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Simulations in the tests of a learner's project. Unlike {@link Simulation}, it compiles the
@@ -57,7 +57,8 @@ public final class ProjectSimulation {
     ProjectSimulation simulation = new ProjectSimulation(project);
     Path messages = Files.createTempFile("glomers-messages", ".jsonl");
     try {
-      Recording run = Recording.of(messages, journal -> simulation.run(scenario, journal));
+      Recording run =
+          Recording.of(messages, journal -> simulation.run(scenario, journal, EventLoop.virtual()));
       if (run.outcome().verdict() != Verdict.VALID) {
         throw new AssertionError(String.join("\n", simulation.explain(run)) + "\n");
       }
@@ -87,23 +88,17 @@ public final class ProjectSimulation {
     lines.add("the run with seed " + outcome.scenario().seed() + " is not valid:");
     lines.add(VerdictText.block(outcome, run.explanations()));
     lines.addAll(system.warnings());
-    Optional<Shrinker.Shrunk> shrunk =
-        Failure.of(outcome).isFailure() && !outcome.isHandlerTimeout()
-            ? Shrinker.shrink(
-                outcome, smaller -> run(smaller, Journal.NONE), Shrinker.Progress.NONE)
-            : Optional.empty();
-    if (shrunk.isPresent()) {
-      Recording small =
-          Recording.of(run.journal(), journal -> run(shrunk.get().scenario(), journal));
-      FailureNarrative.of(shrunk.get(), small.explanations())
-          .forEach(line -> lines.add(line.whole()));
-      Tracer.of(system, small.outcome())
-          .ifPresent(trace -> lines.addAll(trace.lines(Lines.width())));
-    }
+    SmallestFailure.of(
+            system, outcome, Budget.ample(this::run), Shrinker.Progress.NONE, run.journal())
+        .ifPresent(
+            small -> {
+              small.narrative().forEach(line -> lines.add(line.whole()));
+              small.trace().ifPresent(trace -> lines.addAll(trace.lines(Lines.width())));
+            });
     return lines;
   }
 
-  private Outcome run(Scenario scenario, Journal journal) {
-    return Simulation.run(scenario, nodes, List.of(), call -> {}, journal);
+  private Outcome run(Scenario scenario, Journal journal, EventLoop loop) {
+    return Simulation.run(scenario, nodes, List.of(), call -> {}, journal, NodeLog.NONE, loop);
   }
 }

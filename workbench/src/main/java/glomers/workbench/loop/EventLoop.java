@@ -38,6 +38,7 @@ public final class EventLoop {
   private final long originNanos = System.nanoTime();
   private long virtualNow;
   private long eventCount;
+  private long mostEvents = Long.MAX_VALUE;
   private volatile boolean stopped;
 
   private EventLoop(boolean real) {
@@ -79,7 +80,20 @@ public final class EventLoop {
     long time = delay > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + delay; // saturates
     Event event = new Event(time, eventCount++, action);
     queue.add(delay, event);
+    if (eventCount > mostEvents) {
+      stop();
+    }
     return event;
+  }
+
+  /** How many events were scheduled. */
+  public long events() {
+    return eventCount;
+  }
+
+  /** Stops as soon as more events than this were scheduled. */
+  public void stopAfter(long events) {
+    mostEvents = events;
   }
 
   /** Cancels an event. No effect if it has run. */

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -21,28 +20,20 @@ import java.util.function.Predicate;
  * failure gives the same result. Used once, by one thread.
  */
 public final class Shrinker {
-  /**
-   * The usual limit on the number of tests: after it, the smallest scenario so far is the result.
-   */
-  public static final int MOST_RUNS = 3000;
-
   private static final long LEAST_PLAIN_VALUE = 100;
 
   private static final List<Reduction> REDUCTIONS =
       List.of(new FewerEvents(), new FewerNodes(), Shrinker::simplerSettings, new ShorterTimes());
 
   private final Failure failure;
-  private final Function<Scenario, Outcome> run;
+  private final Budget budget;
   private final Progress progress;
-  private final int mostRuns;
   private final Map<Scenario, Boolean> tried = new LinkedHashMap<>();
   private int runs;
 
-  private Shrinker(
-      Failure failure, Function<Scenario, Outcome> run, Progress progress, int mostRuns) {
-    this.mostRuns = mostRuns;
+  private Shrinker(Failure failure, Budget budget, Progress progress) {
     this.failure = failure;
-    this.run = run;
+    this.budget = budget;
     this.progress = progress;
   }
 
@@ -85,27 +76,16 @@ public final class Shrinker {
    * Shrinks a failure.
    *
    * @param outcome the failure
-   * @param run runs a scenario with the program that failed; it must be deterministic
+   * @param budget when it is spent, the smallest scenario so far is the result
    * @return empty if the test's operations and faults, written out, do not fail in the same way
    * @throws IllegalArgumentException if the outcome is no failure
    */
-  public static Optional<Shrunk> shrink(
-      Outcome outcome, Function<Scenario, Outcome> run, Progress progress) {
-    return shrink(outcome, run, progress, MOST_RUNS);
-  }
-
-  /**
-   * Shrinks a failure with another limit.
-   *
-   * @param mostRuns limit on the number of tests
-   */
-  public static Optional<Shrunk> shrink(
-      Outcome outcome, Function<Scenario, Outcome> run, Progress progress, int mostRuns) {
+  public static Optional<Shrunk> shrink(Outcome outcome, Budget budget, Progress progress) {
     Failure failure = Failure.of(outcome);
     if (!failure.isFailure()) {
       throw new IllegalArgumentException("there is nothing to shrink: the test did not fail");
     }
-    return new Shrinker(failure, run, progress, mostRuns).shrink(writtenOut(outcome));
+    return new Shrinker(failure, budget, progress).shrink(writtenOut(outcome));
   }
 
   /** The scenario of a test, with its operations and faults given explicitly. */
@@ -120,7 +100,9 @@ public final class Shrinker {
     if (!fails(begin, begin)) {
       return Optional.empty();
     }
-    Scenario best = begin;
+    // Usually fewer events cost the fewest runs, but fewer nodes make each run much shorter.
+    Scenario best =
+        budget.isTight() ? new FewerNodes().reduce(begin, fewer -> fails(fewer, begin)) : begin;
     Scenario before;
     do {
       before = best;
@@ -128,9 +110,9 @@ public final class Shrinker {
         Scenario smallest = best;
         best = reduction.reduce(best, candidate -> fails(candidate, smallest));
       }
-    } while (!best.equals(before) && runs < mostRuns);
-    Outcome plainer = run.apply(withPlainValues(best));
-    Outcome outcome = Failure.of(plainer).equals(failure) ? plainer : run.apply(best);
+    } while (!best.equals(before) && !budget.isSpent(runs));
+    Outcome plainer = budget.run(withPlainValues(best));
+    Outcome outcome = Failure.of(plainer).equals(failure) ? plainer : budget.run(best);
     return Optional.of(new Shrunk(outcome, failure, begin.faults(), runs));
   }
 
@@ -167,14 +149,14 @@ public final class Shrinker {
   }
 
   private boolean fails(Scenario candidate, Scenario smallest) {
-    if (runs >= mostRuns && !tried.containsKey(candidate)) {
+    if (budget.isSpent(runs) && !tried.containsKey(candidate)) {
       return false;
     }
     return tried.computeIfAbsent(
         candidate,
         variant -> {
           progress.tried(++runs, smallest);
-          return Failure.of(run.apply(variant)).equals(failure);
+          return Failure.of(budget.run(variant)).equals(failure);
         });
   }
 }

@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One walk over a node's objects. Looking must not change the run, so it reads the program's
@@ -168,7 +169,9 @@ final class Copier {
     } else if (type.isHidden()) {
       return Snapshot.leaf("lambda");
     }
-    boolean isOfRuntime = type.getName().matches("glomers\\.(common|workbench)\\..*");
+    boolean isOfRuntime =
+        type.getName().startsWith("glomers.common.")
+            || type.getName().startsWith("glomers.workbench.");
     return isOpen(type) && (type.isRecord() || !isOfRuntime)
         ? ofFields(object, path)
         : Snapshot.leaf(type == Orders.Identity.class ? "Object" : type.getSimpleName());
@@ -240,6 +243,7 @@ final class Copier {
 
   private static boolean isMutableCollection(Object object) {
     return (object instanceof Collection || object instanceof Map || object instanceof BitSet)
-        && !object.getClass().getName().matches(".*(Immutable|Unmodifiable|Empty).*");
+        && Stream.of("Immutable", "Unmodifiable", "Empty")
+            .noneMatch(object.getClass().getName()::contains);
   }
 }

@@ -24,6 +24,8 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
   /** A longer change is told by what differs, in characters. */
   private static final int SHORT = 32;
 
+  private static final Pattern COUNT = Pattern.compile("(timer#|-)?\\d+");
+
   enum Form {
     LEAF,
     LIST,
@@ -51,7 +53,7 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
   /** The same without its counters and timers, which some programs change at each tick. */
   Snapshot withoutCounts() {
     if (form == Form.LEAF || form == Form.LIST) {
-      return name.matches("(timer#|-)?\\d+") ? UNKNOWN : this;
+      return COUNT.matcher(name).matches() ? UNKNOWN : this;
     }
     return new Snapshot(
         form, name, labels, parts.stream().map(Snapshot::withoutCounts).toList(), omitted);

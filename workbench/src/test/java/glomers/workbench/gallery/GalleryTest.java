@@ -10,6 +10,7 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
+import glomers.workbench.shrink.Budget;
 import glomers.workbench.shrink.Failure;
 import glomers.workbench.shrink.Shrinker;
 import glomers.workbench.shrink.Shrinker.Shrunk;
@@ -37,7 +38,9 @@ class GalleryTest {
     assertThat(Failure.of(outcome).kinds()).isEqualTo(expected.kinds());
     Shrunk shrunk =
         Shrinker.shrink(
-                outcome, scenario -> run(scenario, expected.program()), Shrinker.Progress.NONE)
+                outcome,
+                Budget.ample((scenario, journal, loop) -> run(scenario, expected.program())),
+                Shrinker.Progress.NONE)
             .orElseThrow();
     assertThat(shrunk.failure().kinds()).isEqualTo(expected.kinds());
     assertThat(inWords(shrunk.scenario())).isEqualTo(expected.smallest());

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import glomers.common.node.Node;
 import glomers.common.protocol.Body;
+import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.explain.Explainer;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
+import glomers.workbench.loop.EventLoop;
 import glomers.workbench.report.FailureNarrative;
 import glomers.workbench.run.AnswersOneRead;
 import glomers.workbench.run.Outcome;
@@ -70,7 +72,8 @@ class ShrinkerTest {
     Shrunk shrunk =
         Shrinker.shrink(
                 Simulation.run(scenario, AnswersOnceTooLate::new, List.of()),
-                smaller -> Simulation.run(smaller, AnswersOnceTooLate::new, List.of()),
+                Budget.ample(
+                    (smaller, journal, loop) -> Simulation.run(smaller, AnswersOnceTooLate::new)),
                 Progress.NONE)
             .orElseThrow();
     assertThat(shrunk.failure().kinds()).containsExactly("silenced");
@@ -104,9 +107,41 @@ class ShrinkerTest {
     List<Scenario> once = new ArrayList<>();
     List<Scenario> again = new ArrayList<>();
     Outcome outcome = run(partitioned(2).build());
-    Shrinker.shrink(outcome, ShrinkerTest::run, (runs, smallest) -> once.add(smallest));
-    Shrinker.shrink(outcome, ShrinkerTest::run, (runs, smallest) -> again.add(smallest));
+    Shrinker.shrink(
+        outcome, Budget.ample(ShrinkerTest::run), (runs, smallest) -> once.add(smallest));
+    Shrinker.shrink(
+        outcome, Budget.ample(ShrinkerTest::run), (runs, smallest) -> again.add(smallest));
     assertThat(once).isEqualTo(again).hasSizeGreaterThan(10);
+  }
+
+  @Test
+  void a_save_shows_the_smallest_failure_so_far_when_its_events_are_spent() {
+    Outcome outcome = run(partitioned(2).build());
+    Budget.Runner busy =
+        (scenario, journal, loop) -> {
+          tick(loop, 10_000);
+          return run(scenario, journal, loop);
+        };
+    Shrunk shrunk = Shrinker.shrink(outcome, Budget.ofSave(busy), Progress.NONE).orElseThrow();
+    assertThat(shrunk.runs()).isLessThanOrEqualTo(10);
+    assertThat(shrunk.scenario().nodeCount()).isLessThan(outcome.scenario().nodeCount());
+    assertThat(Failure.of(run(shrunk.scenario()))).isEqualTo(Failure.of(outcome));
+    assertThat(Shrinker.shrink(outcome, Budget.ample(busy), Progress.NONE).orElseThrow().runs())
+        .isGreaterThan(20);
+  }
+
+  @Test
+  void a_try_that_becomes_a_storm_does_not_use_up_the_budget_of_a_save() {
+    Budget.Runner stormWithoutFaults =
+        (scenario, journal, loop) -> {
+          tick(loop, scenario.schedule().scheduledFaults().isEmpty() ? 1_000_000 : 0);
+          return run(scenario, journal, loop);
+        };
+    Outcome outcome = run(partitioned(2).build());
+    assertThat(
+            Shrinker.shrink(outcome, Budget.ofSave(stormWithoutFaults), Progress.NONE)
+                .map(Shrunk::scenario))
+        .isEqualTo(shrink(partitioned(2)).map(Shrunk::scenario));
   }
 
   @Test
@@ -120,14 +155,17 @@ class ShrinkerTest {
   void a_program_that_fails_by_chance_is_not_shrunk() {
     Outcome outcome = run(partitioned(1).build());
     Outcome good = run(settings(1).build());
-    assertThat(Shrinker.shrink(outcome, scenario -> good, Progress.NONE)).isEmpty();
+    assertThat(
+            Shrinker.shrink(
+                outcome, Budget.ample((scenario, journal, loop) -> good), Progress.NONE))
+        .isEmpty();
   }
 
   @Test
   void what_did_not_fail_has_nothing_to_shrink() {
     Outcome good = run(settings(1).build());
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Shrinker.shrink(good, ShrinkerTest::run, Progress.NONE))
+        .isThrownBy(() -> Shrinker.shrink(good, Budget.ample(ShrinkerTest::run), Progress.NONE))
         .withMessageContaining("did not fail");
   }
 
@@ -197,7 +235,7 @@ class ShrinkerTest {
   }
 
   private static Optional<Shrunk> shrink(ScenarioBuilder settings) {
-    return Shrinker.shrink(run(settings.build()), ShrinkerTest::run, Progress.NONE);
+    return Shrinker.shrink(run(settings.build()), Budget.ample(ShrinkerTest::run), Progress.NONE);
   }
 
   private static Outcome run(Scenario scenario) {
@@ -205,7 +243,19 @@ class ShrinkerTest {
   }
 
   private static Outcome run(Scenario scenario, Journal journal) {
-    return Simulation.run(scenario, RelayNode::new, List.of(), operation -> {}, journal);
+    return run(scenario, journal, EventLoop.virtual());
+  }
+
+  private static Outcome run(Scenario scenario, Journal journal, EventLoop loop) {
+    return Simulation.run(
+        scenario, RelayNode::new, List.of(), call -> {}, journal, NodeLog.NONE, loop);
+  }
+
+  /** Adds events to a run, as a program with a busy timer does. */
+  private static void tick(EventLoop loop, int times) {
+    if (times > 0) {
+      loop.after(1, () -> tick(loop, times - 1));
+    }
   }
 
   /** Wrong: it acknowledges its second value when the client is gone. */

@@ -29,6 +29,8 @@ public final class CounterexampleFiles {
   /** The directory of the logs of the run that is shown, or of the last one. */
   private static final String LOGS = "node-logs";
 
+  private static final String MESSAGES = "counterexample-messages.jsonl";
+
   private final Path directory;
   private Optional<Map<String, Object>> shown = Optional.empty();
 
@@ -45,7 +47,7 @@ public final class CounterexampleFiles {
    */
   public void clear() throws IOException {
     shown = Optional.empty();
-    for (Path file : List.of(messages(), page())) {
+    for (Path file : List.of(directory.resolve(MESSAGES), page())) {
       Files.deleteIfExists(file);
     }
   }
@@ -114,7 +116,6 @@ public final class CounterexampleFiles {
 
   private Ran run(Transcript transcript, Journal other, Recording.Run<InterruptedException> run)
       throws IOException, InterruptedException {
-    Files.createDirectories(directory);
     Recording recording =
         Recording.of(messages(), journal -> run.with(Tee.of(journal, transcript, other)));
     return new Ran(recording, transcript.lines());
@@ -169,7 +170,7 @@ public final class CounterexampleFiles {
     return directory.resolve("counterexample.html");
   }
 
-  Path messages() {
-    return directory.resolve("counterexample-messages.jsonl");
+  Path messages() throws IOException {
+    return Files.createDirectories(directory).resolve(MESSAGES);
   }
 }

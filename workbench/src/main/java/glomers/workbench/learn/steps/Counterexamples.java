@@ -5,16 +5,14 @@ import static glomers.workbench.finding.Phrases.count;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.CounterexampleFiles.Ran;
 import glomers.workbench.learn.steps.RealRun.Trait;
-import glomers.workbench.report.FailureNarrative;
 import glomers.workbench.report.ScenarioText;
+import glomers.workbench.report.SmallestFailure;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
-import glomers.workbench.shrink.Failure;
+import glomers.workbench.shrink.Budget;
 import glomers.workbench.shrink.Shrinker;
-import glomers.workbench.shrink.Shrinker.Shrunk;
 import glomers.workbench.text.Line;
 import glomers.workbench.trace.Trace;
 import glomers.workbench.trace.Tracer;
@@ -29,9 +27,6 @@ import java.util.Optional;
  * files.
  */
 public record Counterexamples(Subject subject, CounterexampleFiles files) {
-  /** Limit on the number of runs to shrink a failure: a save must have its verdict soon. */
-  private static final int MOST_RUNS = 300;
-
   private static final int MOST_EXPLANATIONS = 2;
 
   private static final String LONG_LINES =
@@ -49,23 +44,33 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
               against, subject, outcome, List.of(settings(outcome.scenario())))
           .in(outcome.scenario(), Optional.empty(), subject);
     }
-    Optional<Shrunk> shrunk =
-        Failure.of(outcome).isFailure()
-            ? Shrinker.shrink(outcome, this::simulate, Shrinker.Progress.NONE, MOST_RUNS)
-            : Optional.empty();
-    Scenario smallest = shrunk.map(Shrunk::scenario).orElseGet(outcome::scenario);
-    Ran small = files.run(subject, smallest);
+    Optional<SmallestFailure> shrunk =
+        SmallestFailure.of(
+            subject.program(),
+            outcome,
+            Budget.ofSave(subject::run),
+            Shrinker.Progress.NONE,
+            files.messages());
+    Scenario smallest = shrunk.map(SmallestFailure::scenario).orElseGet(outcome::scenario);
+    boolean isAlone = smallest.nodeCount() == 1 && smallest.schedule().operations().isPresent();
+    Ran small =
+        shrunk.isPresent() && !isAlone
+            ? new Ran(shrunk.get().run(), List.of())
+            : files.run(subject, smallest);
     String command = subject.command(files.write(smallest));
     List<Line> lines =
-        smallest.nodeCount() == 1 && smallest.schedule().operations().isPresent()
+        isAlone
             ? Line.exact(small.transcript())
-            : shrunk.isPresent()
-                ? FailureNarrative.of(shrunk.get(), small.recording().explanations())
-                : List.of(Line.of(settings(smallest)));
+            : shrunk
+                .map(SmallestFailure::narrative)
+                .orElseGet(() -> List.of(Line.of(settings(smallest))));
     Finding found = judge.against(small.outcome()).orElse(against);
     String expected = StepFailure.expected(found.what(), subject);
     String got = Got.of(found, small.outcome(), subject) + figures(outcome);
-    Optional<Trace> trace = Tracer.of(subject.program(), small.outcome());
+    Optional<Trace> trace =
+        shrunk
+            .map(SmallestFailure::trace)
+            .orElseGet(() -> Tracer.of(subject.program(), small.outcome()));
     return new StepFailure(
             found.what(),
             Got.cause(found.what(), small.outcome()),
@@ -150,15 +155,6 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
   /** What the targets are about, if the challenge has some: not of the smallest run that fails. */
   private static String figures(Outcome outcome) {
     return Figures.of(outcome).map("\nIt took %s."::formatted).orElse("");
-  }
-
-  private Outcome simulate(Scenario scenario) {
-    try {
-      return subject.run(scenario, Journal.NONE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while a failure was shrunk", e);
-    }
   }
 
   private Optional<Path> page(
