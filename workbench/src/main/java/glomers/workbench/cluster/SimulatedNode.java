@@ -8,6 +8,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.guard.GuardedEnvironment;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.guard.Statics;
 import glomers.workbench.guard.TrialStart;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
@@ -45,6 +46,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   private final RandomGenerator random;
   private final NodeRuntime runtime;
   private final ProgramGuard guard;
+  private final Statics.OfNode statics;
   private final Deque<Runnable> waiting = new ArrayDeque<>(); // calls of the program's code
   private final NodeLog logFile;
   private final RecentLog recentLog;
@@ -76,6 +78,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
       NodeOutputs outputs) {
     this.id = id;
     this.guard = guard;
+    statics = guard.newStatics();
     this.logFile = logFile;
     this.recentLog = recentLog;
     this.loop = loop;
@@ -94,6 +97,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   /** Makes and starts the program. Returns whether it could be started. */
   boolean start(Supplier<NodeProgram> program, List<String> args) {
     TrialStart.StartCall start = new TrialStart.StartCall(program, args);
+    statics.enter();
     Optional<String> problem =
         guard
             .call(this, () -> "starting", () -> start.run(runtime.node()))
@@ -276,6 +280,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
 
   private void call(Runnable code, Supplier<String> words) {
     outputs.callBegins();
+    statics.enter();
     guard
         .call(this, words, code)
         .ifPresent(problem -> listener.add(id, FindingKind.PROGRAM_FAILED, problem));

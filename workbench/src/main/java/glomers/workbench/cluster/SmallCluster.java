@@ -7,6 +7,7 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.workbench.guard.GuardedEnvironment;
 import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.guard.Statics;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.scenario.RandomStreams;
@@ -41,6 +42,7 @@ public final class SmallCluster {
   private final Surroundings surroundings;
   private final EventLoop loop = EventLoop.virtual();
   private final Map<String, NodeRuntime> nodes = new LinkedHashMap<>(); // that have started
+  private final Map<String, Statics.OfNode> statics = new LinkedHashMap<>();
   private final NavigableMap<EventLoop.Event, NodeTask> waiting = new TreeMap<>();
   private int tasks;
 
@@ -152,13 +154,14 @@ public final class SmallCluster {
     }
     NodeRuntime node = new NodeRuntime(new GuardedEnvironment(new Outside(id), guard));
     nodes.put(id, node);
+    statics.put(id, guard.newStatics());
     Message init = Message.request(CLIENT, id, 0, new Body.Init(id, ids));
     Runnable start =
         () -> {
           program.get().start(node.node(), args);
           node.receive(init);
         };
-    surroundings.run(new NodeTask(id, Optional.of(init), start));
+    surroundings.run(new NodeTask(id, Optional.of(init), on(id, start)));
     Body topology = new Body.Topology(Topology.TOTAL.neighbours(ids));
     surroundings.run(arrival(Message.request(CLIENT, id, 0, topology)));
     return node;
@@ -166,8 +169,16 @@ public final class SmallCluster {
 
   /** The task of handling a message. */
   public NodeTask arrival(Message message) {
-    return new NodeTask(
-        message.dest(), Optional.of(message), () -> start(message.dest()).receive(message));
+    String id = message.dest();
+    return new NodeTask(id, Optional.of(message), on(id, () -> nodes.get(id).receive(message)));
+  }
+
+  private Runnable on(String id, Runnable code) {
+    return () -> {
+      start(id);
+      statics.get(id).enter();
+      code.run();
+    };
   }
 
   private EventLoop.Event add(long delay, NodeTask task) {
@@ -208,7 +219,8 @@ public final class SmallCluster {
 
     @Override
     public Timer runLater(Duration delay, Runnable task) {
-      EventLoop.Event event = add(delay.toNanos(), new NodeTask(id, Optional.empty(), task));
+      EventLoop.Event event =
+          add(delay.toNanos(), new NodeTask(id, Optional.empty(), on(id, task)));
       return () -> {
         loop.cancel(event);
         waiting.remove(event);

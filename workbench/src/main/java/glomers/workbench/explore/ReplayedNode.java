@@ -8,6 +8,7 @@ import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import glomers.workbench.guard.GuardedEnvironment;
 import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.guard.Statics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,6 +37,7 @@ final class ReplayedNode implements Environment, ProgramGuard.Watched {
       new TreeSet<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::number));
   private final String id;
   private final ProgramGuard guard;
+  private final Statics.OfNode statics;
   private final RandomGenerator random;
   private final MessageIds ids;
   private final NodeRuntime runtime;
@@ -58,6 +60,7 @@ final class ReplayedNode implements Environment, ProgramGuard.Watched {
       ProgramGuard guard) {
     id = bound.nodeIds().get(index);
     this.guard = guard;
+    statics = guard.newStatics();
     runtime = new NodeRuntime(new GuardedEnvironment(this, guard));
     ids = new MessageIds(inputs);
     random = new SplittableRandom(index);
@@ -73,6 +76,7 @@ final class ReplayedNode implements Environment, ProgramGuard.Watched {
   }
 
   private void call(Supplier<String> does, Runnable code) {
+    statics.enter();
     guard
         .call(this, does, code)
         .ifPresent(

@@ -83,7 +83,7 @@ public final class ProgramFrames {
     if (name.startsWith("lambda$")) {
       name = name.split("\\$")[1];
     }
-    return name.startsWith("<") || name.equals("new") ? "" : ", in " + name;
+    return name.startsWith("<") || name.matches("new|static") ? "" : ", in " + name;
   }
 
   private static boolean isOf(List<String> packages, StackTraceElement frame) {

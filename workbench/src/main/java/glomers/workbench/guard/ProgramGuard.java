@@ -73,6 +73,7 @@ public final class ProgramGuard {
   private UncheckedIOException unwritable; // null unless the workbench can't write its files
 
   private final Orders orders;
+  private final Statics statics = new Statics();
 
   /** A guard for code that runs without a scenario. */
   public ProgramGuard() {
@@ -156,7 +157,11 @@ public final class ProgramGuard {
     thread = Thread.currentThread();
     CURRENT.set(this);
     try {
-      return simulation.call();
+      T result = simulation.call();
+      if (!abandoned) { // otherwise a thread may still run the program's code
+        statics.giveBack();
+      }
+      return result;
     } finally {
       CURRENT.remove();
     }
@@ -312,6 +317,7 @@ public final class ProgramGuard {
 
   /** Another thread goes on with a call of the program's code. Called on the one that ran it. */
   public void handOver(Thread next) {
+    statics.handOver(thread, next);
     thread = next;
     progress();
   }
@@ -325,6 +331,15 @@ public final class ProgramGuard {
   static Optional<ProgramGuard> running() {
     ProgramGuard guard = CURRENT.get();
     return guard != null && guard.calls % 2 == 1 ? Optional.of(guard) : Optional.empty();
+  }
+
+  /** The static fields of a node that is about to start. */
+  public Statics.OfNode newStatics() {
+    return statics.new OfNode();
+  }
+
+  Statics statics() {
+    return statics;
   }
 
   Orders orders() {

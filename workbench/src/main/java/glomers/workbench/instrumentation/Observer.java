@@ -1,10 +1,16 @@
 package glomers.workbench.instrumentation;
 
+import glomers.workbench.guard.Statics;
+
 /**
  * Follows what a {@linkplain Rewriter rewritten} program does on one thread. A site is the number
  * of a {@link Site}. All monitors are the observer's: the program itself takes none.
  */
 public interface Observer {
+  /** What it is told in place of a monitor or a field's owner: nodes share no class. */
+  default Object ofNode(Object object) {
+    return Statics.ofRunningNode(object);
+  }
 
   /** A class begins to be initialized, or ends to be. */
   void initialize(boolean begins);

@@ -4,47 +4,61 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.guard.EndableLoops;
 import glomers.workbench.guard.LoggingLines;
 import glomers.workbench.guard.Orders;
+import glomers.workbench.guard.RepeatableInitializers;
 import glomers.workbench.guard.SeededOrders;
 import glomers.workbench.guard.StandardStreams;
+import glomers.workbench.guard.Statics;
 import glomers.workbench.program.Compilation.Compiled;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.objectweb.asm.ClassReader;
 
 /**
  * One version of a program, whose nodes can be simulated. Each node gets an instance of its own.
  *
- * <p>Static fields: as processes, each node has its own. So if the program has static fields that
- * can change, each node also gets a class loader of its own, and with it its own static fields.
- * This is slower, because the JVM then compiles the program's code anew for each node. Otherwise
- * all nodes share one class loader. Thread-safe.
+ * <p>Each node also has its own static fields, as a process does. A class loader for each node
+ * would give it those, but the JVM would compile the program's code anew each time. So that is the
+ * last resort. Thread-safe.
  */
 public final class LoadedProgram implements Supplier<NodeProgram> {
+  /** Who uses the same classes. */
   private enum ClassSharing {
-    UNKNOWN,
+    /** All nodes of all runs: no static field can change. */
     SHARED,
+    /** The nodes of one run: see {@link Statics}. */
+    BORROWED,
+    /** Nobody: what can change is in a class that can't be initialized twice. */
     ISOLATED
   }
 
   private final Compiled compiled;
   private final SortedMap<String, byte[]> classes;
+  private final RepeatableInitializers initializers;
+  private final Class<?> first;
   private final String className;
-  private final Constructor<?> constructor;
-  private ClassSharing sharing = ClassSharing.UNKNOWN; // guarded by this
+  private final Queue<Statics.Copy> pool = new ConcurrentLinkedQueue<>();
+  private ClassSharing sharing; // null until a node is made; guarded by this
 
   private LoadedProgram(
-      Compiled compiled, SortedMap<String, byte[]> classes, Constructor<?> constructor) {
+      Compiled compiled,
+      SortedMap<String, byte[]> classes,
+      RepeatableInitializers initializers,
+      Class<?> first) {
     this.compiled = compiled;
     this.classes = classes;
-    this.constructor = constructor;
-    className = constructor.getDeclaringClass().getName();
+    this.initializers = initializers;
+    this.first = first;
+    className = first.getName();
   }
 
   /**
@@ -58,6 +72,8 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
     SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
     classes.replaceAll((name, classFile) -> EndableLoops.in(SeededOrders.in(classFile)));
     classes.values().forEach(LoggingLines::guardFor);
+    RepeatableInitializers initializers = new RepeatableInitializers(classes.values());
+    classes.replaceAll((name, classFile) -> initializers.in(classFile));
     ProgramClassLoader loader = new ProgramClassLoader(classes);
     List<Class<?>> programs = new ArrayList<>();
     for (String name : classes.keySet()) {
@@ -75,7 +91,8 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
                   + " implement NodeProgram, and only one can be the program: "
                   + String.join(", ", programs.stream().map(Class::getName).toList()));
     }
-    return new LoadedProgram(compiled, classes, constructor(programs.get(0)));
+    requireConstructor(programs.get(0), compiled);
+    return new LoadedProgram(compiled, classes, initializers, programs.get(0));
   }
 
   /** What it was loaded from. */
@@ -91,7 +108,7 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
   /** Whether it has a {@code main} method, so that it runs as a process. */
   public boolean hasMain() {
     try {
-      Method main = constructor.getDeclaringClass().getMethod("main", String[].class);
+      Method main = first.getMethod("main", String[].class);
       return Modifier.isStatic(main.getModifiers());
     } catch (NoSuchMethodException e) {
       return false;
@@ -106,38 +123,80 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
   @Override
   public NodeProgram get() {
     try {
-      return (NodeProgram)
-          (isIsolated()
-                  ? constructor(find(new ProgramClassLoader(classes), className))
-                  : constructor)
-              .newInstance();
+      Class<?> type =
+          switch (sharing()) {
+            case SHARED -> first;
+            case BORROWED -> Statics.borrow(pool, this::anotherCopy).orElseGet(this::loadAgain);
+            case ISOLATED -> loadAgain();
+          };
+      return (NodeProgram) type.getConstructor().newInstance();
     } catch (InvocationTargetException e) {
       throw failed("the constructor of " + className, e.getCause());
     } catch (ExceptionInInitializerError e) {
       throw failed("a static initializer", e.getCause());
     } catch (LinkageError e) {
       throw failed("loading " + className, e);
-    } catch (ReflectiveOperationException | ProgramException e) {
+    } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  private synchronized boolean isIsolated() throws ReflectiveOperationException {
-    if (sharing == ClassSharing.UNKNOWN) {
+  /** The first run gets the classes that were looked at: a debugger may know no others. */
+  private synchronized ClassSharing sharing() throws ReflectiveOperationException {
+    if (sharing == null) {
+      Statics.Copy copy = copyOf(first);
+      copy.reset(); // an initializer may have thrown at the last try
       sharing = Orders.withoutSeed(this::initialize);
+      if (sharing == ClassSharing.BORROWED) {
+        copy.reset();
+        pool.add(copy);
+      }
     }
-    return sharing == ClassSharing.ISOLATED;
+    return sharing;
+  }
+
+  /** The initializers that run only once must not depend on the run that happens to be first. */
+  private Statics.Copy anotherCopy() {
+    Class<?> program = loadAgain();
+    try {
+      return Orders.withoutSeed(
+          any -> {
+            for (String name : classes.keySet()) {
+              Class.forName(name, true, program.getClassLoader());
+            }
+            return copyOf(program);
+          });
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private ClassSharing initialize(Predicate<Object> isImmutable)
       throws ReflectiveOperationException {
-    StaticState state = new StaticState(isImmutable);
-    boolean mutable = false;
-    for (String name : classes.keySet()) {
-      Class<?> type = Class.forName(name, true, constructor.getDeclaringClass().getClassLoader());
-      mutable = mutable || state.isMutable(type);
+    for (Class<?> type : classesBeside(first)) {
+      initializers.initialize(type);
     }
-    return mutable ? ClassSharing.ISOLATED : ClassSharing.SHARED;
+    StaticState state = new StaticState(isImmutable, initializers::isFinal);
+    List<Class<?>> mutable = classesBeside(first).stream().filter(state::isMutable).toList();
+    if (mutable.isEmpty()) {
+      return ClassSharing.SHARED;
+    }
+    boolean canReset = mutable.stream().allMatch(initializers::canReset);
+    return canReset ? ClassSharing.BORROWED : ClassSharing.ISOLATED;
+  }
+
+  private Class<?> loadAgain() {
+    return new ProgramClassLoader(classes).loaded(className);
+  }
+
+  private List<Class<?>> classesBeside(Class<?> program) {
+    ProgramClassLoader loader = (ProgramClassLoader) program.getClassLoader();
+    return classes.keySet().stream().<Class<?>>map(loader::loaded).toList();
+  }
+
+  private Statics.Copy copyOf(Class<?> program) {
+    return new Statics.Copy(
+        program, classesBeside(program).stream().filter(initializers::canReset).toList());
   }
 
   private static Class<?> find(ClassLoader loader, String name) throws ProgramException {
@@ -148,13 +207,12 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
     }
   }
 
-  private static Constructor<?> constructor(Class<?> type) throws ProgramException {
-    try {
-      if (Modifier.isPublic(type.getModifiers())) {
-        return type.getConstructor();
-      }
-    } catch (NoSuchMethodException e) {
-      // falls through
+  /** Asks the class file as it was compiled, because a rewritten class may have become public. */
+  private static void requireConstructor(Class<?> type, Compiled compiled) throws ProgramException {
+    int access = new ClassReader(compiled.classes().get(type.getName())).getAccess();
+    if (Modifier.isPublic(access & type.getModifiers())
+        && Arrays.stream(type.getConstructors()).anyMatch(one -> one.getParameterCount() == 0)) {
+      return;
     }
     throw new ProgramException(
         type.getName() + " must be public, with a public constructor without parameters");
@@ -178,10 +236,11 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+      return classes.containsKey(name) ? loaded(name) : super.loadClass(name, resolve);
+    }
+
+    Class<?> loaded(String name) {
       byte[] bytes = classes.get(name);
-      if (bytes == null) {
-        return super.loadClass(name, resolve);
-      }
       synchronized (getClassLoadingLock(name)) {
         Class<?> loaded = findLoadedClass(name);
         return loaded == null ? defineClass(name, bytes, 0, bytes.length) : loaded;

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -35,11 +36,15 @@ final class StaticState {
           Orders.Identity.class); // a lock
 
   private final Predicate<Object> isImmutableCollection;
+  private final Predicate<Field> isFinal;
+  private final List<Enum<?>> seen = new ArrayList<>();
 
   /**
    * @param isImmutableCollection knows those that replace the JDK's
+   * @param isFinal whether a static field is final in the source
    */
-  StaticState(Predicate<Object> isImmutableCollection) {
+  StaticState(Predicate<Object> isImmutableCollection, Predicate<Field> isFinal) {
+    this.isFinal = isFinal;
     this.isImmutableCollection = isImmutableCollection;
   }
 
@@ -47,24 +52,12 @@ final class StaticState {
    * Whether a class has such a field. If it can't be told of a value whether it is immutable, it is
    * taken for mutable. Initializes the class.
    */
-  boolean isMutable(Class<?> type) throws IllegalAccessException {
-    for (Field field : type.getDeclaredFields()) {
-      if (Modifier.isStatic(field.getModifiers()) && !isConstant(type, field)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean isConstant(Class<?> type, Field field) throws IllegalAccessException {
-    if (!Modifier.isFinal(field.getModifiers())) {
-      return false;
-    }
-    if (field.getType().isPrimitive() || type.isEnum() && field.isSynthetic()) {
-      return true;
-    }
-    field.setAccessible(true);
-    return isImmutable(field.get(null));
+  boolean isMutable(Class<?> type) {
+    seen.clear();
+    return Arrays.stream(type.getDeclaredFields())
+        .filter(field -> Modifier.isStatic(field.getModifiers()))
+        .filter(field -> !field.isSynthetic()) // such as javac's table for a switch
+        .anyMatch(field -> !isFinal.test(field) || !isImmutable(valueOf(field, null)));
   }
 
   private boolean isImmutable(Object value) {
@@ -82,9 +75,25 @@ final class StaticState {
     return IMMUTABLE.contains(value.getClass());
   }
 
-  private static boolean hasFinalFields(Enum<?> constant) {
-    return Arrays.stream(constant.getClass().getDeclaredFields())
+  private boolean hasFinalFields(Enum<?> constant) {
+    if (constant.getClass().getModule().isNamed() || seen.contains(constant)) {
+      return true; // the JDK's, or one that is checked already
+    }
+    seen.add(constant);
+    return Stream.<Class<?>>of(constant.getClass(), constant.getDeclaringClass())
+        .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
         .filter(field -> !Modifier.isStatic(field.getModifiers()))
-        .allMatch(field -> Modifier.isFinal(field.getModifiers()) && field.getType().isPrimitive());
+        .allMatch(
+            field ->
+                Modifier.isFinal(field.getModifiers()) && isImmutable(valueOf(field, constant)));
+  }
+
+  private static Object valueOf(Field field, Object owner) {
+    try {
+      field.setAccessible(true);
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
   }
 }

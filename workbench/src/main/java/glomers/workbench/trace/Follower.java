@@ -41,6 +41,11 @@ interface Follower extends Observer {
   default void returns(Point point) {}
 
   @Override
+  default Object ofNode(Object object) {
+    return object; // it reads the fields of the class itself
+  }
+
+  @Override
   default void initialize(boolean begins) {}
 
   /** One thread runs everything, so it needs no monitors. */

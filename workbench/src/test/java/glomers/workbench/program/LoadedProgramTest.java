@@ -39,7 +39,7 @@ class LoadedProgramTest {
   @Test
   void it_must_be_public() {
     assertError(
-        Source.program("", "").replace("public final class", "final class"),
+        Source.program("", "static int count = 1;").replace("public final class", "final class"),
         "Mine must be public, with a public constructor without parameters");
   }
 
@@ -76,6 +76,8 @@ class LoadedProgramTest {
         "static final Map<String, List<Integer>> TREE = Map.of(\"n0\", List.of(1, 2));",
         "static final Object LOCK = new Object();",
         "enum Mode { FLOOD, ORIGIN } static final Mode MODE = Mode.FLOOD;",
+        "enum Mode { ON(\"on\"); final String word; Mode(String word) { this.word = word; } }",
+        "enum Mode { ON } int of(Mode mode) { switch (mode) { case ON: return 1; default: return 0; } }",
         "private record Entry(long value) {}"
       })
   void constants_are_shared_so_that_the_code_is_compiled_to_machine_code_once(String field)
