@@ -12,6 +12,7 @@ import glomers.workbench.learn.watch.Solution;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.NewProject;
 import glomers.workbench.program.ProgramException;
+import glomers.workbench.report.Results;
 import glomers.workbench.scenario.Challenge;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -184,7 +185,9 @@ final class LearnCommand implements Callable<Integer> {
       if (json) { // a script gets its object all the same
         Status status = e instanceof OutOfMemoryError ? Status.OUT_OF_MEMORY : Status.REFUSED;
         System.out.println(
-            LadderJson.of(climbing().name(), ladder(), status, String.valueOf(e.getMessage())));
+            Results.json(
+                LadderJson.of(
+                    climbing().name(), ladder(), status, String.valueOf(e.getMessage()))));
       }
       throw e;
     }

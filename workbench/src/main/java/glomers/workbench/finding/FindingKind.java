@@ -100,7 +100,11 @@ public enum FindingKind {
   UNAVAILABLE("unavailable", "as many successful operations as --availability asks for", INVALID),
 
   // Values.
-  UNEXPECTED_VALUE("unexpected-value", "reads that show only values that a client broadcast"),
+  UNEXPECTED_VALUE(
+      "unexpected-value",
+      "reads that show only values that a client broadcast",
+      List.of(
+          "Which lines add to the values that a read shows, and where do they get their numbers?")),
   DUPLICATE_IN_READ("duplicate-in-read", "each value once in a read"),
   FORGOTTEN_VALUE(
       "forgotten-value",

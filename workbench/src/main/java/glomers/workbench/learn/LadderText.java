@@ -1,6 +1,7 @@
 package glomers.workbench.learn;
 
 import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
@@ -154,6 +155,12 @@ public final class LadderText {
             });
     lines.addAll(List.of("", indent + "to repeat it:", indent + failure.command()));
     failure.page().ifPresent(page -> lines.add(indent + LABEL.formatted("page") + page));
+  }
+
+  /** What a run beyond the challenge showed. */
+  public List<String> remark(Remark remark) {
+    return List.of(
+        new Line("remark: ", remark.message()).wrapped(), "to repeat it:", "  " + remark.command());
   }
 
   /** The test that replays a failure; empty if there is none. */

@@ -8,6 +8,7 @@ import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
 import glomers.workbench.learn.steps.RealRun.Trait;
 import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepJudge;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
@@ -175,11 +176,12 @@ final class SideBySide implements AutoCloseable {
       throws IOException, InterruptedException {
     RealRun.Ended ended = planned.ended();
     Optional<Finding> against = ended.against(judge(planned.step));
-    return against.isEmpty()
-        ? new StepResult.Passed(
-            ended.remarks(judge(planned.step)), Figures.of(ended.ran().outcome()))
-        : new StepResult.Failed(
-            new Counterexamples(subject, files).ofProcesses(ended, against.get()));
+    if (against.isEmpty()) {
+      return new StepResult.Passed(
+          ended.remarks(judge(planned.step)), Figures.of(ended.ran().outcome()));
+    }
+    StepFailure failure = new Counterexamples(subject, files).ofProcesses(ended, against.get());
+    return new StepResult.Failed(planned.run.unusual().map(failure::foundIn).orElse(failure));
   }
 
   /**

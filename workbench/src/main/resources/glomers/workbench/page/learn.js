@@ -24,9 +24,10 @@ import { inside } from "glomers/trace";
  * @typedef {{id: string, sentence: string, status: "passes"|"skipped"|"fails"|"unknown"|"not reached", remarks?: string[], why?: string, due?: string,
  *     came?: string, optional?: string, counterexample?: string[], command?: string, page?: string, hints?: string[]}} Step
  * @typedef {{file: string, lines: {number: number, text: string, isNamed: boolean}[]}} Excerpt
+ * @typedef {{message: string, command: string}} Remark
  * @typedef {{settings: string, rows: string[][]}} Costs
  * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, steps: Step[], broken?: string[], task?: string, edit?: string, source?: Excerpt[],
- *     run?: object, trace?: import("glomers/trace").Trace, costs?: Costs, next?: string[]}} Climb
+ *     run?: object, trace?: import("glomers/trace").Trace, costs?: Costs, next?: string[], remark?: Remark}} Climb
  * @typedef {(HTMLElement|null)[]} Elements
  */
 
@@ -47,6 +48,7 @@ const PIECES = [
   [({ run }) => [run], smallest],
   [(climb) => [stopped(climb)?.counterexample, climb.run !== undefined], words],
   [(climb) => [stopped(climb)?.command, stopped(climb)?.page], repeat],
+  [({ remark }) => [remark], beyond],
   [({ costs }) => [costs], costTable],
   [({ next }) => [next], after],
 ];
@@ -120,6 +122,11 @@ function ladder(steps) {
 /** @param {string[]} [lines] */
 function compiler(lines) {
   return [lines ? section("compiler", lines[0].replace(/:$/, ""), h("pre", {}, lines.slice(1).join("\n"))) : null];
+}
+
+/** @param {Remark} [remark] */
+function beyond(remark) {
+  return [remark ? section("beyond", "Remark", [h("p", { class: "said" }, prose(remark.message)), commandLine(remark.command)]) : null];
 }
 
 /** @param {Costs} [costs] */

@@ -38,7 +38,7 @@ class ProjectSourceTest {
             new Next("", List.of()),
             Optional.empty(),
             new PrintStream(out, true, StandardCharsets.UTF_8));
-    climb.run(0, "", Optional.empty());
+    climb.run(0, "");
     assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("3a, our solution: ");
   }
 

@@ -150,7 +150,7 @@ final class GlomersSteps {
               .beyond(
                   "its network copies no messages, its clients repeat no requests, and it accepts"
                       + " a read that shows a value twice",
-                  GlomersSteps::needsCopies),
+                  GlomersSteps::isAboutCopies),
           new Step(
                   "storm",
                   Challenge.C3B,
@@ -219,16 +219,20 @@ final class GlomersSteps {
                   Challenge.C3C,
                   "survives loss, duplication, one-way cuts and pauses",
                   new Guide(
-                      "The network loses some messages, delivers others twice, and can work in one"
-                          + " direction only, and nodes pause. Every value must still reach every"
+                      "The network loses some messages, delivers others twice or out of order, and can work"
+                          + " in one direction only, and nodes pause. Every value must still reach every"
                           + " node.",
                       List.of(
-                          "A reply can get lost, too. It can also arrive twice.",
+                          "A reply can get lost, too. It can also arrive twice, or after a later one.",
                           "A node may hear from a peer that does not hear from it.",
                           "A paused node does not notice the pause. When it continues, what does it believe"
                               + " that is no longer true?")),
                   check(40, Scenarios::faults, Scenarios.faultsShortly()))
-              .beyond("partitions are its only faults", GlomersSteps::needsOtherFaults),
+              .beyond(
+                  new Step.Extra(
+                      "partitions are its only faults",
+                      StepFailure::isLoss,
+                      GlomersSteps::needsOtherFaults)),
           Step.solving(
               Challenge.C3C,
               new Guide(
@@ -265,19 +269,11 @@ final class GlomersSteps {
 
   private GlomersSteps() {}
 
-  /** A failure of processes is not shrunk, so it is taken to need the step's copies. */
-  private static boolean needsCopies(StepFailure failure) {
+  /** A value that arrives twice is shown twice, or gets no reply the second time. */
+  private static boolean isAboutCopies(StepFailure failure) {
     return failure.kind() == FindingKind.DUPLICATE_IN_READ
-        || failure.replayed().map(GlomersSteps::hasCopies).orElse(true);
-  }
-
-  private static boolean hasCopies(Scenario smallest) {
-    List<Long> values =
-        smallest.schedule().invocations().stream()
-            .flatMap(operation -> operation.broadcast().stream())
-            .toList();
-    return smallest.faults().contains(FaultKind.DUPLICATE)
-        || values.stream().distinct().count() < values.size();
+        || failure.kind() == FindingKind.ADDED_BY_TWO_HANDLERS
+        || failure.got().contains(Got.ONLY_REPEATS);
   }
 
   /** The shrinker replaces other faults with a partition if that is enough to fail. */

@@ -19,6 +19,9 @@ import java.util.Set;
  * first, since it often explains the rest. Lines of the source that the words name are quoted.
  */
 public final class Got {
+  static final String ONLY_REPEATS =
+      "Each broadcast without a reply had a value that a client had broadcast before.";
+
   private static final int MOST_LINES = 3;
 
   /** Findings that may explain a failure of another kind. */
@@ -34,7 +37,7 @@ public final class Got {
       words.add(against.message());
     }
     if (against.is(FindingKind.NO_ANSWER) && onlyRepeatsLackAnswers(outcome.history())) {
-      words.add("Each broadcast without a reply had a value that a client had broadcast before.");
+      words.add(ONLY_REPEATS);
     }
     for (FindingKind cause : POSSIBLE_CAUSES) {
       outcome.findings().stream()

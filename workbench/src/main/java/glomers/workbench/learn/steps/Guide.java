@@ -24,6 +24,13 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
               "Follow the lost value by hand: which line should have sent it, and why did that line not run?",
               "A reply can arrive after your node has sent more. Which values does that reply acknowledge?"));
 
+  /** For any other mistake in a step that is about something else. */
+  static final Guide OTHER =
+      new Guide(
+          "This mistake showed during the step, but the step is about something else.",
+          List.of(
+              "Compare what was expected with what happened. Which line of your program did that?"));
+
   public Guide {
     hints = List.copyOf(hints);
   }

@@ -53,7 +53,7 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
             .filter(step -> step.challenge().compareTo(challenge) <= 0)
             .filter(step -> step.challenge() == challenge || step.challenge().targets().isEmpty())
             .toList();
-    return new Ladder(challenge, atTop(steps));
+    return new Ladder(challenge, atTop(steps).stream().map(Edges::addedTo).toList());
   }
 
   /**

@@ -16,8 +16,10 @@ import java.util.stream.Stream;
  * A run that judges a program whose nodes are processes. Immutable.
  *
  * @param until the type of the request that ends the run; empty if it goes on to the last reads
+ * @param unusual what is unusual about it, if it is a run at an edge
  */
-public record RealRun(Scenario scenario, Optional<String> until, Set<Trait> traits) {
+public record RealRun(
+    Scenario scenario, Optional<String> until, Set<Trait> traits, Optional<String> unusual) {
 
   /** What a run has that others lack. */
   public enum Trait {
@@ -40,17 +42,24 @@ public record RealRun(Scenario scenario, Optional<String> until, Set<Trait> trai
 
   /** A run that ends as soon as more waiting could change nothing. */
   public static RealRun of(Scenario scenario) {
-    return new RealRun(scenario, Optional.empty(), Set.of());
+    return new RealRun(scenario, Optional.empty(), Set.of(), Optional.empty());
+  }
+
+  static RealRun of(Edge edge) {
+    return new RealRun(edge.scenario(), Optional.empty(), Set.of(), Optional.of(edge.unusual()));
   }
 
   /** A run of the first messages, which ends with a request of this type. */
   static RealRun until(String type, Scenario scenario) {
-    return new RealRun(scenario, Optional.of(type), Set.of());
+    return new RealRun(scenario, Optional.of(type), Set.of(), Optional.empty());
   }
 
   RealRun with(Trait trait) {
     return new RealRun(
-        scenario, until, Stream.concat(traits.stream(), Stream.of(trait)).collect(toSet()));
+        scenario,
+        until,
+        Stream.concat(traits.stream(), Stream.of(trait)).collect(toSet()),
+        unusual);
   }
 
   public boolean has(Trait trait) {

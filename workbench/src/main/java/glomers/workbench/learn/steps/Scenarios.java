@@ -48,6 +48,7 @@ public final class Scenarios {
           FaultKind.ONE_WAY,
           FaultKind.PAUSE,
           FaultKind.SLOW,
+          FaultKind.REORDER,
           FaultKind.PARTITION);
 
   private Scenarios() {}

@@ -27,9 +27,13 @@ public record Step(
     Check check,
     Set<FindingKind> kinds,
     Optional<Extra> extra) {
-  /** Until then, a run is the same as in Maelstrom. */
-  private static final Set<FindingKind> AT_THE_START =
-      Set.of(FindingKind.NOT_STARTABLE, FindingKind.NO_INIT_OK, FindingKind.NO_TOPOLOGY_OK);
+  /** No optional step is about these. Until a node has started, a run is as in Maelstrom. */
+  private static final Set<FindingKind> NEVER_EXCUSED =
+      Set.of(
+          FindingKind.NOT_STARTABLE,
+          FindingKind.NO_INIT_OK,
+          FindingKind.NO_TOPOLOGY_OK,
+          FindingKind.UNEXPECTED_VALUE);
 
   public Step {
     kinds = Set.copyOf(kinds);
@@ -59,24 +63,30 @@ public record Step(
    * Why Maelstrom passes programs that fail a step.
    *
    * @param because the reason, as the end of a sentence
-   * @param fits whether the reason holds for a failure
+   * @param about whether a failure is the mistake that the step is about
+   * @param fits whether the reason holds for such a failure
    */
-  public record Extra(String because, Predicate<StepFailure> fits) {}
+  public record Extra(String because, Predicate<StepFailure> about, Predicate<StepFailure> fits) {}
 
   /** The same step, which asks for more than the challenge. */
-  Step beyond(String because, Predicate<StepFailure> fits) {
-    return new Step(
-        id, challenge, sentence, guide, check, kinds, Optional.of(new Extra(because, fits)));
+  Step beyond(Extra more) {
+    return new Step(id, challenge, sentence, guide, check, kinds, Optional.of(more));
   }
 
-  /** The same step, whose own kinds of findings Maelstrom ignores. */
+  /** The same, if Maelstrom never notices the mistake that the step is about. */
+  Step beyond(String because, Predicate<StepFailure> about) {
+    return beyond(new Extra(because, about, failure -> true));
+  }
+
+  /** The same, if the step is about its own kinds of findings. */
   Step beyond(String because) {
     return beyond(because, failure -> kinds.contains(failure.kind()));
   }
 
-  /** Whether a failure only happened in this step, and is not what the step is about. */
+  /** Whether a failure only happened in this optional step, and is not what the step is about. */
   public boolean isBeside(StepFailure failure) {
-    return !kinds.isEmpty() && extra.filter(more -> !more.fits.test(failure)).isPresent();
+    return extra.isPresent()
+        && (NEVER_EXCUSED.contains(failure.kind()) || !extra.get().about.test(failure));
   }
 
   /** The same step with another check. */
@@ -90,7 +100,7 @@ public record Step(
    */
   public Optional<String> whyMaelstromPasses(StepFailure failure) {
     return extra
-        .filter(more -> !AT_THE_START.contains(failure.kind()) && more.fits.test(failure))
+        .filter(more -> !isBeside(failure) && more.fits.test(failure))
         .map(
             more ->
                 "If the other steps pass, Maelstrom would pass this program in challenge %s, because %s."

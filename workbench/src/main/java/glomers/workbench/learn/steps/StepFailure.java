@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How a program fails at a step. Immutable.
@@ -35,6 +36,13 @@ public record StepFailure(
     Optional<Path> page,
     Optional<Scenario> replayed,
     Optional<Trace> trace) {
+  private static final Set<FindingKind> LOSSES =
+      Set.of(
+          FindingKind.LOST,
+          FindingKind.LOST_AFTER_READ,
+          FindingKind.NOT_EVERYWHERE,
+          FindingKind.FORGOTTEN_VALUE);
+
   public StepFailure {
     lines = List.copyOf(lines);
   }
@@ -59,6 +67,17 @@ public record StepFailure(
     subject.program().warnings().forEach(warning -> all.add(Line.of(warning)));
     return new StepFailure(
         kind, cause, expected, got, all, seed, command, page, Optional.of(scenario), inside);
+  }
+
+  /** The same failure, with what was unusual about the run in which it was found. */
+  public StepFailure foundIn(String unusual) {
+    List<Line> all = new ArrayList<>(lines);
+    all.add(0, Line.of("It was found in a run with " + unusual + "."));
+    return new StepFailure(kind, cause, expected, got, all, seed, command, page, replayed, trace);
+  }
+
+  boolean isLoss() {
+    return LOSSES.contains(kind);
   }
 
   /** The decisive line, if one was found. */

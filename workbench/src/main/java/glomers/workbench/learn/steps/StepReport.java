@@ -1,10 +1,8 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
-import glomers.workbench.finding.FindingKind;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -13,14 +11,11 @@ import java.util.function.Predicate;
  * @param millis how long it took, in milliseconds
  */
 public record StepReport(Step step, StepResult result, long millis) {
-  private static final Set<FindingKind> LOSSES =
-      Set.of(FindingKind.LOST, FindingKind.LOST_AFTER_READ, FindingKind.NOT_EVERYWHERE);
-
-  /** The words for what happened: the step's own, unless it lost a value by the way. */
+  /** The words for what happened: the step's own, unless it is about another mistake. */
   public Guide guide() {
-    return besideTheStep().filter(failure -> LOSSES.contains(failure.kind())).isPresent()
-        ? Guide.LOST
-        : step.guide();
+    return besideTheStep()
+        .map(failure -> failure.isLoss() ? Guide.LOST : Guide.OTHER)
+        .orElse(step.guide());
   }
 
   /** Whether skipping the step would leave its failure behind. */

@@ -3,6 +3,7 @@ package glomers.workbench.learn.watch;
 import glomers.workbench.learn.Source;
 import glomers.workbench.learn.SourceExcerpt;
 import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.page.LivePage;
@@ -92,6 +93,12 @@ final class ClimbPage {
     costs.filter(Costs::isKnown).ifPresent(known -> data.put("costs", known.table()));
     data.put("next", next.commands());
     write(data);
+  }
+
+  /** A run beyond the challenge has failed. All else stays as it is. */
+  void remark(Remark remark) throws IOException {
+    shown.put("remark", LadderJson.of(remark));
+    write(shown);
   }
 
   private Map<String, Object> data(List<StepReport> reports) {

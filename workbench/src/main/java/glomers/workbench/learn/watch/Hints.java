@@ -53,7 +53,7 @@ public record Hints(String topic, List<String> texts) {
     }
     Optional<Language> language = file.flatMap(Language::of);
     boolean java = language.filter(Languages.JAVA::equals).isPresent();
-    return about.equals(failed.step())
+    return about.id().equals(failed.step().id())
         ? withChapter(about.id(), failed.guide().hintsFor(java), about)
         : of(about, java);
   }

@@ -5,11 +5,11 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.Source;
 import glomers.workbench.learn.Status;
 import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
-import glomers.workbench.report.Results;
 import glomers.workbench.text.Lines;
 import glomers.workbench.trace.Trace;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class LadderJson {
    * @param costs what the program costs, if all steps pass
    * @param millis from the save to the verdict, in milliseconds
    */
-  static String of(
+  static Map<String, Object> of(
       Source source, Ladder ladder, List<StepReport> reports, Optional<Costs> costs, long millis) {
     StepResult last = reports.get(reports.size() - 1).result();
     Status status = status(last);
@@ -44,7 +44,7 @@ public final class LadderJson {
     climb.put("millis", millis);
     climb.put("steps", steps(source, ladder, reports));
     costs.filter(Costs::isKnown).ifPresent(known -> climb.put("costs", known.json()));
-    return Results.json(climb);
+    return climb;
   }
 
   /**
@@ -53,14 +53,21 @@ public final class LadderJson {
    * @param name the program's
    * @param reason why not, for people
    */
-  public static String of(String name, Ladder ladder, Status status, String reason) {
+  public static Map<String, Object> of(String name, Ladder ladder, Status status, String reason) {
     Map<String, Object> climb = begin(name, ladder, status, reason);
     climb.put("valid?", false);
     climb.put("passed", 0);
     climb.put("seeds", ladder.seeds());
     climb.put("millis", 0);
     climb.put("steps", ladder.steps().stream().map(step -> step(step, NOT_REACHED)).toList());
-    return Results.json(climb);
+    return climb;
+  }
+
+  static Map<String, Object> of(Remark remark) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    map.put("message", remark.message());
+    map.put("command", remark.command());
+    return map;
   }
 
   private static Map<String, Object> begin(

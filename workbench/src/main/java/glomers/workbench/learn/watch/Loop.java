@@ -139,11 +139,8 @@ public final class Loop {
               out.println(Lines.wrapped(watched));
             }
             last = Optional.empty();
-            last =
-                climb.run(
-                    saved.orElse(begin),
-                    saved.isPresent() ? " after the save" : "",
-                    Optional.empty());
+            last = climb.run(saved.orElse(begin), saved.isPresent() ? " after the save" : "");
+            climb.lookBeyond();
           } catch (IOException e) {
             if (!Thread.currentThread()
                 .isInterrupted()) { // otherwise the next climb writes the files
@@ -226,7 +223,7 @@ public final class Loop {
 
   /** The name of the step that fails, if it asks for more than the challenge. */
   public Optional<String> optional() {
-    return failing().map(StepReport::step).filter(step -> step.extra().isPresent()).map(Step::id);
+    return failing().filter(StepReport::isWorthSkipping).map(StepReport::step).map(Step::id);
   }
 
   private String keysLine() {

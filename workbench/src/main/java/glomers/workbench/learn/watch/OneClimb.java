@@ -30,9 +30,13 @@ public final class OneClimb {
     int status = 0;
     for (int i = 0; i < times; i++) {
       long begin = System.currentTimeMillis();
-      Optional<List<StepReport>> reports = climb.run(begin, "", json);
+      Optional<List<StepReport>> reports = climb.run(begin, "");
       status = reports.map(OneClimb::status).orElse(FAILED);
       millis.add(System.currentTimeMillis() - begin);
+      if (i == times - 1) {
+        climb.lookBeyond();
+      }
+      json.ifPresent(to -> to.println(climb.json()));
     }
     if (times > 1) {
       Collections.sort(millis);

@@ -7,10 +7,12 @@ import glomers.workbench.learn.LadderText;
 import glomers.workbench.learn.Source;
 import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.report.Results;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -38,6 +41,9 @@ public final class PrintedClimb implements Climb.Listener {
   private final PrintStream out;
   private final LearnProgress progress;
   private final ClimbPage page;
+  private final Path directory;
+  private Optional<Subject> passed = Optional.empty(); // all steps, in the last climb
+  private Map<String, Object> json = Map.of();
   private long begin;
   private int done; // the steps that passed, or were skipped
 
@@ -60,6 +66,7 @@ public final class PrintedClimb implements Climb.Listener {
     this.next = next;
     this.solution = solution;
     this.out = out;
+    this.directory = directory;
     progress = LearnProgress.in(directory);
     page = new ClimbPage(source, ladder, progress, directory);
     files = new CounterexampleFiles(directory);
@@ -71,18 +78,17 @@ public final class PrintedClimb implements Climb.Listener {
    *
    * @param since when the time to the verdict begins, in milliseconds of the system's clock
    * @param event what happened then, as the end of a sentence
-   * @param json gets the climb as a JSON object
    * @return the steps that were tried; empty if the program could not be tried
    */
-  public Optional<List<StepReport>> run(long since, String event, Optional<PrintStream> json)
+  public Optional<List<StepReport>> run(long since, String event)
       throws IOException, InterruptedException {
+    passed = Optional.empty();
     out.println(text.title(source.title()));
     Attempt attempt = attempt();
     if (attempt instanceof Attempt.Broken broken) {
       broken.lines().forEach(out::println);
       String reason = String.join("\n", broken.lines());
-      json.ifPresent(
-          to -> to.println(LadderJson.of(source.name(), ladder, broken.status(), reason)));
+      json = LadderJson.of(source.name(), ladder, broken.status(), reason);
       progress.climbed(0);
       page.broken(broken.lines());
       return Optional.empty();
@@ -109,15 +115,33 @@ public final class PrintedClimb implements Climb.Listener {
       solved(costs, reports.stream().anyMatch(StepReport::isSkipped)).forEach(out::println);
       page.solved(reports, costs, next);
       source.solved();
+      passed = Optional.of(subject);
     } else {
       if (done < best) {
         out.printf("An earlier attempt passed %s.%n", Phrases.count(best, "step"));
       }
       page.stopped(reports, files.shown());
     }
-    Optional<Costs> measured = costs;
-    json.ifPresent(to -> to.println(LadderJson.of(source, ladder, reports, measured, millis)));
+    json = LadderJson.of(source, ladder, reports, costs, millis);
     return Optional.of(reports);
+  }
+
+  /** If all steps passed in the last climb, makes the runs beyond the challenge. */
+  void lookBeyond() throws IOException, InterruptedException {
+    Optional<Remark> remark =
+        passed.isPresent()
+            ? Remark.beyond(ladder.challenge(), passed.get(), directory)
+            : Optional.empty();
+    if (remark.isPresent()) {
+      text.remark(remark.get()).forEach(out::println);
+      page.remark(remark.get());
+      json.put("remark", LadderJson.of(remark.get()));
+    }
+  }
+
+  /** The last climb as a JSON object. */
+  String json() {
+    return Results.json(json);
   }
 
   private Attempt attempt() throws IOException, InterruptedException {
