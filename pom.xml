@@ -45,8 +45,6 @@
     <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80</argLine>
     <!-- Environment variables that would change what the tests see. -->
     <users.settings>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,GLOMERS_HEAP,GLOMERS_DISK,MAELSTROM,PYTHONUNBUFFERED,COLUMNS</users.settings>
-    <!-- The JVM option that makes an archive of a program's classes. A profile below replaces it for newer JDKs. -->
-    <archive.option>-XX:ArchiveClassesAtExit</archive.option>
     <!-- When the build began, to the millisecond: see the execution "built". -->
     <maven.build.timestamp.format>yyyy-MM-dd HH:mm:ss.SSS Z</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -373,7 +371,7 @@
                         output="${project.build.directory}/archive.log"
                         input="${project.basedir}/../common/src/main/build/first-messages.jsonl">
                     <env key="JAVA_TOOL_OPTIONS" value=""/>
-                    <arg value="${archive.option}=${project.build.directory}/node.jsa"/>
+                    <arg value="-XX:ArchiveClassesAtExit=${project.build.directory}/node.jsa"/>
                     <arg value="-XX:+UseSerialGC"/>
                     <arg value="-XX:TieredStopAtLevel=1"/>
                     <arg value="-cp"/>
@@ -556,16 +554,6 @@
       </activation>
       <properties>
         <fmt.skip>true</fmt.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Up to 25.0.3, a JVM also takes a cache of classes that have changed since. -->
-      <id>ahead-of-time-cache</id>
-      <activation>
-        <jdk>[25.0.4,)</jdk>
-      </activation>
-      <properties>
-        <archive.option>-XX:AOTCacheOutput</archive.option>
       </properties>
     </profile>
     <profile>

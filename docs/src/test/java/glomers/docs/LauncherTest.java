@@ -27,6 +27,8 @@ class LauncherTest {
 
   private static final String SOURCE = "workbench/src/main/java/Node.java";
 
+  private static final String ARCHIVE = "workbench/target/classes-.jsa";
+
   /** Replaces Maven: creates the files of a build, and compiles nothing. */
   private static final String MAVEN =
       "for m in %s; do mkdir -p $m/target && touch $m/target/$m.jar $m/target/built; done\n"
@@ -279,6 +281,44 @@ class LauncherTest {
         .contains("-Dglomers.terminal=true\r\n-Dglomers.stdout.terminal=true\r\n");
     assertThat(start("script", "-qec", launcher + " | cat", "/dev/null").output())
         .contains("-Dglomers.terminal=true\r\n-Dglomers.stdout.terminal=false\r\n");
+  }
+
+  @Test
+  void help_for_learn_needs_no_archive() throws Exception {
+    launch("learn", "--help");
+    assertThat(home.resolve(ARCHIVE)).doesNotExist();
+    launch("learn", "3a", "--", "--help");
+    assertThat(home.resolve(ARCHIVE)).as("that flag is the node's").exists();
+  }
+
+  @Test
+  void an_archive_that_ctrl_c_has_cut_short_is_not_kept_and_no_step_runs() throws Exception {
+    script(
+        "jdk/bin/java",
+        """
+        case $1 in -XX:ArchiveClassesAtExit=*) echo some > "${1#*=}"; exit 130 ;; esac
+        echo steps
+        """);
+    Run run = launch("learn", "3a");
+    assertThat(run.status()).isEqualTo(130);
+    assertThat(run.output()).doesNotContain("steps");
+    assertThat(home.resolve("workbench/target").toFile().list())
+        .containsOnly("workbench.jar", "built");
+  }
+
+  @Test
+  void two_jdks_are_compared_even_if_their_homes_end_alike() throws Exception {
+    Path compare = Files.createDirectory(home.resolve(".ci")).resolve("same-on-both-jdks");
+    Files.copy(PagesTest.HOME.resolve(".ci/same-on-both-jdks"), compare);
+    script(
+        "glomers",
+        """
+        for store; do :; done
+        mkdir -p "$store/latest" && cd "$store/latest" || exit 255
+        echo "$JAVA_HOME" | tee results.json results.edn history.jsonl messages.jsonl
+        """);
+    assertThat(start("bash", compare.toString(), "/17/x64", "/25/x64").output())
+        .contains("results.json is not the same");
   }
 
   private Run launch(String... words) throws IOException, InterruptedException {

@@ -68,6 +68,16 @@ class LearnPageTest {
   }
 
   @Test
+  void a_mistake_beyond_the_challenge_is_on_the_page_with_its_command() throws Exception {
+    climb(solution().replace("values.add(value)", "values.add((long) (int) value)"));
+    try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
+      assertThat(page.texts("#climb .badge")).containsExactly("All steps pass");
+      assertThat(page.texts("#beyond").get(0)).contains("32 bits", "remark.json");
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
   void a_skipped_step_and_a_habit_are_on_the_page_of_a_green_climb() throws Exception {
     String flooding =
         solution()

@@ -27,6 +27,8 @@ import tools.jackson.databind.type.LogicalType;
 public final class RecordMapper {
   private static final JsonMapper JSON = mapper();
 
+  private static final String KEYS = ": a map's keys must be strings, numbers or enums";
+
   private RecordMapper() {}
 
   private static JsonMapper mapper() {
@@ -95,7 +97,9 @@ public final class RecordMapper {
     try {
       return JSON.readValue(JsonText.of(body.fields()), type);
     } catch (InvalidDefinitionException e) {
-      throw new IllegalArgumentException(type.getSimpleName() + " can't be read from JSON", e);
+      boolean isKey = String.valueOf(e.getOriginalMessage()).contains("Key deserializer");
+      throw new IllegalArgumentException(
+          type.getSimpleName() + " can't be read from JSON" + (isKey ? KEYS : ""), e);
     } catch (JacksonException e) {
       String text = BindingProblem.of(e, body, JSON.constructType(type));
       return new Unreadable(body.type(), new Body.Error(ErrorCode.MALFORMED_REQUEST, text));

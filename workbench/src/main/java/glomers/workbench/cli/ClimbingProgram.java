@@ -99,7 +99,7 @@ record ClimbingProgram(
       }
     }
     Optional<BuildCommand> builds =
-        build.map(line -> new BuildCommand(line, glomers.path("").toAbsolutePath()));
+        build.map(line -> new BuildCommand(line, glomers.path("").toAbsolutePath(), directory()));
     SystemUnderTest system =
         builds.isPresent() // it makes the file that may not exist yet
             ? Programs.built(bin.orElseThrow(), glomers.nodeArgs())

@@ -170,6 +170,11 @@ final class LearnCommand implements Callable<Integer> {
       }
     } catch (InterruptedException e) {
       return 0; // Ctrl-C: the exit status is the signal's
+    } catch (IllegalStateException e) {
+      if (!glomers.stop().isRequested()) {
+        throw e;
+      }
+      return 0; // Ctrl-C has abandoned a simulation
     } catch (IOException e) {
       throw new UserException(e);
     } finally {

@@ -17,8 +17,10 @@ public final class FinalReads {
   private final Map<String, ClientCall> last =
       new LinkedHashMap<>(); // by node: a successful read, if there is one
   private final List<String> unread = new ArrayList<>();
+  private final Calls calls;
 
   private FinalReads(Outcome outcome, Calls calls) {
+    this.calls = calls;
     Map<String, ClientCall> found = new LinkedHashMap<>();
     calls.all().stream()
         .skip(outcome.schedule().invocations().size())
@@ -70,15 +72,15 @@ public final class FinalReads {
   }
 
   /**
-   * The values that some nodes showed and others did not. Jepsen's checker calls them stable if the
-   * read that began last shows them.
+   * The broadcast values that some nodes showed and others did not. Jepsen's checker calls them
+   * stable if the read that began last shows them.
    */
   public List<Long> missing() {
     return last.values().stream()
         .filter(ClientCall::worked)
         .flatMap(read -> read.end().orElseThrow().reading().values().stream())
         .distinct()
-        .filter(value -> !lacking(value).isEmpty())
+        .filter(value -> !lacking(value).isEmpty() && !calls.broadcastsOf(value).isEmpty())
         .sorted()
         .toList();
   }

@@ -25,6 +25,7 @@ public final class Possession {
   private final Map<Long, Integer> columns = new LinkedHashMap<>(); // by value
   private final Map<String, List<Life>> lives = new LinkedHashMap<>(); // by node, in order
   private final Map<String, long[]> received = new LinkedHashMap<>(); // by node and column
+  private boolean invents; // whether a read showed a value that nobody broadcast
 
   /**
    * An interval in which a node had a value.
@@ -154,9 +155,11 @@ public final class Possession {
     return column == null ? NEVER : received.get(node)[column];
   }
 
-  /** Whether a node can have known a value at a time. */
+  /** Whether a node can have known a value at a time, or may have invented it. */
   boolean mayKnow(String node, long value, long time) {
-    return received(node, value) <= time || had(node, value) <= time;
+    return received(node, value) <= time
+        || had(node, value) <= time
+        || (invents && !columns.containsKey(value));
   }
 
   /**
@@ -206,6 +209,7 @@ public final class Possession {
       log = end.reading().log();
       for (; known < end.reading().end(); known++) {
         if (log.has(known)) {
+          invents |= !columns.containsKey(log.valueAt(known));
           lower(life.since, log.valueAt(known), end.time());
         }
       }

@@ -7,6 +7,7 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import glomers.workbench.guard.GuardedEnvironment;
+import glomers.workbench.guard.Orders;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.guard.Statics;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -39,6 +41,7 @@ final class ReplayedNode implements Environment, ProgramGuard.Watched {
   private final ProgramGuard guard;
   private final Statics.OfNode statics;
   private final RandomGenerator random;
+  private final Orders orders = new Orders(0);
   private final MessageIds ids;
   private final NodeRuntime runtime;
   private List<Message> sent = new ArrayList<>();
@@ -88,6 +91,11 @@ final class ReplayedNode implements Environment, ProgramGuard.Watched {
   @Override
   public String id() {
     return id;
+  }
+
+  @Override
+  public Optional<Orders> orders() {
+    return Optional.of(orders);
   }
 
   /**

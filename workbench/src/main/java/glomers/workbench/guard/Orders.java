@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import java.io.Serializable;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public final class Orders {
   private final Set<Object> constants = Collections.newSetFromMap(new IdentityHashMap<>());
   private long hashes;
 
-  Orders(long seed) {
+  public Orders(long seed) {
     this.seed = seed;
   }
 
@@ -161,9 +162,11 @@ public final class Orders {
   /**
    * Like the JDK's sets, it has a salt that decides where an iteration begins, and its direction.
    */
-  private static final class Turned<E> extends AbstractSet<E> {
-    private final Set<E> set;
-    private final List<E> inOrder;
+  private static final class Turned<E> extends AbstractSet<E> implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Set<E> set;
+    private final transient List<E> inOrder;
 
     Turned(Set<E> set, List<E> inOrder) {
       this.set = set;
@@ -190,11 +193,17 @@ public final class Orders {
     public int size() {
       return inOrder.size();
     }
+
+    private Object writeReplace() {
+      return new LinkedHashSet<>(this);
+    }
   }
 
-  private static final class TurnedMap<K, V> extends AbstractMap<K, V> {
-    private final Map<K, V> map;
-    private final Set<Entry<K, V>> entries;
+  private static final class TurnedMap<K, V> extends AbstractMap<K, V> implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Map<K, V> map;
+    private final transient Set<Entry<K, V>> entries;
 
     TurnedMap(Map<K, V> map, List<Entry<K, V>> inOrder) {
       this.map = map;
@@ -214,6 +223,10 @@ public final class Orders {
     @Override
     public V get(Object key) {
       return map.get(key);
+    }
+
+    private Object writeReplace() {
+      return new LinkedHashMap<>(this);
     }
   }
 }

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /** Finds the code of a program in a stack trace. */
 public final class ProgramFrames {
-  private static final List<String> JDK = List.of("java.", "javax.", "jdk.", "sun.", "com.sun.");
+  private static final List<String> LIBRARIES =
+      List.of("java.", "javax.", "jdk.", "sun.", "com.sun.", "tools.jackson.");
 
   private static final List<String> RUNTIME =
       List.of(
@@ -56,7 +57,7 @@ public final class ProgramFrames {
 
   private static Stream<StackTraceElement> ofProgram(StackTraceElement[] stack) {
     return Arrays.stream(stack)
-        .filter(frame -> !isOf(JDK, frame) && !isOf(RUNTIME, frame))
+        .filter(frame -> !isOf(LIBRARIES, frame) && !isOf(RUNTIME, frame))
         .filter(frame -> !frame.getMethodName().contains(ADDED));
   }
 
@@ -68,10 +69,10 @@ public final class ProgramFrames {
     return what + place(cause.getStackTrace()).map(place -> ", at " + place).orElse("");
   }
 
-  /** Whether the program's code was the innermost, the JDK's aside. */
+  /** Whether the program's code was the innermost, libraries aside. */
   static boolean isInnermost(StackTraceElement[] stack) {
     return Arrays.stream(stack)
-        .filter(frame -> !isOf(JDK, frame))
+        .filter(frame -> !isOf(LIBRARIES, frame))
         .findFirst()
         .map(frame -> !isOf(RUNTIME, frame))
         .orElse(false);

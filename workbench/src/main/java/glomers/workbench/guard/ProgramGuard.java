@@ -102,6 +102,11 @@ public final class ProgramGuard {
 
     /** Code of its program found the heap full. Called on the simulation's thread. */
     default void ranOutOfMemory() {}
+
+    /** Its own orders, if a replay of this node alone must draw the same again. */
+    default Optional<Orders> orders() {
+      return Optional.empty();
+    }
   }
 
   /**
@@ -343,7 +348,7 @@ public final class ProgramGuard {
   }
 
   Orders orders() {
-    return orders;
+    return node == null ? orders : node.orders().orElse(orders);
   }
 
   /** The node whose code runs. Called on the simulation's thread. */

@@ -15,6 +15,10 @@ public record Field(String owner, String name, String type, int access, String p
     return (access & Opcodes.ACC_FINAL) != 0;
   }
 
+  public boolean isStatic() {
+    return (access & Opcodes.ACC_STATIC) != 0;
+  }
+
   public boolean isVolatile() {
     return (access & Opcodes.ACC_VOLATILE) != 0;
   }

@@ -84,8 +84,8 @@ public record MethodEffects(
 
   private static final Pattern VIEWS =
       Pattern.compile(
-          "(as|descending|head|sub|synchronized|tail|unmodifiable)[A-Z].*|(entry|key|navigableKey)Set|values"
-              + "|(descendingI|i|listI|spli)terator|newSetFromMap|(read|write)Lock|(parallelS|s)tream");
+          "(as|descending|head|sequenced|sub|synchronized|tail|unmodifiable)[A-Z].*|(entry|key|navigableKey)Set|values"
+              + "|(descendingI|i|listI|spli)terator|new(Sequenced)?SetFromMap|reversed|(read|write)Lock|(parallelS|s)tream");
 
   private static final Set<String> OF_MONITOR = Set.of("wait", "notify", "notifyAll", "holdsLock");
 

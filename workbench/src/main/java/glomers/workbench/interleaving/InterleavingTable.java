@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,14 +31,15 @@ record InterleavingTable(ScheduledRun run, Wrong wrong, List<Site> sites, Source
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("", run.names()::get));
     List<TableLine> all = tableLines();
+    UnaryOperator<String> label = label();
     for (TableLine line : all) {
-      rows.add(row(rows.size(), thread -> thread == line.thread ? line.text(all) : ""));
+      rows.add(row(rows.size(), thread -> thread == line.thread ? line.text(all, label) : ""));
     }
     List<TableLine> meeting = meeting();
     if (!meeting.isEmpty()) {
-      rows.add(row(rows.size(), thread -> textOf(meeting, thread)));
+      rows.add(row(rows.size(), thread -> textOf(meeting, thread, label)));
     }
-    thrower(all).ifPresent(rows::add);
+    thrower(all, label).ifPresent(rows::add);
     return rows.size() == 1 ? source.in(wrong.text()) : Columns.ofTexts(rows);
   }
 
@@ -49,16 +51,23 @@ record InterleavingTable(ScheduledRun run, Wrong wrong, List<Site> sites, Source
         .toList();
   }
 
-  private static String textOf(List<TableLine> meeting, int thread) {
+  /** A line's number is enough if it is in the only file of the table. */
+  private UnaryOperator<String> label() {
+    List<String> files =
+        places().stream().map(place -> place.replaceFirst("\\d+$", "")).distinct().toList();
+    return place -> files.size() == 1 ? place.replace(files.get(0), "") : place;
+  }
+
+  private static String textOf(List<TableLine> meeting, int thread, UnaryOperator<String> label) {
     return meeting.stream()
         .filter(line -> line.thread == thread)
         .findFirst()
-        .map(line -> line.text(List.of()))
+        .map(line -> line.text(List.of(), label))
         .orElse("");
   }
 
   /** A row for the line that throws an exception, unless the table ends with it. */
-  private Optional<List<String>> thrower(List<TableLine> all) {
+  private Optional<List<String>> thrower(List<TableLine> all, UnaryOperator<String> label) {
     Matcher failure = FAILURE.matcher(wrong.text());
     if (wrong.kind() != FindingKind.PROGRAM_FAILED || !failure.lookingAt()) {
       return Optional.empty();
@@ -66,7 +75,8 @@ record InterleavingTable(ScheduledRun run, Wrong wrong, List<Site> sites, Source
     int thread = run.names().indexOf(failure.group(1));
     boolean isShown = all.stream().anyMatch(line -> line.place().equals(failure.group(2)));
     String code = source.in(failure.group(2)).stream().findFirst().orElse("");
-    String text = code.replaceFirst("^\\S+:(\\d+)", "$1") + "  // throws the exception";
+    String text =
+        code.replace(failure.group(2), label.apply(failure.group(2))) + "  // throws the exception";
     return isShown || code.isEmpty()
         ? Optional.empty()
         : Optional.of(row(all.size() + 1, column -> column == thread ? text : ""));

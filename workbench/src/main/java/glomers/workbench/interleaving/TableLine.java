@@ -4,6 +4,7 @@ import glomers.workbench.instrumentation.Site;
 import glomers.workbench.program.SourceLines;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** A line of the program's source in an {@link InterleavingTable}. Not thread-safe. */
@@ -78,15 +79,15 @@ final class TableLine {
   }
 
   /**
-   * The line with its number, and what it read.
+   * The line with its place, and what it read.
    *
    * @param others all lines of the table
+   * @param label turns a place into what the table shows of it
    */
-  String text(List<TableLine> others) {
+  String text(List<TableLine> others, UnaryOperator<String> label) {
     boolean isUsed = !site.call().changes() || USES_RESULT.matcher(code).find();
     String shown = code.length() > MOST_CHARS ? code.substring(0, MOST_CHARS - 1) + "…" : code;
-    String number = place.substring(place.lastIndexOf(':') + 1);
-    return number + "  " + shown + (isUsed ? value : "") + replaced(others);
+    return label.apply(place) + "  " + shown + (isUsed ? value : "") + replaced(others);
   }
 
   /** That the line changes what nobody uses any more. */

@@ -51,6 +51,9 @@ final class PlannedRun {
     try {
       return task.get();
     } catch (ExecutionException e) {
+      if (e.getCause() instanceof InterruptedException || Thread.interrupted()) {
+        throw new InterruptedException("the run was given up"); // this thread may have made it
+      }
       if (e.getCause() instanceof IOException || e.getCause() instanceof UncheckedIOException) {
         throw new IOException(e.getCause().getMessage(), e.getCause());
       }

@@ -66,6 +66,19 @@ class LearnCommandTest {
   }
 
   @Test
+  void a_mistake_beyond_the_challenge_is_one_remark_after_the_verdict() throws Exception {
+    String casts = SOLUTION.replace("add(request.body()", "add((long) (int) request.body()");
+    CommandLineRun run = learn(casts, "--once");
+    assertThat(run.status()).isZero();
+    assertThat(run.out())
+        .containsSubsequence(
+            "All steps pass.", "\nremark: Challenge 3a does not ask", "32 bits", "--scenario");
+    assertThat(learn(casts, "--once", "--json", "--repeat", "2").out())
+        .containsOnlyOnce("\"remark\"")
+        .contains("remark.json");
+  }
+
+  @Test
   void a_solution_climbs_to_the_challenge_of_its_project() throws Exception {
     CommandLineRun run = learn(SOLUTION, "--once");
     assertThat(run.out())

@@ -81,7 +81,9 @@ class FixedSourceTest {
     assertThat(source.watched()).containsExactly(program);
     assertThat(source.file()).contains(main);
     assertThat(source.remark()).get().asString().contains("--build ", "go build -o node .");
-    FixedSource built = source(program, Optional.of(new BuildCommand("true", directory)));
+    FixedSource built =
+        source(
+            program, Optional.of(new BuildCommand("true", directory, directory.resolve("store"))));
     assertThat(built.watched()).containsExactly(module, main);
   }
 
@@ -103,13 +105,19 @@ class FixedSourceTest {
   @Test
   void the_errors_of_a_build_are_the_answer() throws Exception {
     Path program = directory.resolve("node");
-    BuildCommand wrong = new BuildCommand("echo 'main.go:3: no such name' >&2; exit 2", directory);
+    BuildCommand wrong =
+        new BuildCommand(
+            "echo 'main.go:3: no such name' >&2; exit 2", directory, directory.resolve("store"));
     assertThat(((Attempt.Broken) source(program, Optional.of(wrong)).attempt()).lines())
         .containsExactly(
             "the build fails, with exit status 2: " + wrong.line(), "main.go:3: no such name");
-    BuildCommand right = new BuildCommand("printf '#!/bin/sh\\n' > node; chmod +x node", directory);
+    BuildCommand right =
+        new BuildCommand(
+            "printf '#!/bin/sh\\n' > node; chmod +x node", directory, directory.resolve("store"));
     assertThat(source(program, Optional.of(right)).attempt()).isInstanceOf(Attempt.Ready.class);
-    BuildCommand forgets = new BuildCommand("rm node; printf '#!/bin/sh\\n' > node", directory);
+    BuildCommand forgets =
+        new BuildCommand(
+            "rm node; printf '#!/bin/sh\\n' > node", directory, directory.resolve("store"));
     assertThat(((Attempt.Broken) source(program, Optional.of(forgets)).attempt()).lines())
         .containsExactly(
             program + " is not executable: chmod +x makes it so",
@@ -128,7 +136,9 @@ class FixedSourceTest {
     assertThat(source.watched()).containsExactly(program);
     assertThat(source.file()).contains(main);
     assertThat(source.remark()).get().asString().contains("--build ", "npx tsc");
-    FixedSource built = source(program, Optional.of(new BuildCommand("true", directory)));
+    FixedSource built =
+        source(
+            program, Optional.of(new BuildCommand("true", directory, directory.resolve("store"))));
     assertThat(built.watched()).containsExactly(types, main, values);
   }
 
@@ -138,7 +148,11 @@ class FixedSourceTest {
     Path script = executable("node", "#!/bin/sh\nexec \"${0%/*}/built\"\n");
     Path main = Files.writeString(directory.resolve("main.go"), MAIN);
     assertThat(source(script, Optional.empty()).watched()).containsExactly(program, script, main);
-    assertThat(source(script, Optional.of(new BuildCommand("true", directory))).watched())
+    assertThat(
+            source(
+                    script,
+                    Optional.of(new BuildCommand("true", directory, directory.resolve("store"))))
+                .watched())
         .containsExactly(script, main);
   }
 
@@ -147,7 +161,7 @@ class FixedSourceTest {
     Path program = Files.write(directory.resolve("late"), ELF);
     Files.setLastModifiedTime(program, FileTime.fromMillis(1000));
     Files.writeString(directory.resolve("main.go"), MAIN);
-    BuildCommand other = new BuildCommand("touch node", directory);
+    BuildCommand other = new BuildCommand("touch node", directory, directory.resolve("store"));
     Attempt.Broken attempt = (Attempt.Broken) source(program, Optional.of(other)).attempt();
     assertThat(attempt.status()).isEqualTo(Status.REFUSED);
     assertThat(attempt.lines().get(0)).startsWith("late is older than main.go, and this command");

@@ -86,6 +86,29 @@ class LadderTest {
     assertThat(whyMaelstromPasses("duplicates", FindingKind.LOST, cut)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "duplicates, DUPLICATE_IN_READ, true",
+    "duplicates, ADDED_BY_TWO_HANDLERS, true",
+    "duplicates, UNEXPECTED_VALUE, false",
+    "duplicates, UNLOCKED, false",
+    "duplicates, NO_ANSWER, false",
+    "concurrent, RACE, true",
+    "concurrent, UNEXPECTED_VALUE, false",
+    "faults, LOST, true",
+    "faults, FORGOTTEN_VALUE, true",
+    "faults, UNEXPECTED_VALUE, false",
+    "faults, HANDLER_TIMEOUT, false"
+  })
+  void only_the_mistake_that_a_step_is_about_gets_its_advice_and_its_excuse(
+      String id, FindingKind kind, boolean isOwn) {
+    Step step = step(Ladder.to(Challenge.C3C), id);
+    Scenario copies = ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.DUPLICATE).build();
+    assertThat(whyMaelstromPasses(id, kind, copies).isPresent()).isEqualTo(isOwn);
+    assertThat(failed(step, kind).isWorthSkipping()).isEqualTo(isOwn);
+    assertThat(failed(step, kind).guide().equals(step.guide())).isEqualTo(isOwn);
+  }
+
   private static Optional<String> whyMaelstromPasses(
       String step, FindingKind kind, Scenario smallest) {
     return step(Ladder.to(Challenge.C3C), step)

@@ -1,6 +1,7 @@
 package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.workbench.correct.LibraryNode;
 import glomers.workbench.finding.Finding;
@@ -193,6 +194,21 @@ class SideBySideTest {
           scripted(Map.of("read", read, "broadcast", Map.of("type", "broadcast_ok")), run -> {});
       assertThat(stores(subject, true)).isInstanceOf(StepResult.Failed.class);
     }
+  }
+
+  @Test
+  void an_interruption_while_a_run_is_repeated_alone_is_no_internal_error() {
+    Thread climbing = Thread.currentThread();
+    Scripted subject =
+        new Scripted(
+            run -> SideBySideTest::answerLate,
+            new ConcurrentLinkedQueue<>(),
+            run -> {
+              if (Thread.currentThread().equals(climbing)) {
+                throw new InterruptedException();
+              }
+            });
+    assertThatThrownBy(() -> stores(subject, false)).isInstanceOf(InterruptedException.class);
   }
 
   /** The result of the first step that broadcasts and reads. */

@@ -108,6 +108,23 @@ class SeededOrdersTest {
         .isEqualTo(lines.stream().filter(line -> line.endsWith("// warns")).toList());
   }
 
+  @Test
+  void the_collections_can_be_serialized() throws Exception {
+    String copies =
+        """
+        for (Object one : List.of(Set.copyOf(values), Set.of(1, 2), Map.of(1, 2, 3, 4))) {
+          var bytes = new java.io.ByteArrayOutputStream();
+          try (var out = new java.io.ObjectOutputStream(bytes)) {
+            out.writeObject(one);
+            var in = new java.io.ObjectInputStream(new java.io.ByteArrayInputStream(bytes.toByteArray()));
+            node.log("" + in.readObject().equals(one));
+          } catch (Exception e) { node.log("" + e); }
+        }
+        """;
+    assertThat(log(Source.load(directory, Source.program(copies, "")), 0))
+        .containsExactly("true", "true", "true");
+  }
+
   private static List<String> log(Supplier<NodeProgram> program, long seed) {
     List<String> lines = new ArrayList<>();
     Schedule once = Schedule.of(List.of(ScheduledOperation.broadcast(0, "n0", 1)), List.of());

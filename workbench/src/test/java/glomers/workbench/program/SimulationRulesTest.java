@@ -36,6 +36,10 @@ class SimulationRulesTest {
         "System.currentTimeMillis();                          | System.currentTimeMillis reads the",
         "java.time.Instant.now();                             | Instant.now reads the machine's"
             + " clock",
+        "java.time.InstantSource.system();                    | InstantSource.system reads the",
+        "java.time.Clock.systemUTC();                         | Clock.systemUTC reads the",
+        "java.time.chrono.IsoChronology.INSTANCE.dateNow();   | IsoChronology.dateNow reads the",
+        "Calendar.getInstance();                              | Calendar.getInstance reads the",
         "new Date();                                          | new Date reads the machine's clock",
         "Math.random();                                       | Math.random draws random numbers",
         "new Random().nextInt();                              | new Random draws random numbers",

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +53,32 @@ class RacesTest {
         .singleElement()
         .asString()
         .endsWith(": each takes a different lock at :21");
+  }
+
+  @Test
+  void a_static_field_is_called_static() throws Exception {
+    String list = "private static final List<Long> values = new ArrayList<>();";
+    assertThat(
+            program(list, "values.add(value);", "return List.of();", "")
+                .races(directory)
+                .get(0)
+                .text())
+        .startsWith("the static field `values`, an ArrayList");
+  }
+
+  @EnabledForJreRange(min = JRE.JAVA_21)
+  @ParameterizedTest
+  @CsvSource({"sequencedKeySet()", "reversed().keySet()"})
+  void a_sequenced_view_shows_the_state_of_its_collection(String view) throws Exception {
+    assertThat(
+            program(
+                    "private final LinkedHashMap<Long, String> values = new LinkedHashMap<>();",
+                    "synchronized (this) { values.put(value, src); }",
+                    "Set<Long> view; synchronized (this) { view = values.%s; } return new ArrayList<>(view);"
+                        .formatted(view),
+                    "")
+                .races(directory))
+        .hasSize(1);
   }
 
   @Test

@@ -16,6 +16,7 @@ import glomers.workbench.scenario.ScheduledOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Written runs that seeds rarely or never draw. Seeds follow Maelstrom's habits: about a hundred
@@ -53,13 +54,17 @@ final class Edges {
                   values("n0 n1 n1 n0", 200, 0, 1, 2, 3),
                   cut(1, 2, 2000)),
               edge("a partition that lets 17 reach n0 before 1 and 7", 2, late, cut(1, 2, 1000)));
-      case "faults" ->
-          List.of(
-              edge(
-                  "messages that overtake each other",
-                  2,
-                  values("n0", 500, 0, 1),
-                  fault(0, 2000, Fault.sampled(FaultKind.REORDER, 100, 0))));
+      case "faults" -> // for the usual timers, one of these puts the values into two messages in a
+                       // row
+          Stream.of(150, 330, 700)
+              .map(
+                  interval ->
+                      edge(
+                          "messages that overtake each other",
+                          2,
+                          values("n0", interval, 0, 1),
+                          fault(0, 2000, Fault.sampled(FaultKind.REORDER, 100, 0))))
+              .toList();
       case "received" ->
           List.of(
               edge(

@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -22,8 +22,9 @@ import java.util.function.Supplier;
  *
  * @param line what one would type
  * @param directory where
+ * @param store the directory that remembers which files the command was seen to make
  */
-public record BuildCommand(String line, Path directory) {
+public record BuildCommand(String line, Path directory, Path store) {
   private static final int MOST_BYTES = 1 << 20;
   private static final int MOST_LINES = 40;
   private static final int MOST_CHARS = 300;
@@ -44,12 +45,12 @@ public record BuildCommand(String line, Path directory) {
    * interrupted.
    *
    * @param program the file that is tested
-   * @param started finds what the program starts, after the build
+   * @param started finds what the program starts, before and after the build
    * @return why it can't be tested; empty if it is up to date, as far as can be said
    */
   public Optional<Failure> run(Path program, Supplier<Optional<BuiltFile>> started)
       throws IOException {
-    FileTime begin = FileTime.from(Instant.now());
+    List<BuiltFile.Version> before = started.get().map(BuiltFile::versions).orElse(List.of());
     Process process =
         new ProcessBuilder("/bin/sh", "-c", line)
             .directory(directory.toFile())
@@ -63,7 +64,7 @@ public record BuildCommand(String line, Path directory) {
       int status = process.waitFor();
       String printed = output.get();
       return status == 0
-          ? leftOld(program, started.get(), begin, new BuildLog(printed))
+          ? leftOld(program, started.get(), before)
           : Optional.of(new Failure(false, failure(status, printed)));
     } catch (ExecutionException e) {
       throw new IOException("the output of the build can't be read: " + line, e.getCause());
@@ -75,27 +76,43 @@ public record BuildCommand(String line, Path directory) {
     }
   }
 
-  /** Whether the command built something else: it would be an old program that is tested. */
+  /**
+   * Whether the command built something else: it would be an old program that is tested. A command
+   * that has once made the file may leave it old, as after an edit of a comment.
+   */
   private Optional<Failure> leftOld(
-      Path program, Optional<BuiltFile> built, FileTime begin, BuildLog log) throws IOException {
-    if (built.isEmpty()
-        || built.get().time().compareTo(begin) >= 0
-        || log.saysUpToDate(built.get().file())) {
+      Path program, Optional<BuiltFile> started, List<BuiltFile.Version> before)
+      throws IOException {
+    if (started.isEmpty()) {
       return Optional.empty();
     }
-    String file = RepeatCommand.quoted(built.get().file().toString());
-    String advice =
-        new BuildAdvice(program, directory)
-            .build()
-            .filter(command -> !command.equals(line))
-            .map(command -> "To build it: --build " + RepeatCommand.quoted(command))
-            .orElse("If it needs no build, end the command with: && touch " + file);
-    return built
-        .get()
-        .newerSource()
-        .map(built.get()::isOlderThan)
-        .map(old -> old + ", and this command did not build it: " + line)
-        .map(reason -> new Failure(true, List.of(reason, "So nothing is tested. " + advice)));
+    BuiltFile built = started.get();
+    String fact = "In %s, this command made %s:\n%s\n".formatted(directory, built.file(), line);
+    Path seen =
+        store.resolve("built-" + UUID.nameUUIDFromBytes(fact.getBytes(StandardCharsets.UTF_8)));
+    if (!before.containsAll(built.versions())) {
+      Files.createDirectories(store);
+      Files.write(seen, fact.getBytes(StandardCharsets.UTF_8));
+    }
+    Optional<Path> newer = Files.exists(seen) ? Optional.empty() : built.newerSource();
+    if (newer.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add(built.isOlderThan(newer.get()) + ", and this command did not change it: " + line);
+    lines.add(
+        "So nothing is tested. To see whether the command makes it, move it aside, and run learn again:");
+    lines.add(
+        "  mv %s %s"
+            .formatted(
+                RepeatCommand.quoted(built.file().toString()),
+                RepeatCommand.quoted(built.file() + ".old")));
+    new BuildAdvice(program, directory)
+        .build()
+        .filter(command -> !command.equals(line))
+        .ifPresent(
+            command -> lines.add("Or build it with --build " + RepeatCommand.quoted(command)));
+    return Optional.of(new Failure(true, lines));
   }
 
   private List<String> failure(int status, String output) {

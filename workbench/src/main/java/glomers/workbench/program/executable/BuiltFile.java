@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -61,8 +63,24 @@ public record BuiltFile(Path file, List<Path> classes, ProgramSources project) {
     }
   }
 
+  /** A file as it is at one moment. Its time alone says little: a build may restore an old one. */
+  record Version(Path file, Map<String, Object> attributes) {}
+
+  /** The versions of those that exist. */
+  List<Version> versions() {
+    List<Version> versions = new ArrayList<>();
+    for (Path one : files()) {
+      try {
+        versions.add(new Version(one, Files.readAttributes(one, "lastModifiedTime,size,fileKey")));
+      } catch (IOException e) {
+        // It was deleted since.
+      }
+    }
+    return versions;
+  }
+
   /** When the build last wrote any of them. */
-  FileTime time() {
+  private FileTime time() {
     return files().stream().map(ProgramSources::modified).max(Comparator.naturalOrder()).get();
   }
 

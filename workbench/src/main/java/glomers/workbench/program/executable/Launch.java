@@ -25,16 +25,21 @@ public record Launch(Optional<BuiltFile> built, boolean isUnknown) {
     try {
       List<Path> code = new ProgramSources(program).code();
       boolean namesSource = ShellScript.files(program).stream().anyMatch(code::contains);
+      boolean hasJava = code.stream().anyMatch(LoadedClasses::isSource);
+      // Without source here or beside its jar, there is nothing to compare the classes with.
+      boolean mayHaveSource =
+          hasJava
+              || named.isEmpty()
+              || named.get().project().code().stream().anyMatch(LoadedClasses::isSource);
       boolean mayBeJava =
-          ShellScript.mentionsJava(program)
-              || (!namesSource && code.stream().anyMatch(LoadedClasses::isSource));
+          mayHaveSource && (ShellScript.mentionsJava(program) || (hasJava && !namesSource));
       Optional<BuiltFile> loaded = mayBeJava ? LoadedClasses.of(program, args) : Optional.empty();
       if (loaded.filter(built -> LoadedClasses.isSource(built.file())).isPresent()) {
         return new Launch(Optional.empty(), false); // java compiles it at each start
       }
       Optional<BuiltFile> built = loaded.or(() -> named);
       boolean needsBuild =
-          mayBeJava || (!namesSource && code.stream().anyMatch(Launch::needsBuild));
+          (mayBeJava && hasJava) || (!namesSource && code.stream().anyMatch(Launch::needsBuild));
       return new Launch(built, built.isEmpty() && needsBuild);
     } catch (IOException e) {
       return new Launch(named, named.isEmpty()); // it can't start, or a file is being replaced

@@ -39,6 +39,7 @@ final class LoadedClasses {
 
   private final ProgramSources own;
   private final Map<Path, List<String>> names = new LinkedHashMap<>(); // by file of a project
+  private boolean hasBegun; // whether a class came from outside the JDK, even one without source
 
   /**
    * A class of the program.
@@ -93,7 +94,8 @@ final class LoadedClasses {
     try {
       int left = MOST_LOOKS;
       while (left-- > 0 && !process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (left > LOOKS_AFTER_FIRST && !read(logs).isEmpty()) {
+        if (left > LOOKS_AFTER_FIRST
+            && (!read(logs).isEmpty() || (hasBegun && names(own).isEmpty()))) {
           left = LOOKS_AFTER_FIRST;
         }
       }
@@ -116,6 +118,7 @@ final class LoadedClasses {
         Matcher line = LOADED.matcher(text(log));
         while (line.find()) {
           Path place = path(line.group("place"));
+          hasBegun = true;
           for (ProgramSources project : List.of(own, new ProgramSources(place))) {
             if (names(project).contains(line.group("name"))) {
               loaded.add(new Loaded(line.group("name"), place, project));

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -22,6 +21,10 @@ final class ShellScript {
 
   /** Such as {@code cd "$here" && exec cargo run}. */
   private static final Pattern EXEC = Pattern.compile("(?m)(^|[;&|])\\s*exec\\s+(?!\\d*[<>])\\S");
+
+  /** The command, or a variable such as {@code $JAVACMD}; not a part of another name or path. */
+  private static final Pattern JAVA =
+      Pattern.compile("(?<![\\w.])(?<!\\w-)java(?![\\w./-])|\\bJAVA");
 
   private static final int MOST_BYTES = 10_000;
 
@@ -50,7 +53,7 @@ final class ShellScript {
   }
 
   static boolean mentionsJava(Path program) {
-    return text(program).toLowerCase(Locale.ROOT).contains("java");
+    return JAVA.matcher(text(program)).find();
   }
 
   /** The text of a script without its comments; empty if it is no script. */

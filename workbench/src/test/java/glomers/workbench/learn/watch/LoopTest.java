@@ -2,7 +2,9 @@ package glomers.workbench.learn.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.Attempt;
+import glomers.workbench.learn.FixedSource;
 import glomers.workbench.learn.LadderText;
 import glomers.workbench.learn.MistakenNode;
 import glomers.workbench.learn.Source;
@@ -10,7 +12,12 @@ import glomers.workbench.learn.Status;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.loop.EventLoop;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -215,6 +223,38 @@ class LoopTest {
         .doesNotContain("s skip this step");
     keys.add('q');
     nextEnd.get(1, TimeUnit.MINUTES);
+  }
+
+  @Test
+  void q_interrupts_the_runs_beyond_the_challenge_and_the_verdict_stands() throws Exception {
+    CountDownLatch never = new CountDownLatch(1);
+    Subject passing = Subjects.simulated("mine", () -> new MistakenNode("none"));
+    Subject waiting =
+        new Subject() {
+          @Override
+          public SystemUnderTest program() {
+            return passing.program();
+          }
+
+          @Override
+          public EventLoop loop() {
+            return passing.loop();
+          }
+
+          @Override
+          public Outcome run(Scenario scenario, Journal journal, EventLoop loop)
+              throws InterruptedException {
+            if (scenario.schedule().invocations().size() > 1000) {
+              new PrintStream(screen, true, StandardCharsets.UTF_8).println("far beyond");
+              never.await();
+            }
+            return passing.run(scenario, journal, loop);
+          }
+        };
+    CompletableFuture<Loop.End> end = run(loop(new FixedSource(waiting), Optional.empty()));
+    assertThat(screen.until("far beyond")).contains("All steps pass.");
+    keys.add('q');
+    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
   }
 
   @Test

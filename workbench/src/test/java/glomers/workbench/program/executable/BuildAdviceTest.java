@@ -112,7 +112,8 @@ class BuildAdviceTest {
       if (line.isPresent()) {
         ProjectFiles.saved(program, 1);
         assertThat(
-                new BuildCommand(line.get(), directory).run(program, () -> BuiltFile.of(program)))
+                new BuildCommand(line.get(), directory, directory.resolve("store"))
+                    .run(program, () -> BuiltFile.of(program)))
             .as(line.get())
             .isEmpty();
         assertThat(Files.getLastModifiedTime(program).toMillis())

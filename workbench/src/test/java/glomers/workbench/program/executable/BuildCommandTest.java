@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BuildCommandTest {
   @TempDir private Path directory;
@@ -27,7 +28,8 @@ class BuildCommandTest {
             () -> {
               Thread.currentThread().interrupt();
               try {
-                BuildCommand build = new BuildCommand("exec sleep 60", directory);
+                BuildCommand build =
+                    new BuildCommand("exec sleep 60", directory, directory.resolve("store"));
                 results.add(
                     build.run(directory.resolve("node"), Optional::empty).orElseThrow().lines());
                 results.add(Thread.currentThread().isInterrupted());
@@ -52,8 +54,10 @@ class BuildCommandTest {
     assertThat(failure.built()).isTrue();
     assertThat(failure.lines())
         .containsExactly(
-            "my node is older than main.go, and this command did not build it: touch node",
-            "So nothing is tested. To build it: --build 'go build -o '\\''my node'\\'' .'");
+            "my node is older than main.go, and this command did not change it: touch node",
+            "So nothing is tested. To see whether the command makes it, move it aside, and run learn again:",
+            "  mv '%s' '%s.old'".formatted(late, late),
+            "Or build it with --build 'go build -o '\\''my node'\\'' .'");
     assertThat(run("touch 'my node'", late)).isEmpty();
     ProjectFiles.saved(late, 4);
     assertThat(run("true", late)).as("it is newer than its source").isEmpty();
@@ -65,47 +69,41 @@ class BuildCommandTest {
         .isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"2 actionable tasks: 1 executed, 1 up-to-date", "make: Nothing to be done"})
+  void what_a_build_prints_is_not_trusted(String printed) throws Exception {
+    ProjectFiles project = new ProjectFiles(directory);
+    project.file("main.zig", 3, "");
+    assertThat(
+            run("echo " + printed + "; chmod +x node", project.program("node", 2))
+                .orElseThrow()
+                .lines())
+        .noneMatch(line -> line.contains("touch"));
+  }
+
   @Test
-  void without_a_better_command_the_way_out_is_named() throws Exception {
+  void a_command_is_trusted_for_a_file_once_the_file_has_appeared_whatever_its_time()
+      throws Exception {
     ProjectFiles project = new ProjectFiles(directory);
     project.file("main.zig", 3, "");
     Path node = project.program("node", 2);
-    assertThat(run("true", node).orElseThrow().lines().get(1))
-        .endsWith("If it needs no build, end the command with: && touch " + node);
-    assertThat(run("true && touch " + node, node)).isEmpty();
+    Path cached = project.program("cached", 2);
+    String line = "test -f node || cp -p cached node";
+    assertThat(run(line, node)).isPresent();
+    Files.move(node, directory.resolve("node.old"));
+    assertThat(run(line, node)).as("it appears").isEmpty();
+    assertThat(run(line, node)).as("that is remembered").isEmpty();
+    assertThat(run("true", node)).as("another command").isPresent();
+    assertThat(run(line, cached)).as("another file").isPresent();
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          target/release/node | make: Nothing to be done for 'all'.                 | true
-          target/release/node | make[1]: 'node' is up to date.                      | true
-          target/release/node | make: 'other' is up to date.                        | false
-          target/release/node | ninja: no work to do.                               | true
-          target/release/node | [100%] Built target node                            | true
-          target/release/node | [100%] Built target other                           | false
-          target/release/node | [ 50%] Linking C executable node\\n[100%] Built target node | false
-          target/release/node | [INFO] Nothing to compile - all classes are up to date. | true
-          target/release/node | 3 actionable tasks: 3 up-to-date                     | true
-          target/release/node | Finished `release` profile [optimized] target(s) in 0.1s | true
-          target/release/node | Finished release [optimized] target(s) in 0.1s       | true
-          target/debug/node   | Finished `release` profile [optimized] target(s) in 0.1s | false
-          target/debug/node   | Finished `dev` profile [unoptimized + debuginfo] target(s) in 0.1s | true
-          target/release/node | Finished `dev` profile [unoptimized + debuginfo] target(s) in 0.1s | false
-          target/release/node | Compiling x v1.0.0\\nFinished `release` profile [optimized] | false
-          target/release/node | done                                                 | false
-          """)
-  void an_old_file_is_tested_if_the_tool_says_that_there_was_nothing_to_do(
-      String file, String printed, boolean tested) throws Exception {
+  @Test
+  void a_file_that_is_replaced_with_an_older_one_has_changed() throws Exception {
     ProjectFiles project = new ProjectFiles(directory);
-    project.file("Cargo.toml", 1, "");
-    project.file("src/main.rs", 3, "");
-    Path node = project.program(file, 2);
-    Optional<BuildCommand.Failure> failure =
-        run("printf '%b\\n' \"" + printed.replace("`", "\\`") + "\"", node);
-    assertThat(failure.isEmpty()).isEqualTo(tested);
+    project.file("main.zig", 3, "");
+    project.program("cached", 1);
+    assertThat(run("cp -p cached node", project.program("node", 2))).isEmpty();
   }
 
   @Test
@@ -117,7 +115,8 @@ class BuildCommandTest {
   }
 
   private Optional<BuildCommand.Failure> run(String line, Path program) throws IOException {
-    return new BuildCommand(line, directory).run(program, () -> BuiltFile.of(program));
+    return new BuildCommand(line, directory, directory.resolve("store"))
+        .run(program, () -> BuiltFile.of(program));
   }
 
   /** Some threads, and what ended them: in the workbench, that ends the process. */

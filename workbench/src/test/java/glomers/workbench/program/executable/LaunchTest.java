@@ -51,7 +51,7 @@ class LaunchTest {
   @Test
   void a_build_of_other_classes_than_the_script_starts_is_refused() throws Exception {
     Path script = script("run", "cd \"${0%/*}\" && exec JAVA -cp build/classes a.Main");
-    BuildCommand build = new BuildCommand("true", project.directory());
+    BuildCommand build = new BuildCommand("true", project.directory(), shared.resolve("store"));
     assertThat(build.run(script, () -> Launch.of(script, List.of()).built()).orElseThrow().lines())
         .first()
         .asString()
@@ -83,6 +83,24 @@ class LaunchTest {
             "learn can't tell what in-container starts, so this verdict may be about an old build.");
     project.file("node.py", 1, "");
     assertThat(remark(script("python", "true \"${0%/*}/node.py\""))).isEmpty();
+  }
+
+  @Test
+  void a_path_with_java_in_it_starts_no_jvm() throws Exception {
+    project.file("learn-java/node.py", 1, "");
+    assertThat(remark(script("beside-java", "true \"${0%/*}/learn-java/node.py\""))).isEmpty();
+    assertThat(remark(script("../java-and-python/run", "true ~/java/node.py; cd ~/java")))
+        .isEmpty();
+  }
+
+  @Test
+  void a_jvm_is_not_asked_if_there_is_no_source_to_compare_with() throws Exception {
+    Path script = script("../only-jar/run", "cd \"${0%/*}\"; : > asked; JAVA -jar node.jar");
+    Files.copy(
+        project.directory().resolve("build/install/node/lib/new.jar"),
+        script.resolveSibling("node.jar"));
+    assertThat(remark(script)).isEmpty();
+    assertThat(script.resolveSibling("asked")).doesNotExist();
   }
 
   private static Optional<String> remark(Path script) {

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EndlessAnswersTest {
   private static final Body ERROR = new Body.Error(ErrorCode.NOT_SUPPORTED, "error?");
@@ -43,6 +45,20 @@ class EndlessAnswersTest {
       answer("n1", "n0", new Body.BroadcastOk());
     }
     assertThat(storms).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, -1, 999_999})
+  void requests_whose_in_reply_to_answers_nothing_are_no_replies(long placeholder) {
+    for (int id = 1; id <= 3000; id++) {
+      send("n0", "n1", id, placeholder);
+      send("n1", "n0", 0, id);
+    }
+    assertThat(storms).isEmpty();
+  }
+
+  private void send(String from, String to, long id, long inReplyTo) {
+    send(Packet.of(new Message(from, to, OptionalLong.of(id), OptionalLong.of(inReplyTo), ERROR)));
   }
 
   private void request(String from, String to) {

@@ -1,0 +1,134 @@
+package glomers.workbench.learn;
+
+import glomers.common.node.Node;
+import glomers.common.node.NodeProgram;
+import glomers.common.node.Request;
+import glomers.common.protocol.Body;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Sends each value from a client to each peer until the peer acknowledges it, and keeps all values
+ * on its disk. It has one mistake, which seeds rarely or never show.
+ */
+final class EdgeNode implements NodeProgram {
+  record Gossip(long value) implements Body {}
+
+  record GossipOk() implements Body {}
+
+  record Sum(int size, long sum) implements Body {}
+
+  record All(List<Long> values) implements Body {}
+
+  private final String mistake;
+  private final Set<Long> values = new LinkedHashSet<>();
+  private final Set<Long> own = new LinkedHashSet<>();
+  private final Set<String> unacknowledged = new LinkedHashSet<>();
+  private final StringBuilder written = new StringBuilder();
+  private Node node;
+  private long last = -1; // from a peer
+
+  EdgeNode(String mistake) {
+    this.mistake = mistake;
+  }
+
+  @Override
+  public String name() {
+    return "edge";
+  }
+
+  @Override
+  public void start(Node node, List<String> args) {
+    this.node = node;
+    for (String line : node.disk().records()) {
+      long value = Long.parseLong(line.substring(1));
+      values.add(value);
+      if (line.startsWith(is("resends only what peers sent") ? "p" : "c")) {
+        own.add(value);
+      }
+    }
+    node.on(Body.Topology.class, this::topology);
+    node.on(Body.Read.class, read -> node.reply(read, new Body.ReadOk(List.copyOf(values))));
+    node.on(Body.Broadcast.class, this::broadcast);
+    node.on(Gossip.class, this::gossip);
+    node.on(Sum.class, this::sum);
+    node.on(All.class, all -> values.addAll(all.body().values()));
+  }
+
+  private void topology(Request<Body.Topology> request) {
+    own.forEach(value -> spread(value, is("resends for ten seconds") ? 20 : Integer.MAX_VALUE));
+    if (is("compares sums")) {
+      sendSums();
+    }
+    node.reply(request, new Body.TopologyOk());
+  }
+
+  private void broadcast(Request<Body.Broadcast> request) {
+    long value = request.body().message();
+    store("c", value);
+    spread(value, is("compares sums") ? 1 : is("tries fifty times") ? 50 : Integer.MAX_VALUE);
+    node.reply(request, new Body.BroadcastOk());
+  }
+
+  private void gossip(Request<Gossip> request) {
+    long value = request.body().value();
+    if (!is("expects values to grow") || value > last) {
+      store("p", is("stores positions") ? values.size() : is("casts to int") ? (int) value : value);
+    }
+    last = value;
+    node.reply(request, new GossipOk());
+  }
+
+  private void store(String origin, long value) {
+    if (is("has room for 128 values") && values.size() == 128) {
+      return;
+    }
+    if (is("has room for 1000 values") && values.size() == 1000) {
+      throw new IllegalStateException("full");
+    }
+    if (values.add(value) && !(is("searches its records") && written.indexOf(value + ";") >= 0)) {
+      written.append(value).append(';');
+      node.disk().append(origin + value);
+      node.disk().sync();
+    }
+  }
+
+  private void spread(long value, int attempts) {
+    for (String peer : node.peers()) {
+      boolean isFull = is("queues 100 values") && unacknowledged.size() == 100;
+      if (!isFull && !(is("knows ten peers") && peer.length() > 2)) {
+        unacknowledged.add(peer + " " + value);
+        send(peer, value, attempts);
+      }
+    }
+  }
+
+  private void send(String peer, long value, int attempts) {
+    if (attempts > 0 && unacknowledged.contains(peer + " " + value)) {
+      node.rpc(peer, new Gossip(value), GossipOk.class, Duration.ofSeconds(5))
+          .thenRun(() -> unacknowledged.remove(peer + " " + value));
+      node.runLater(Duration.ofMillis(500), () -> send(peer, value, attempts - 1));
+    }
+  }
+
+  private void sendSums() {
+    node.peers().forEach(peer -> node.send(peer, sum()));
+    node.runLater(Duration.ofMillis(500), this::sendSums);
+  }
+
+  private void sum(Request<Sum> request) {
+    if (!request.body().equals(sum())) {
+      node.send(request.src(), new All(List.copyOf(values)));
+    }
+  }
+
+  private Sum sum() {
+    return new Sum(values.size(), values.stream().mapToLong(Long::longValue).sum());
+  }
+
+  private boolean is(String name) {
+    return mistake.equals(name);
+  }
+}

@@ -1,0 +1,120 @@
+package glomers.workbench.learn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.learn.steps.Check;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Remark;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.file.ScenarioFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Written runs find the mistakes that seeds miss. */
+class EdgesTest {
+  private static final Ladder LADDER = Ladder.to(Challenge.CRASH);
+
+  @TempDir private Path directory;
+
+  @Tag("slow") // the failures are shrunk
+  @ParameterizedTest(name = "a program that {0} stops at {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          has room for 128 values      | challenge-3a    | 140 values.
+          stores positions             | peers           | values that don't count up from 0.
+          has room for 128 values      | challenge-3b    | 140 values.
+          compares sums                | partition       | a partition that leaves n0 with 0 and 3
+          expects values to grow       | faults          | messages that overtake each other.
+          searches its records         | received        | a crash of n0, which got 17 before
+          resends only what peers sent | resend          | a crash of only the node that got
+          searches its records         | challenge-crash | a crash of n0, which got 17 from a client
+          resends for ten seconds      | challenge-crash | 140 values and two blackouts
+          """)
+  void a_required_run_stops_a_mistake_and_says_what_is_unusual(
+      String mistake, String step, String unusual) throws Exception {
+    assertThat(edgesOf(step, "none")).isInstanceOf(StepResult.Passed.class);
+    assertThat(edgesOf(step, mistake))
+        .isInstanceOfSatisfying(
+            StepResult.Failed.class,
+            failed ->
+                assertThat(failed.failure().counterexample().get(0))
+                    .startsWith("It was found in a run with " + unusual));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest(name = "a program that {0} gets a remark at {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          expects values to grow   | C3B   | values that descend:
+          casts to int             | C3B   | n1 showed 705032704, which nobody had broadcast
+          has room for 1000 values | C3A   | full
+          knows ten peers          | C3B   | 25 nodes:
+          tries fifty times        | C3C   | a partition of 40 s:
+          queues 100 values        | C3C   | 140 values during a partition of 20 s:
+          """)
+  void a_run_beyond_the_challenge_makes_a_remark_that_can_be_repeated(
+      String mistake, Challenge challenge, String words) throws Exception {
+    Remark remark = beyond(challenge, mistake).orElseThrow();
+    Path file = directory.resolve("remark.json");
+    assertThat(remark.message()).contains(words);
+    assertThat(remark.command()).contains("simulate", file.toString());
+    assertThat(
+            Simulation.run(ScenarioFile.read(file).scenario(), () -> new EdgeNode(mistake))
+                .verdict())
+        .isEqualTo(Verdict.INVALID);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"none, CRASH", "tries fifty times, C3B", "knows ten peers, C3A"})
+  void runs_beyond_a_challenge_have_only_its_own_kinds_of_faults(
+      String mistake, Challenge challenge) throws Exception {
+    assertThat(beyond(challenge, mistake)).isEmpty();
+  }
+
+  @Test
+  void processes_make_a_required_run_only_if_it_costs_no_extra_wait() {
+    Ladder ladder = Ladder.ofProcesses(Challenge.CRASH);
+    assertThat(ladder.steps())
+        .filteredOn(step -> step.check().real().stream().anyMatch(run -> run.unusual().isPresent()))
+        .extracting(Step::id)
+        .containsExactly("peers", "partition", "faults", "received", "resend", "challenge-crash");
+  }
+
+  @Test
+  void the_required_runs_replace_no_seed() {
+    assertThat(Ladder.to(Challenge.C3B).seeds()).isEqualTo(Ladder.SEEDS);
+  }
+
+  private StepResult edgesOf(String id, String mistake) throws Exception {
+    Step step =
+        LADDER.steps().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
+    List<Check> checks = ((Check.All) step.check()).checks();
+    return new Check.All(checks.subList(1, checks.size()))
+        .run(subject(mistake), LADDER.judge(step), new CounterexampleFiles(directory));
+  }
+
+  private Optional<Remark> beyond(Challenge challenge, String mistake) throws Exception {
+    return Remark.beyond(challenge, subject(mistake), directory);
+  }
+
+  private static Subject subject(String mistake) {
+    return Subjects.simulated("mine", () -> new EdgeNode(mistake));
+  }
+}
