@@ -59,8 +59,8 @@ class TrueWordsTest {
         """;
     assertThat(run(SHARE + positions, "simulate", "--scenario", scenario, "--program"))
         .containsOnlyOnce("why was")
-        .contains("n1 sent it to n0")
-        .doesNotContain("Nobody sent it", "of the stable ones");
+        .contains("n1 sent it to n0", "lacked 1 of the stable ones")
+        .doesNotContain("Nobody sent it");
   }
 
   @Test

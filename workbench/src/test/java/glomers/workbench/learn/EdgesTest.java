@@ -39,9 +39,9 @@ class EdgesTest {
           has room for 128 values      | challenge-3b    | 140 values.
           compares sums                | partition       | a partition that leaves n0 with 0 and 3
           expects values to grow       | faults          | messages that overtake each other.
-          searches its records         | received        | a crash of n0, which got 17 before
+          searches its records         | received        | a partition while n1 gets 1 and 7
           resends only what peers sent | resend          | a crash of only the node that got
-          searches its records         | challenge-crash | a crash of n0, which got 17 from a client
+          searches its records         | challenge-crash | a crash of n0, which got 17 before
           resends for ten seconds      | challenge-crash | 140 values and two blackouts
           """)
   void a_required_run_stops_a_mistake_and_says_what_is_unusual(

@@ -57,9 +57,7 @@ final class CrashScenarios {
       faults.add(crash(CrashKind.CRASH, at, List.of(node), 0));
       at += PAUSE;
     }
-    List<Link> links = new ArrayList<>();
-    others.forEach(node -> links.addAll(List.of(new Link("n0", node), new Link(node, "n0"))));
-    faults.add(fault(0, at, Fault.cut(FaultKind.PARTITION, links)));
+    faults.add(fault(0, at, Scenarios.cutOff(1, others.size() + 1)));
     return scenario(others.size() + 1L, List.of(broadcast(0, "n1", 0)), faults);
   }
 

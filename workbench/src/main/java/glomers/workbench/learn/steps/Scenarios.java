@@ -4,6 +4,7 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Link;
+import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Schedule;
@@ -32,10 +33,6 @@ public final class Scenarios {
 
   /** No node of this run counts as far, and the greatest value comes first. */
   static final List<Long> ECHO_VALUES = List.of(1_000_059L, 1_000_037L);
-
-  /** Two nodes are cut off from each other. */
-  private static final Fault CUT =
-      Fault.cut(FaultKind.PARTITION, List.of(new Link("n0", "n1"), new Link("n1", "n0")));
 
   private static final List<Topology> TOPOLOGIES =
       List.of(Topology.GRID, Topology.LINE, Topology.TOTAL, Topology.TREE2);
@@ -170,7 +167,7 @@ public final class Scenarios {
               List.of(
                   ScheduledOperation.broadcast(GAP, "n0", 0),
                   ScheduledOperation.read(2 * GAP, "n1")),
-              List.of(new ScheduledFault(0, Scenario.seconds(2), CUT)))
+              List.of(new ScheduledFault(0, Scenario.seconds(2), cutOff(1, 2))))
           .build();
     }
     return sized(seed)
@@ -238,6 +235,18 @@ public final class Scenarios {
   /** Every kind of fault, in a few seconds of real time. */
   static Scenario faultsShortly() {
     return strict(Challenge.C3B).seconds(5).faults(FAULTS).interval(1).build();
+  }
+
+  /** The first nodes of a cluster are cut off from the others. */
+  static Fault cutOff(int first, int nodes) {
+    List<String> names = NodeNames.numbered(nodes);
+    List<Link> links = new ArrayList<>();
+    for (String one : names.subList(0, first)) {
+      for (String other : names.subList(first, nodes)) {
+        links.addAll(List.of(new Link(one, other), new Link(other, one)));
+      }
+    }
+    return Fault.cut(FaultKind.PARTITION, links);
   }
 
   private static ScenarioBuilder sized(long seed) {

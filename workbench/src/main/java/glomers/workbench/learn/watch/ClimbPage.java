@@ -97,7 +97,7 @@ final class ClimbPage {
 
   /** A run beyond the challenge has failed. All else stays as it is. */
   void remark(Remark remark) throws IOException {
-    shown.put("remark", LadderJson.of(remark));
+    shown.put("remark", remark);
     write(shown);
   }
 

@@ -5,7 +5,6 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.Source;
 import glomers.workbench.learn.Status;
 import glomers.workbench.learn.steps.Ladder;
-import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
@@ -61,13 +60,6 @@ public final class LadderJson {
     climb.put("millis", 0);
     climb.put("steps", ladder.steps().stream().map(step -> step(step, NOT_REACHED)).toList());
     return climb;
-  }
-
-  static Map<String, Object> of(Remark remark) {
-    Map<String, Object> map = new LinkedHashMap<>();
-    map.put("message", remark.message());
-    map.put("command", remark.command());
-    return map;
   }
 
   private static Map<String, Object> begin(

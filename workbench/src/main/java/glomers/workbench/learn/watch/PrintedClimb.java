@@ -135,7 +135,7 @@ public final class PrintedClimb implements Climb.Listener {
     if (remark.isPresent()) {
       text.remark(remark.get()).forEach(out::println);
       page.remark(remark.get());
-      json.put("remark", LadderJson.of(remark.get()));
+      json.put("remark", remark.get());
     }
   }
 
