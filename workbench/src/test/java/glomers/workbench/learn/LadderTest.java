@@ -257,6 +257,7 @@ class LadderTest {
     String table =
         Files.readString(tests.resolve("MistakesTest.java"))
             + Files.readString(tests.resolve("MissingLocksTest.java"))
+            + Files.readString(tests.resolve("EdgesTest.java"))
             + Files.readString(tests.resolve("CrashMistakesTest.java"));
     Set<String> tooFew = new TreeSet<>();
     for (Step step : Ladder.all()) {

@@ -82,7 +82,7 @@ class MistakesTest {
           sends without a pause until it is acknowledged | storm | sends n1 the same message again and again, at least
           sends every two milliseconds until it is acknowledged | storm | Between two attempts, a node must wait
           sends each value five hundred times     | storm        | the same message again and again, at least
-          sends values as 64 bits                 | challenge-3b | is lost
+          sends values as 64 bits                 | peers        | which nobody had broadcast
           tells of fifteen values                 | challenge-3b | is lost
           sends every two seconds until the end of time  | quiet | the same ones again and again
           sends every four seconds until the end of time | quiet | the same ones again and again
