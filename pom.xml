@@ -55,6 +55,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <d3.version>7.9.0</d3.version>
     <edn.version>0.7.1</edn.version>
+    <fressian.version>0.6.8</fressian.version>
     <!-- The last that runs on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <jackson.version>3.3.1</jackson.version>
@@ -130,6 +131,11 @@
         <groupId>us.bpsm</groupId>
         <artifactId>edn-java</artifactId>
         <version>${edn.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.fressian</groupId>
+        <artifactId>fressian</artifactId>
+        <version>${fressian.version}</version>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>

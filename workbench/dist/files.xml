@@ -37,6 +37,7 @@
         <include>part-3b/src/test/resources/lost-value.json</include>
         <include>docs/pictures/**</include>
         <include>docs/practice/src/**</include>
+        <include>docs/stores/**</include>
         <include>docs/src/test/java/glomers/exercises/*/*.java</include>
       </includes>
       <fileMode>0644</fileMode>

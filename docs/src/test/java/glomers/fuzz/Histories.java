@@ -16,6 +16,7 @@ import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.report.EdnPrinter;
+import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.VerdictText;
 import java.io.IOException;
@@ -140,7 +141,8 @@ final class Histories {
     List<Finding> reasons =
         Reasons.of(history, result, Failures.withoutCrashes(process -> "n" + process));
     List<Explanation> explanations = Explainer.explain(history, result.workload());
-    assertThat(VerdictText.block(result, reasons, explanations)).isNotBlank();
+    assertThat(VerdictText.block(ResultRows.of(result), reasons, result.verdict(), explanations))
+        .isNotBlank();
     Map<String, Object> results = Results.of(result, reasons, explanations, "repeat");
     Object printed =
         Parsers.newParser(Parsers.defaultConfiguration())

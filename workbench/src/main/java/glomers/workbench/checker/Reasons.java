@@ -160,6 +160,7 @@ public final class Reasons {
   private String failures(Predicate<Operation> which) {
     Map<String, Map<String, Integer>> byNode = new TreeMap<>(BY_NUMBER);
     Map<Integer, Operation> pending = new TreeMap<>(); // by process
+    String quoted = ""; // only one text, because each may differ from the others
     for (Operation operation : history) {
       if (operation.type() == Type.INVOKE) {
         pending.put(operation.process(), operation);
@@ -168,6 +169,10 @@ public final class Reasons {
         byNode
             .computeIfAbsent(nodeOf(operation), node -> new TreeMap<>())
             .merge(failures.of(invocation, operation), 1, Integer::sum);
+        List<?> error = operation.error().orElse("") instanceof List<?> parts ? parts : List.of();
+        if (quoted.isEmpty() && error.size() > 1 && error.get(1) instanceof String text) {
+          quoted = text.isEmpty() ? "" : "; the first text was \"" + text + "\"";
+        }
       }
     }
     String described =
@@ -176,7 +181,7 @@ public final class Reasons {
             .map(entry -> entry.getKey() + " " + times(entry.getValue()))
             .collect(Collectors.joining("; "));
     int more = byNode.size() - MAX_NODES;
-    return more > 0 ? described + "; and so on for " + more + " more" : described;
+    return described + (more > 0 ? "; and so on for " + more + " more" : "") + quoted;
   }
 
   private static String times(Map<String, Integer> errors) {

@@ -1,23 +1,31 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.checker.Anomalies;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Reasons;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explainer;
 import glomers.workbench.explain.Explanation;
+import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Findings;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.JepsenLog;
 import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
+import glomers.workbench.maelstrom.Conversion;
 import glomers.workbench.page.HistoryPage;
+import glomers.workbench.page.RunPage;
 import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.report.Pictures;
+import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.Store;
 import glomers.workbench.report.VerdictText;
+import glomers.workbench.run.Outcome;
 import glomers.workbench.text.FileError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,9 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -42,11 +52,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "analyze",
     description = {
-      "Judges a stored history again.",
-      "A history does not say what the network did, so messages and faults are judged only when a"
-          + " test runs."
+      "Judges a stored history again, and explains it.",
+      "If the real Maelstrom's net-journal is beside the history, its messages show why values were"
+          + " lost or stale. For a run of ours, it shows the stored explanations and names its page."
     },
-    customSynopsis = "glomers analyze HISTORY [--json] [--open]",
+    customSynopsis = "glomers analyze HISTORY [--strict] [--json] [--open]",
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers analyze store/latest",
@@ -65,121 +75,139 @@ final class AnalyzeCommand implements Callable<Integer> {
               + " directory of either.")
   private Path file;
 
+  @Option(names = "--strict", description = "Let findings make the run invalid.")
+  private boolean strict;
+
   @Mixin private StoreFlags store;
+
+  private final List<Operation> history = new ArrayList<>();
+  private final List<Finding> findings = new ArrayList<>();
+  private long finalReads = Long.MAX_VALUE;
+  private Optional<Recording> run = Optional.empty();
+  private Optional<Path> page = Optional.empty();
 
   @Override
   public Integer call() throws UserException {
     if (!glomers.nodeArgs().isEmpty()) {
       throw bad("the words after -- are for a node, but analyze runs none");
     }
-    if (hasOnlyLog()) {
-      return showLog();
-    }
-    List<Operation> history = history();
-    CheckResult checkResult = CheckResult.of(history);
-    Verdict verdict = checkResult.verdict();
-    List<Finding> reasons =
-        new ArrayList<>(
-            Reasons.of(history, checkResult, Failures.withoutCrashes(process -> "nodes")));
-    Reasons.malformedReplies(history, checkResult.stats()).ifPresent(reasons::add);
-    Optional<Finding> unfinished = Reasons.unfinished(history);
-    if (unfinished.isPresent()) {
-      verdict = verdict.and(Verdict.UNKNOWN);
-      reasons.add(unfinished.get());
-    }
-    Reasons.silentEnd(history).ifPresent(reasons::add);
-    Optional<String> failure = failure();
-    if (failure.isPresent()) {
-      verdict = verdict.and(Verdict.UNKNOWN);
-      reasons.add(new Finding(FindingKind.UNFINISHED, failure.get()));
-    }
-    List<Explanation> explanations = Explainer.explain(history, checkResult.workload());
-    Map<String, Object> results = Results.of(checkResult, reasons, explanations, again());
-    results.put("valid?", verdict.toJson());
-    Optional<Path> page = page(history, checkResult, results);
-    if (store.json()) {
-      System.out.println(Results.json(results));
-    } else {
-      Paint paint = Paint.stdout();
-      System.out.print(
-          paint.block(
-              VerdictText.block(checkResult, reasons, explanations),
-              verdict,
-              reasons.stream().map(Finding::kind).toList()));
-      page.ifPresent(written -> System.out.println(Row.exact("report", written)));
-      System.out.println(paint.lastLine(verdict));
-    }
-    store.open(page);
-    return VerdictText.exitStatus(verdict);
-  }
-
-  private boolean hasOnlyLog() {
+    readHistory();
     try {
-      return JepsenLog.isAlone(file);
-    } catch (IOException e) {
-      return false; // why the history can't be read is said later
-    }
-  }
-
-  /** Shows why a test of the real Maelstrom came to no operation. */
-  private int showLog() {
-    Optional<String> crash;
-    try {
-      crash = JepsenLog.crash(file);
+      Verdict verdict = analyze(CheckResult.of(history));
+      store.open(page);
+      return VerdictText.exitStatus(verdict);
     } catch (IOException | UncheckedIOException e) {
-      throw bad("jepsen.log can't be read: " + e.getMessage());
-    }
-    Verdict verdict = crash.isPresent() ? Verdict.INVALID : Verdict.UNKNOWN;
-    String text =
-        crash
-            .map(why -> "There is no history. jepsen.log says: " + why)
-            .orElse("There is no history, and jepsen.log tells of no crash: the test was stopped");
-    Finding reason = new Finding(FindingKind.UNFINISHED, text);
-    if (store.json()) {
-      CheckResult nothing = CheckResult.of(List.of());
-      Map<String, Object> results = Results.of(nothing, List.of(reason), List.of(), again());
-      results.put("valid?", verdict.toJson());
-      System.out.println(Results.json(results));
-    } else {
-      Paint paint = Paint.stdout();
-      System.out.print(paint.block(VerdictText.block(reason), verdict, List.of(reason.kind())));
-      System.out.println(paint.lastLine(verdict));
-    }
-    return VerdictText.exitStatus(verdict);
-  }
-
-  private String again() {
-    return RepeatCommand.launcher() + " analyze " + RepeatCommand.quoted(file.toString());
-  }
-
-  private Optional<Path> page(
-      List<Operation> history, CheckResult checkResult, Map<String, Object> results)
-      throws UserException {
-    if (!store.wantsPage()) {
-      return Optional.empty();
-    }
-    try {
-      Store directory = Store.create(store.store(), "analyzed");
-      directory.writeResults(results);
-      HistoryPage.write(directory.report(), "the history " + file, history, checkResult, results);
-      return Optional.of(directory.report());
-    } catch (IOException e) {
       throw new UserException(e.getMessage() + " --no-report writes nothing.");
     }
   }
 
-  private Optional<String> failure() {
+  private Verdict analyze(CheckResult checked) throws IOException {
+    Path source = HistoryReader.file(file);
+    Optional<List<Explanation>> stored = Results.explanationsBeside(source, checked);
+    page = stored.map(any -> source.resolveSibling("report.html")).filter(Files::exists);
+    boolean writes = store.wantsPage() && page.isEmpty() && !history.isEmpty();
+    Optional<Store> directory =
+        Optional.ofNullable(writes ? Store.create(store.store(), "analyzed") : null);
+    if (!history.isEmpty() && Conversion.isInStore(source)) {
+      readMessages(
+          source, checked, directory.map(Store::messages).orElseGet(Comparison::temporaryFile));
+    }
+    check(checked, source.endsWith("history.jsonl"));
+    Verdict verdict = verdict(checked);
+    List<Explanation> explanations =
+        run.isPresent()
+            ? run.get().explanations()
+            : stored.orElseGet(() -> Explainer.explain(history, checked.workload()));
+    String again = RepeatCommand.launcher() + " analyze " + RepeatCommand.quoted(file.toString());
+    Map<String, Object> results = Results.of(checked, findings, explanations, again);
+    results.put("valid?", verdict.toJson());
+    run.ifPresent(it -> Results.addNetwork(it.outcome(), results));
+    if (directory.isPresent()) {
+      write(directory.get(), checked, results);
+    }
+    List<Row> rows = run.map(it -> ResultRows.of(it.outcome())).orElse(ResultRows.of(checked));
+    show(
+        results,
+        VerdictText.block(history.isEmpty() ? List.of() : rows, findings, verdict, explanations),
+        verdict);
+    return verdict;
+  }
+
+  private void readMessages(Path source, CheckResult checked, Path messages) throws IOException {
     try {
-      return JepsenLog.failure(file);
-    } catch (IOException | UncheckedIOException e) {
-      return Optional.empty(); // the history can be judged without it
+      run = Optional.of(new Conversion(source, history, finalReads).record(checked, messages));
+    } catch (IOException | IllegalArgumentException e) {
+      Files.deleteIfExists(messages);
+      String why =
+          e instanceof IOException io
+              ? FileError.text(io)
+              : "net-journal is not a journal of Maelstrom";
+      findings.add(new Finding(FindingKind.NO_MESSAGES, "the messages are left out: " + why));
     }
   }
 
-  private List<Operation> history() {
-    List<Operation> history = new ArrayList<>();
+  /** Nodes may rightly forget values in our own runs, whose crashes a history does not show. */
+  private void check(CheckResult checked, boolean mayForget) {
+    Optional<Outcome> outcome = run.map(Recording::outcome);
+    Failures failures =
+        outcome.map(Outcome::failures).orElse(Failures.withoutCrashes(process -> "nodes"));
+    if (!history.isEmpty()) {
+      findings.addAll(Reasons.of(history, checked, failures));
+    }
+    Reasons.malformedReplies(history, checked.stats()).ifPresent(findings::add);
+    Reasons.unfinished(history).ifPresent(findings::add);
+    Reasons.silentEnd(history).ifPresent(findings::add);
+    IntFunction<String> nodeOf =
+        run.isPresent() ? failures.nodeOf() : process -> "the node of process " + process;
+    Findings found = new Findings();
+    boolean mayUseService = outcome.filter(it -> it.net().services().isEmpty()).isEmpty();
+    List<Operation> operations = outcome.map(Outcome::history).orElse(history);
+    Anomalies.find(operations, nodeOf, finalReads, failures.crashes(), mayUseService, found::add);
+    findings.addAll(found.list());
+    findings.removeIf(finding -> mayForget && finding.is(FindingKind.FORGOTTEN_VALUE));
+  }
+
+  private Verdict verdict(CheckResult checked) {
+    Optional<JepsenLog.Failure> failure = JepsenLog.failure(file, !history.isEmpty());
+    failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text())));
+    if (failure.filter(JepsenLog.Failure::isInvalid).isPresent()
+        || (strict && findings.stream().anyMatch(Finding::isAgainstProgram))) {
+      return Verdict.INVALID;
+    }
+    boolean unfinished = findings.stream().anyMatch(finding -> finding.is(FindingKind.UNFINISHED));
+    return checked.verdict().and(unfinished ? Verdict.UNKNOWN : Verdict.VALID);
+  }
+
+  private void write(Store directory, CheckResult checked, Map<String, Object> results)
+      throws IOException {
+    directory.writeResults(results);
+    if (run.isPresent()) {
+      String title = "under Maelstrom: " + file;
+      Pictures.write(run.get(), Optional.empty(), title, directory.picture());
+      RunPage.write(directory.report(), RunPage.data(title, run.get(), results, List.of()));
+    } else {
+      HistoryPage.write(directory.report(), "the history " + file, history, checked, results);
+    }
+    page = Optional.of(directory.report());
+  }
+
+  private void show(Map<String, Object> results, String block, Verdict verdict) {
+    if (store.json()) {
+      System.out.println(Results.json(results));
+    } else {
+      Paint paint = Paint.stdout();
+      System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
+      page.ifPresent(written -> System.out.println(Row.exact("report", written)));
+      System.out.println(paint.lastLine(verdict));
+    }
+  }
+
+  /** A test of the real Maelstrom that came to no operation has only a log. */
+  private void readHistory() {
     try {
-      HistoryReader.read(file, history::add);
+      if (!JepsenLog.isAlone(file)) {
+        finalReads = HistoryReader.read(file, history::add);
+      }
     } catch (MalformedHistoryException e) {
       Optional<Path> other = history.isEmpty() ? HistoryReader.beside(file) : Optional.empty();
       throw bad(
@@ -187,14 +215,9 @@ final class AnalyzeCommand implements Callable<Integer> {
               .map(path -> file + " is not a history. The history of the same test is " + path)
               .orElse(e.getMessage()));
     } catch (IOException e) {
-      throw bad(file + " can't be read: " + why(e));
+      String without = Files.isDirectory(file) ? " without a history.jsonl or history.edn" : "";
+      throw bad(file + " can't be read: " + FileError.whyUnreadable(file, e) + without);
     }
-    return history;
-  }
-
-  private String why(IOException e) {
-    return FileError.whyUnreadable(file, e)
-        + (Files.isDirectory(file) ? " without a history.jsonl or history.edn" : "");
   }
 
   private ParameterException bad(String message) {

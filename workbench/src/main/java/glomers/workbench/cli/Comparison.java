@@ -95,9 +95,9 @@ record Comparison(List<Entry> entries, boolean real) {
     }
   }
 
-  private static Path temporaryFile() {
+  static Path temporaryFile() {
     try {
-      Path file = Files.createTempFile("glomers-comparison", ".jsonl");
+      Path file = Files.createTempFile("glomers-messages", ".jsonl");
       file.toFile().deleteOnExit();
       return file;
     } catch (IOException e) {

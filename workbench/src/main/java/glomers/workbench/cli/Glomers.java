@@ -78,13 +78,17 @@ public final class Glomers implements Runnable {
     PrintStream out = System.out; // a simulation puts another in its place
     PrintWriter err = new PrintWriter(System.err, true);
     Thread.setDefaultUncaughtExceptionHandler((thread, e) -> end(explain(e, err), stop));
-    int status;
-    try {
-      status = run(Path.of(""), args, stop, err);
-    } catch (Throwable e) { // not left to the JVM, whose exit status 1 means invalid here
-      status = explain(e, err);
-    }
+    int status = runToTheEnd(args, stop, err);
     end(isCutOff(out) ? explain(CUT_OFF, err) : status, stop);
+  }
+
+  /** Runs a command, and throws nothing. */
+  static int runToTheEnd(String[] args, StopSignal stop, PrintWriter err) {
+    try {
+      return run(Path.of(""), args, stop, err);
+    } catch (Throwable e) { // not left to the JVM, whose exit status 1 means invalid here
+      return explain(e, err);
+    }
   }
 
   /** Whether the disk of the file that STDOUT leads to is full. To close a pipe is no error. */

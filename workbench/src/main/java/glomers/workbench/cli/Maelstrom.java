@@ -74,14 +74,25 @@ final class Maelstrom {
   static List<String> command(
       String executable, SystemUnderTest system, Scenario scenario, List<String> moreFlags) {
     List<String> words = new ArrayList<>(List.of(executable, "test", "-w", "broadcast"));
-    words.addAll(List.of("--bin", system.executable().toString()));
+    List<String> node = system.command(); // from its source, it may be java and its options
+    boolean isSource = system.origin() instanceof SystemUnderTest.FromSource;
+    words.addAll(List.of("--bin", isSource ? node.get(0) : system.executable().toString()));
     Settings.ALL.forEach(setting -> words.addAll(setting.forMaelstrom(scenario)));
     words.addAll(moreFlags);
-    if (!system.args().isEmpty()) {
+    if (node.size() > 1) {
       words.add("--");
-      words.addAll(system.args());
+      words.addAll(node.subList(1, node.size()));
     }
     return words;
+  }
+
+  /** What tells the run behind a link from any other run; empty if there is none. */
+  static Optional<String> identity(Path link) {
+    try {
+      return Optional.of(link.toRealPath() + " " + Files.getLastModifiedTime(link));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   /**

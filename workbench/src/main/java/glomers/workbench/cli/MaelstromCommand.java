@@ -4,6 +4,8 @@ import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,19 +26,22 @@ import picocli.CommandLine.ParentCommand;
       "Our solution runs with its challenge's settings, including the faults: the network of 3c"
           + " splits now and then. Flags change the settings.",
       "Set $MAELSTROM to Maelstrom's executable or its directory, or put maelstrom on the PATH. The"
-          + " exit status is Maelstrom's."
+          + " exit status is Maelstrom's. At the end, the run is explained as by analyze."
     },
-    customSynopsis = "glomers maelstrom [${bundle:parts}] [--bin FILE] [flags] [-- node args]",
+    customSynopsis =
+        "glomers maelstrom [${bundle:parts}] [--bin FILE|--program DIR] [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers maelstrom 3c --dry-run",
       "  MAELSTROM=~/maelstrom ./glomers maelstrom 3c",
+      "  ./glomers maelstrom 3c --program my-3c",
       "  ./glomers maelstrom --bin ./my-node --challenge 3b"
     },
     sortOptions = false,
     mixinStandardHelpOptions = true)
 final class MaelstromCommand implements Callable<Integer> {
   @Mixin private ProgramFlags program;
+  @Mixin private OwnProgramFlag own;
 
   @Option(names = "--dry-run", description = "Print Maelstrom's command without running it.")
   private boolean dryRun;
@@ -60,14 +65,19 @@ final class MaelstromCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     List<String> args = program.args(glomers.nodeArgs(), flags);
-    PartNames.check(program.part(), program.bin().isPresent(), flags);
+    own.refuseWith(program.bin(), flags);
+    own.refuseAsPart(program.part(), glomers, flags);
+    PartNames.check(program.part(), program.bin().isPresent() || own.isGiven(), flags);
     Scenario scenario = flags.scenario(program.part());
-    Maelstrom.problem(scenario)
-        .ifPresent(
-            problem -> {
-              throw flags.bad(problem);
-            });
-    SystemUnderTest system = Programs.of(program.part(), program.bin(), args);
+    Optional<String> problem = Maelstrom.problem(scenario);
+    if (problem.isPresent()) {
+      String crash = scenario.hasCrashes() ? ", so it can't run the challenge crash" : "";
+      throw flags.bad(problem.get() + crash);
+    }
+    own.warnIfNoFaults(scenario, flags);
+    Optional<SystemUnderTest> given = own.read(args, false);
+    SystemUnderTest system =
+        given.isPresent() ? given.get() : Programs.of(program.part(), program.bin(), args);
     Optional<Path> maelstrom = Maelstrom.find(System.getenv());
     if (maelstrom.isEmpty() && !dryRun) {
       throw Maelstrom.missing();
@@ -77,7 +87,35 @@ final class MaelstromCommand implements Callable<Integer> {
     List<String> words = Maelstrom.command(executable, system, scenario, flagsOfItsOwn());
     System.out.println(words.stream().map(RepeatCommand::quoted).collect(Collectors.joining(" ")));
     System.out.flush();
-    return dryRun ? 0 : Maelstrom.run(words);
+    return dryRun ? 0 : runAndSummarize(words);
+  }
+
+  /** A release has its store in the working directory, and a checkout beside its executable. */
+  private int runAndSummarize(List<String> words) throws UserException, InterruptedException {
+    Path here = Path.of("store", "latest");
+    List<Path> links = List.of(here, Path.of(words.get(0)).resolveSibling(here));
+    List<String> older = links.stream().flatMap(link -> Maelstrom.identity(link).stream()).toList();
+    int status = Maelstrom.run(words);
+    links.stream()
+        .filter(link -> Maelstrom.identity(link).filter(run -> !older.contains(run)).isPresent())
+        .findFirst()
+        .ifPresentOrElse(
+            link -> summarize(link, status),
+            () -> System.out.println("No summary: Maelstrom stored no new run in " + here));
+    return status;
+  }
+
+  private void summarize(Path run, int status) {
+    System.out.println("\nOur summary of " + run + ":");
+    StringWriter error = new StringWriter();
+    String[] words = {"analyze", run.toString()};
+    int ours = Glomers.runToTheEnd(words, glomers.stop(), new PrintWriter(error));
+    if (ours >= Glomers.BAD_ARGUMENTS) {
+      System.out.println(
+          error.toString().replaceFirst("(?s)glomers: ([^\n]*).*", "No summary: $1"));
+    } else if (ours != status) { // it also depends on --availability, and on its plots
+      System.out.println("But Maelstrom's exit status is " + status + ": see its output above.");
+    }
   }
 
   /** Notes on given flags that the command leaves out. */

@@ -56,7 +56,6 @@ final class RefusedFlags {
   private static final Map<String, String> ONLY_HERE =
       Map.ofEntries(
           Map.entry("--scenario", NOT_THERE + "It draws operations and faults, each time others"),
-          Map.entry("--program", NOT_THERE + "It runs executables, such as --bin DIR/node"),
           Map.entry("--store", NOT_THERE + "Its results are in ./store"),
           Map.entry("--json", NOT_THERE + "Its results are EDN, in store/latest/results.edn"),
           Map.entry("--seeds", NOT_THERE + "None of its runs is like another"),
@@ -65,8 +64,8 @@ final class RefusedFlags {
           Map.entry("--svg", NOT_THERE + "Its picture is messages.svg in its store"),
           Map.entry("--svg-value", NOT_THERE + "Its picture is messages.svg in its store"),
           Map.entry("--brief", NOT_THERE + "Its output has its results, whole"),
-          Map.entry("--no-report", NOT_THERE + "It writes no such page"),
-          Map.entry("--open", NOT_THERE + "Its command serve shows its store in a browser"),
+          Map.entry("--no-report", NOT_THERE + "Our summary always has a page"),
+          Map.entry("--open", NOT_THERE + "Afterwards, use analyze store/latest --open"),
           Map.entry("--exhaustive", VIRTUAL),
           Map.entry("--races", NOT_THERE + "It sees messages, and no source"),
           Map.entry("--values", VIRTUAL),

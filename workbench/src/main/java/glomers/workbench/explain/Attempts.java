@@ -1,5 +1,6 @@
 package glomers.workbench.explain;
 
+import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.Transmission;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -96,6 +97,7 @@ final class Attempts {
     }
     Map<String, Integer> stopped = new LinkedHashMap<>(stoppedBy);
     first.get(0).lostBy().ifPresent(name -> stopped.merge(name, -1, Integer::sum));
+    stopped.remove(Journal.NO_RECEIPT);
     stopped.values().removeIf(times -> times == 0);
     return List.of(new Fact.Sent(first.get(0)), again(more, stopped, byThen));
   }

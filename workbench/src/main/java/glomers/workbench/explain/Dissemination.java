@@ -1,5 +1,6 @@
 package glomers.workbench.explain;
 
+import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.InjectedFault;
@@ -155,7 +156,7 @@ final class Dissemination {
     if (message.sent() >= question.before()) {
       return;
     }
-    if (message.lostBy().isPresent()) {
+    if (message.lostBy().filter(by -> !by.equals(Journal.NO_RECEIPT)).isPresent()) {
       lastLost
           .computeIfAbsent(message.src(), src -> new LinkedHashMap<>())
           .merge(message.dest(), message, (last, next) -> next.sent() > last.sent() ? next : last);

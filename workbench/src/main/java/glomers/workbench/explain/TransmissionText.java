@@ -120,6 +120,9 @@ final class TransmissionText {
       return "%s did not read its input, so the message was dropped at %s"
           .formatted(message.dest(), seconds(message.arrived()));
     }
+    if (name.equals(Journal.NO_RECEIPT)) {
+      return (what.equals("it") ? what : "they") + " did not arrive";
+    }
     if (name.equals(Journal.UNREAD_OUTPUT)) {
       return "the workbench no longer read what " + message.src() + " wrote";
     }

@@ -182,6 +182,7 @@ public enum FindingKind {
   RATE_NOT_REACHED("rate-not-reached", STRICT),
   BUSY_MACHINE("busy-machine", NOTE),
   TOO_MANY_OPERATIONS("too-many-operations", NOTE),
+  NO_MESSAGES("no-messages", NOTE),
   MORE_FINDINGS("more-findings", NOTE),
 
   // Only steps of the ladder fail with these.

@@ -44,9 +44,10 @@ public final class HistoryReader {
    *
    * @param path the file, or the directory of the store that contains it
    * @param each receives each operation
+   * @return when the first read began that is marked as final; {@link Long#MAX_VALUE} if none is
    * @throws MalformedHistoryException if it is not a history of the broadcast workload
    */
-  public static void read(Path path, Consumer<Operation> each)
+  public static long read(Path path, Consumer<Operation> each)
       throws IOException, MalformedHistoryException {
     Path file = file(path);
     OperationParser parser = new OperationParser(file.toString());
@@ -62,9 +63,11 @@ public final class HistoryReader {
     if (parser.count() == 0) {
       throw new MalformedHistoryException(file.toString(), "holds no operation");
     }
+    return parser.finalReads();
   }
 
-  private static Path file(Path path) {
+  /** The file that {@link #read} reads for a path. */
+  public static Path file(Path path) {
     return NAMES.stream()
         .map(path::resolve)
         .filter(file -> Files.isDirectory(path) && Files.exists(file))

@@ -6,6 +6,7 @@ import glomers.workbench.text.Printable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,37 +40,42 @@ public final class JepsenLog {
    * Why the test came to no verdict, as far as its directory tells.
    *
    * @param history the history, or its directory
-   * @return a sentence without its full stop; empty if there is no log, or nothing went wrong
+   * @return empty if there is no log, or nothing went wrong
    */
-  public static Optional<String> failure(Path history) throws IOException {
+  public static Optional<Failure> failure(Path history, boolean hasOperations) {
     Path log = log(history);
     if (!Files.isRegularFile(log)) {
       return Optional.empty();
     }
-    Optional<String> crash = end(log).filter(End::isOfNode).map(End::text);
+    Optional<Failure> crash;
+    try {
+      crash = end(log);
+    } catch (IOException | UncheckedIOException e) {
+      String why = "There is no history, and jepsen.log can't be read: " + e.getMessage();
+      return Optional.of(new Failure(false, why)).filter(any -> !hasOperations);
+    }
+    if (!hasOperations) {
+      String stopped =
+          "There is no history, and jepsen.log tells of no crash: the test was stopped";
+      String text =
+          crash.map(it -> "There is no history. jepsen.log says: " + it.text).orElse(stopped);
+      return Optional.of(new Failure(crash.isPresent(), text));
+    }
     boolean hasResults = Files.exists(log.resolveSibling("results.edn"));
     String missing = "there is no results.edn: the test ended before its verdict";
-    return crash.isPresent()
-        ? crash.map(text -> "jepsen.log says that " + text + (hasResults ? "" : ", and " + missing))
-        : hasResults ? Optional.empty() : Optional.of(missing);
+    String more = hasResults ? "" : ", and " + missing;
+    return crash
+        .filter(it -> it.isInvalid || !hasResults)
+        .map(it -> new Failure(it.isInvalid, "jepsen.log says that " + it.text + more))
+        .or(() -> hasResults ? Optional.empty() : Optional.of(new Failure(false, missing)));
   }
 
   /**
    * How a test ended, according to the log.
    *
-   * @param isOfNode whether a node crashed, and not only the test
+   * @param isInvalid whether a node crashed, or the test did before its first operation
    */
-  private record End(boolean isOfNode, String text) {}
-
-  /**
-   * Why a test crashed before its first operation, so that it has no history.
-   *
-   * @param store its directory, or the log in it
-   * @return empty if the log tells of no crash
-   */
-  public static Optional<String> crash(Path store) throws IOException {
-    return end(log(store)).map(End::text);
-  }
+  public record Failure(boolean isInvalid, String text) {}
 
   /** Whether this is the log of a test without a history, or the directory of one. */
   public static boolean isAlone(Path store) throws IOException {
@@ -85,8 +91,8 @@ public final class JepsenLog {
   }
 
   /** What the log says of the first node that crashed, or else of the exception that came first. */
-  private static Optional<End> end(Path log) throws IOException {
-    Optional<End> end = Optional.empty();
+  private static Optional<Failure> end(Path log) throws IOException {
+    Optional<Failure> end = Optional.empty();
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8))) {
@@ -95,16 +101,19 @@ public final class JepsenLog {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         Matcher crash = CRASH.matcher(line);
         if (crash.find()) {
-          return Optional.of(new End(true, crash.group(1) + lastWords(lines)));
+          return Optional.of(new Failure(true, crash.group(1) + lastWords(lines)));
         }
         Matcher exception = EXCEPTION.matcher(line);
         if (end.isEmpty() && before.endsWith(TEST_CRASHED) && exception.matches()) {
-          String text = Printable.text(exception.group(1), MOST_CHARS);
-          end = Optional.of(new End(false, "the test crashed: " + text));
+          String text =
+              exception.group(1).startsWith("Malformed RPC response")
+                  ? MalformedReply.describe(line, lines)
+                  : Printable.text(exception.group(1), MOST_CHARS);
+          end = Optional.of(new Failure(false, "the test crashed: " + text));
           isTimeout = text.equals("Client read timeout");
         } else if (isTimeout && line.startsWith("\tat ")) {
           if (line.contains("topology_BANG_")) {
-            end = Optional.of(new End(false, "a node did not answer topology within 5 s"));
+            end = Optional.of(new Failure(false, "a node did not answer topology within 5 s"));
           }
         } else {
           isTimeout = false;

@@ -1,10 +1,13 @@
 package glomers.workbench.history;
 
+import glomers.workbench.text.Printable;
+import java.io.BufferedReader;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Says in a few words what the real Maelstrom says of a malformed reply in many lines: what it
@@ -21,7 +24,25 @@ final class MalformedReply {
   private static final Pattern ERROR =
       Pattern.compile("[{,]\\s*:([\\w-]+) (missing-required-key|disallowed-key|\\(not)");
 
+  private static final Pattern REQUEST = Pattern.compile("sent node (\\S+) .*?" + TYPE);
+
   private MalformedReply() {}
+
+  /** The request's type, the reply and the reason, from the first line and the rest of a log. */
+  static String describe(String first, BufferedReader log) {
+    Stream<String> rest =
+        log.lines().limit(10_000).takeWhile(it -> !it.matches("(See doc|\tat ).*"));
+    String error = first + " " + rest.map(String::strip).collect(Collectors.joining(" "));
+    Matcher request = REQUEST.matcher(error);
+    Matcher text = TEXT.matcher(error);
+    if (!request.find() || !text.find()) {
+      return error;
+    }
+    String reply = Printable.text(text.group(1).strip(), 300);
+    String words = words(error, request.group(2) + "_ok").orElseThrow();
+    return "%s answered %s with %s: %s, because of %s"
+        .formatted(request.group(1), request.group(2), words, reply, text.group(2).strip());
+  }
 
   /**
    * What a node replied with.

@@ -30,6 +30,7 @@ final class OperationParser {
   private long line;
   private long position;
   private long lastIndex = -1;
+  private long finalReads = Long.MAX_VALUE;
 
   /**
    * @param file the name of the history in error messages
@@ -62,14 +63,22 @@ final class OperationParser {
     }
     position++;
     lastIndex = index;
+    long time = number("time", "a whole number of nanoseconds", entry.get("time"));
+    if (Boolean.TRUE.equals(entry.get("final?"))) {
+      finalReads = Math.min(finalReads, time);
+    }
     return new Operation(
         index,
-        number("time", "a whole number of nanoseconds", entry.get("time")),
+        time,
         process,
         type,
         function,
         Optional.ofNullable(value),
         Optional.ofNullable(entry.get("error")));
+  }
+
+  long finalReads() {
+    return finalReads;
   }
 
   /** The number of operations so far. */

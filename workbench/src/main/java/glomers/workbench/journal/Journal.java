@@ -22,6 +22,9 @@ public interface Journal {
   /** The cause of loss if nothing is read that the sender writes: the node is silenced. */
   String UNREAD_OUTPUT = "unread output";
 
+  /** The cause of loss if a store of Maelstrom shows neither a receipt nor a cut link. */
+  String NO_RECEIPT = "an unknown cause";
+
   void add(Entry entry);
 
   /**

@@ -52,9 +52,9 @@ public final class AnyValues {
   }
 
   /** A message as a line without ids of its own. */
-  static byte[] line(String src, String dest, ObjectNode body) {
+  static byte[] line(String src, String dest, Object body) {
     ObjectNode message = JSON.createObjectNode().put("src", src).put("dest", dest);
-    message.set("body", body);
+    message.putPOJO("body", body);
     return JSON.writeValueAsBytes(message);
   }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A message on the network: a parsed envelope, and a body whose bytes are kept. As in Maelstrom, a
@@ -72,12 +71,12 @@ public final class Packet {
   }
 
   /**
-   * A packet with any body.
+   * A packet with any body: a tree of JSON, or a map.
    *
    * @param src the address of its sender, from another packet
    * @param dest that of its receiver, likewise
    */
-  public static Packet of(String src, String dest, ObjectNode body) {
+  public static Packet of(String src, String dest, Object body) {
     try {
       return parse(AnyValues.line(src, dest, body));
     } catch (MalformedMessageException e) {

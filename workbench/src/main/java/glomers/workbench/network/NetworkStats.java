@@ -24,7 +24,8 @@ public final class NetworkStats {
     }
   }
 
-  void received(Traffic traffic) {
+  /** Counts a delivery. */
+  public void received(Traffic traffic) {
     switch (traffic) {
       case CLIENTS -> clients.received++;
       case SERVERS -> servers.received++;

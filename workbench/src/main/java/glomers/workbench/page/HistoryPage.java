@@ -4,10 +4,10 @@ import glomers.workbench.checker.CheckResult;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Column;
+import glomers.workbench.maelstrom.Partitions;
 import glomers.workbench.report.ResultRows;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,44 +40,14 @@ public final class HistoryPage {
     data.put("results", results);
     data.put("nodes", List.of());
     data.put("workloadEnd", 0);
-    data.put("faults", faults(history));
+    List<Map<String, Object>> faults = RunData.faults(Partitions.of(history, List.of()), List.of());
+    faults.forEach(fault -> fault.remove("affected")); // only the messages show that
+    data.put("faults", faults);
     data.put(
         "operations",
         RunData.operations(
             history, process -> (int) Column.NONE, Failures.withoutCrashes(process -> "")));
     data.put("values", ValueColumns.of(history, Optional.empty(), List.of()));
     HtmlPage.write(file, title, "report.js", data);
-  }
-
-  /** The partitions, from the nemesis's operations that begin and end them. */
-  private static List<Object> faults(List<Operation> history) {
-    List<Object> faults = new ArrayList<>();
-    Optional<Operation> begun = Optional.empty();
-    for (Operation operation : history) {
-      boolean ended = !operation.byClient() && operation.type() != Operation.Type.INVOKE;
-      if (ended && operation.function().startsWith("start")) {
-        begun = begun.or(() -> Optional.of(operation));
-      } else if (ended && operation.function().startsWith("stop") && begun.isPresent()) {
-        faults.add(fault(faults.size() + 1, begun.get(), RunData.micros(operation.time())));
-        begun = Optional.empty();
-      }
-    }
-    if (begun.isPresent()) {
-      faults.add(fault(faults.size() + 1, begun.get(), Column.NONE));
-    }
-    return faults;
-  }
-
-  private static Map<String, Object> fault(int number, Operation begun, long end) {
-    Map<String, Object> map = new LinkedHashMap<>();
-    map.put("name", "partition " + number);
-    map.put("kind", "partition");
-    map.put("detail", begun.value().map(String::valueOf).orElse(""));
-    map.put("begin", RunData.micros(begun.time()));
-    map.put("end", end);
-    map.put("links", List.of());
-    map.put("paused", List.of());
-    map.put("down", List.of());
-    return map;
   }
 }

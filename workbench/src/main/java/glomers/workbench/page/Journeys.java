@@ -109,7 +109,7 @@ final class Journeys {
     map.put("nodes", nodes);
     map.put("topology", RunData.topology(scenario));
     map.put("workloadEnd", RunData.micros(scenario.timeLimitNanos()));
-    map.put("faults", RunData.faults(outcome));
+    map.put("faults", RunData.faults(outcome.injectedFaults(), outcome.scenario().nodeIds()));
     map.put(
         "operations",
         RunData.operations(

@@ -36,10 +36,9 @@ final class RunData {
 
   private RunData() {}
 
-  static List<Object> faults(Outcome outcome) {
-    List<String> nodes = outcome.scenario().nodeIds();
-    List<Object> faults = new ArrayList<>();
-    for (InjectedFault injected : outcome.injectedFaults()) {
+  static List<Map<String, Object>> faults(List<InjectedFault> all, List<String> nodes) {
+    List<Map<String, Object>> faults = new ArrayList<>();
+    for (InjectedFault injected : all) {
       Map<String, Object> map = new LinkedHashMap<>();
       map.put("name", injected.name());
       map.put("kind", injected.fault().kind().toString());

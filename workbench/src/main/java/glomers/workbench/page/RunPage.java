@@ -59,7 +59,7 @@ public final class RunPage {
     data.put("nodes", nodes);
     data.put("topology", RunData.topology(scenario));
     data.put("workloadEnd", TimeUnit.NANOSECONDS.toMicros(scenario.timeLimitNanos()));
-    data.put("faults", RunData.faults(outcome));
+    data.put("faults", RunData.faults(outcome.injectedFaults(), nodes));
     data.put(
         "operations",
         RunData.operations(

@@ -12,11 +12,17 @@ import glomers.workbench.run.TargetsResult;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Targets;
 import glomers.workbench.text.DeepJson;
+import glomers.workbench.text.Printable;
 import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -86,6 +92,31 @@ public final class Results {
     results.put("findings", reasons.stream().map(Results::finding).toList());
     results.put("explanations", explanations.stream().map(Results::explanation).toList());
     return results;
+  }
+
+  /** Adds the keys about messages and faults to the results of a history. */
+  public static void addNetwork(Outcome outcome, Map<String, Object> results) {
+    results.put("net", MaelstromResults.net(outcome.net(), outcome.stats().invoked()));
+    results.put("nemesis", nemesis(outcome));
+  }
+
+  /** The explanations in the {@code results.json} of a history, if both have the same losses. */
+  public static Optional<List<Explanation>> explanationsBeside(Path history, CheckResult checked) {
+    try {
+      JsonNode results = JSON.readTree(history.resolveSibling("results.json"));
+      List<Explanation> stored = new ArrayList<>();
+      for (JsonNode one : results.path("explanations")) {
+        List<String> text = new ArrayList<>();
+        one.path("text").forEach(it -> text.add(Printable.text(it.asString(), Integer.MAX_VALUE)));
+        stored.add(
+            new Explanation(
+                one.path("value").asLong(), one.path("outcome").asString(), text, List.of()));
+      }
+      boolean same = json(results.at("/workload/lost")).equals(json(checked.workload().lost()));
+      return same && history.endsWith("history.jsonl") ? Optional.of(stored) : Optional.empty();
+    } catch (JacksonException e) {
+      return Optional.empty(); // the history can be judged without it
+    }
   }
 
   /** A results map, or a part of one, as JSON with fixed formatting. */

@@ -1,6 +1,5 @@
 package glomers.workbench.report;
 
-import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
@@ -30,8 +29,7 @@ public final class VerdictText {
 
   /** The block of text, without the last line. */
   public static String block(Outcome outcome, List<Explanation> explanations) {
-    int explained = outcome.workload().lost().isEmpty() ? 1 : EXPLANATIONS_SHOWN;
-    return block(ResultRows.of(outcome), findings(outcome), explanations, explained);
+    return block(ResultRows.of(outcome), outcome.findings(), outcome.verdict(), explanations);
   }
 
   /**
@@ -44,33 +42,24 @@ public final class VerdictText {
         ResultRows.of(outcome).stream().filter(row -> BRIEF.contains(row.name())).toList();
     boolean lost = outcome.completed() && !outcome.workload().lost().isEmpty();
     List<Explanation> lacking = explanations.stream().filter(Explanation::isLost).toList();
-    return block(rows, lost ? List.of() : findings(outcome), lacking, 1);
+    return block(rows, lost ? List.of() : rows(outcome.findings(), outcome.verdict()), lacking, 1);
   }
 
   /**
-   * The block of a history alone: as above, without the lines about the network.
+   * The block of a stored run.
    *
-   * @param reasons why the verdict is not valid
-   * @param explanations the explanations of lost values
+   * @param summary the rows before the findings
    */
   public static String block(
-      CheckResult checkResult, List<Finding> reasons, List<Explanation> explanations) {
-    return block(ResultRows.of(checkResult), rows(reasons), explanations, EXPLANATIONS_SHOWN);
+      List<Row> summary, List<Finding> findings, Verdict verdict, List<Explanation> explanations) {
+    boolean lost = explanations.stream().anyMatch(one -> one.outcome().equals("lost"));
+    return block(summary, rows(findings, verdict), explanations, lost ? EXPLANATIONS_SHOWN : 1);
   }
 
-  /** The block of a test that came to no operation, and so has nothing but this reason. */
-  public static String block(Finding reason) {
-    return block(List.of(), rows(List.of(reason)), List.of(), 0);
-  }
-
-  private static List<Row> rows(List<Finding> findings) {
-    return findings.stream().map(finding -> new Row(finding.kind(), finding.message())).toList();
-  }
-
-  private static List<Row> findings(Outcome outcome) {
-    List<Row> rows = new ArrayList<>(rows(outcome.findings()));
-    if (outcome.verdict() == Verdict.VALID
-        && outcome.findings().stream().anyMatch(Finding::isAgainstProgram)) {
+  private static List<Row> rows(List<Finding> findings, Verdict verdict) {
+    List<Row> rows = new ArrayList<>();
+    findings.forEach(finding -> rows.add(new Row(finding.kind(), finding.message())));
+    if (verdict == Verdict.VALID && findings.stream().anyMatch(Finding::isAgainstProgram)) {
       rows.add(new Row("", ACCEPTED));
     }
     return rows;

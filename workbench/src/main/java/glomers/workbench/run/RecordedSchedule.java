@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /** Converts the operations and faults of a run to a schedule that repeats them. Thread-safe. */
-final class RecordedSchedule {
+public final class RecordedSchedule {
   private RecordedSchedule() {}
 
   /**
@@ -19,7 +19,7 @@ final class RecordedSchedule {
    * @param nodeOf the node that a process sends requests to
    * @param faults the faults that were injected
    */
-  static Schedule of(
+  public static Schedule of(
       List<Operation> operations, IntFunction<String> nodeOf, List<ScheduledFault> faults) {
     List<ScheduledOperation> invocations =
         operations.stream()

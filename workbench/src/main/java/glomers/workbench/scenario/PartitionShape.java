@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  * The shapes of Maelstrom's partitions. One differs: for a ring of more than five nodes, Maelstrom
  * draws the links at random.
  */
-enum PartitionShape {
+public enum PartitionShape {
   /** One random node is isolated. */
   ONE,
   /** Two random halves. If the number of nodes is odd, the first half is the smaller one. */
@@ -32,7 +32,7 @@ enum PartitionShape {
   }
 
   /** Its name, and the two sides of the partition if there are two. */
-  String describe(List<String> nodes, List<Link> cuts) {
+  public String describe(List<String> nodes, List<Link> cuts) {
     if (this == MAJORITIES_RING) {
       return toString();
     }

@@ -47,7 +47,7 @@ class LayersTest {
           List.of("run.storm"),
           List.of("run"),
           List.of("explain"),
-          List.of("shrink", "explore"),
+          List.of("maelstrom", "shrink", "explore"),
           List.of("trace"),
           List.of("report", "bench"),
           List.of("page"),

@@ -104,7 +104,46 @@ class AnalyzeCommandTest {
         .contains(
             "  unfinished    jepsen.log says that n0 crashed with exit status 142, and there is no"
                 + " results.edn: the test ended before its verdict\n");
+    assertThat(run.status()).isEqualTo(1);
+  }
+
+  @Test
+  void a_test_that_crashed_after_its_operations_says_why_and_has_no_verdict() throws Exception {
+    Files.writeString(directory.resolve("jepsen.log"), CRASH + "java.io.IOException: disk full\n");
+    CommandLineRun run = analyze(GOOD);
+    assertThat(run.out()).contains("jepsen.log says that the test crashed: disk full, and there");
     assertThat(run.status()).isEqualTo(2);
+  }
+
+  @Test
+  void odd_reads_are_findings_about_processes_and_count_only_if_strict() throws Exception {
+    String odd = GOOD.replace("[3]", "[3 3 9]");
+    CommandLineRun run = analyze(odd);
+    assertThat(run.out())
+        .contains("the node of process 0 showed value 3 more than once")
+        .contains("the node of process 0 showed 9, which nobody had broadcast");
+    assertThat(run.status()).isZero();
+    assertThat(analyze(odd, "--strict").status()).isEqualTo(1);
+    assertThat(analyze(GOOD, "--strict").status()).isZero();
+  }
+
+  @Test
+  void a_run_of_ours_has_its_stored_explanations_and_page_while_they_fit() throws Exception {
+    Files.writeString(
+        directory.resolve("results.json"),
+        """
+        {"workload": {"lost": [3]},
+         "explanations": [{"value": 3, "outcome": "lost", "text": ["Nobody sent it to n1."]}]}
+        """);
+    Files.writeString(directory.resolve("report.html"), "");
+    Files.writeString(directory.resolve("history.jsonl"), GOOD + LOST);
+    assertThat(CommandLineRun.of(directory, "analyze", "history.jsonl").out())
+        .contains(
+            "value 3 lost?\n                Nobody sent it to n1.\n  report        report.html\n")
+        .doesNotContain("forgotten-value", "no-messages");
+    assertThat(directory.resolve("store")).doesNotExist();
+    Files.writeString(directory.resolve("history.jsonl"), GOOD);
+    assertThat(CommandLineRun.of(directory, "analyze", ".").out()).doesNotContain("Nobody");
   }
 
   /** The first part of the log of a test that came to no operation. */

@@ -30,7 +30,8 @@ class KeptFlagsTest {
       test simulate compare : --program DIR --scenario FILE
       test simulate compare : --store DIR --no-report --open --json
       test simulate : --brief --log-stderr
-      analyze : DIR --store DIR --no-report --open --json
+      analyze : DIR --store DIR --no-report --open --json --strict
+      maelstrom : --program DIR
       test maelstrom : --bin FILE --test-count 2 --log-stderr --log-net-send --log-net-recv
       test simulate learn maelstrom : 3a
       simulate : 3b --seeds 10 --shard 1/2 --shrink --svg FILE --svg-value 1

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A script replaces a real Maelstrom: it records its arguments. */
 class MaelstromCommandTest {
   private static final int FAKE_STATUS = 7;
+  private static final String NO_RUN = "No summary: Maelstrom stored no new run in store/latest\n";
 
   @TempDir private Path directory;
   private Path home;
@@ -48,8 +49,55 @@ class MaelstromCommandTest {
         .endsWith("--nemesis-interval", "10", "--", "--relay", "a b");
     assertThat(run.out())
         .startsWith(fake + " test -w broadcast --bin ")
-        .endsWith("-- --relay 'a b'\nverdict\n");
+        .endsWith("-- --relay 'a b'\nverdict\n" + NO_RUN);
     assertThat(run.status()).isEqualTo(FAKE_STATUS);
+  }
+
+  @Tag("slow")
+  @Test
+  void the_store_of_this_run_is_summarized_and_an_older_one_never() throws Exception {
+    String copies =
+        "mkdir -p store/broadcast; cp -R '%s' store/broadcast/$$; ln -sfn broadcast/$$ store/latest; exit "
+            .formatted(MaelstromStoreTest.LOST);
+    CommandLineRun run = maelstrom(CommandLineRun.script(home.resolve("a"), copies + 1), "3c");
+    assertThat(run.out())
+        .contains("Our summary of store/latest:", "but partition 1 stopped it")
+        .containsPattern("  report +store/analyzed/\\S+/report.html\nAnalysis invalid!.*\n$");
+    assertThat(run.status()).isEqualTo(1);
+
+    CommandLineRun failed = maelstrom(fake, "3c");
+    assertThat(failed.out()).endsWith("\nverdict\n" + NO_RUN);
+    assertThat(failed.status()).isEqualTo(FAKE_STATUS);
+
+    String fromItsHome = "cd \"$(dirname \"$0\")\"; " + copies + 2;
+    CommandLineRun other = maelstrom(CommandLineRun.script(home.resolve("b/m"), fromItsHome), "3c");
+    assertThat(other.out()).contains("b/store/latest:").contains("Maelstrom's exit status is 2");
+    assertThat(other.status()).isEqualTo(2);
+  }
+
+  @Tag("slow")
+  @Test
+  void a_store_that_can_not_be_read_costs_one_line_and_not_the_status() throws Exception {
+    String text = "mkdir -p store/latest; echo '{:a' >store/latest/history.edn";
+    CommandLineRun run = maelstrom(CommandLineRun.script(home.resolve("a"), text), "3c");
+    assertThat(run.out()).containsPattern("\nNo summary: store/latest/history.edn:1: .*\n$");
+    assertThat(run.err()).isEmpty();
+    assertThat(run.status()).isZero();
+  }
+
+  @Tag("slow")
+  @Test
+  void a_program_from_its_source_starts_as_maelstrom_would_start_it() throws Exception {
+    Path source = Path.of("../docs/src/test/java/glomers/exercises/peers/PeersBroadcast.java");
+    Files.copy(source, Files.createDirectory(home.resolve("my own")).resolve(source.getFileName()));
+    String starts =
+        """
+        bin=$5; while [ "$1" != -- ]; do shift; done; shift; cd /
+        echo '{"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}' |
+          "$bin" "$@"
+        """;
+    Path script = CommandLineRun.script(home.resolve("a"), starts);
+    assertThat(maelstrom(script, "3c", "--program", "my own").out()).contains("init_ok");
   }
 
   @Tag("slow")
@@ -119,7 +167,7 @@ class MaelstromCommandTest {
     "--nemesis=one-way, 'no --nemesis but partition, or none'",
     "'--nemesis=partition,pause', 'no --nemesis but partition, or none'",
     "--nemesis=crash, 'a real Maelstrom has no --nemesis but partition, or none'",
-    "--challenge=crash, 'a real Maelstrom has no --nemesis but partition, or none'",
+    "--challenge=crash, run the challenge crash",
     "--repeat-values, no --repeat-values",
     "--strict, no --strict",
     "--latency-dist=exponential, must have a --latency of 1 or more",

@@ -19,6 +19,7 @@ import glomers.workbench.history.ReadRecorder;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.report.ComparisonTable;
+import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SampleProgram;
@@ -182,8 +183,9 @@ class NoVerdictWithoutReasonTest {
         notValid++;
         String block =
             VerdictText.block(
-                checkResult,
+                ResultRows.of(checkResult),
                 Reasons.of(history, checkResult, Failures.withoutCrashes(process -> "n" + process)),
+                checkResult.verdict(),
                 Explainer.explain(history, checkResult.workload()));
         assertThat(reasons(block)).as("seed " + seed + "\n" + block).isNotEmpty();
       }

@@ -1,0 +1,202 @@
+package glomers.workbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.text.Directories;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.fressian.FressianWriter;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code analyze} on whole stores of the real Maelstrom. Their README says where they are from. */
+class MaelstromStoreTest {
+  static final Path LOST = Path.of("../docs/stores/3b-partition").toAbsolutePath().normalize();
+  private static final Path STORES = Path.of("src/test/resources/journals");
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_loss_is_explained_with_its_nodes_its_message_and_its_partition() throws Exception {
+    copy(LOST, run());
+    CommandLineRun run = CommandLineRun.of(directory, "analyze", "run");
+    assertThat(run.out())
+        .contains("  messages      160 between nodes, 1.6 an operation; 218 with clients\n")
+        .contains("  partition     3 in total, which affected 54 messages\n")
+        .contains(
+            "n2 sent it to n1 at 0.327 s (message 26, type broadcast), but partition 1 stopped it"
+                + " (majority: n0 n2 n3 | n1 n4, from 0.272 s to 4.471 s).")
+        .doesNotContain("process", "seed");
+    assertThat(run.status()).isEqualTo(1);
+    Path page = directory.resolve(run.out().replaceFirst("(?s).*report +(\\S+).*", "$1"));
+    assertThat(page).content().contains("\"messages\":{").doesNotContain("\"seed\"");
+    assertThat(page.resolveSibling("messages.svg")).content().contains("partition 1");
+  }
+
+  @Test
+  void a_value_that_nobody_sent_to_a_node_is_not_blamed_on_the_network() throws Exception {
+    assertThat(analyze("practice").out())
+        .contains("Nobody sent it to n0: it got no further than n1, n2.")
+        .doesNotContain("partition");
+    assertThat(directory.resolve("store")).doesNotExist();
+  }
+
+  @Test
+  void the_counts_are_maelstroms_and_partitions_explain_every_missing_receipt() throws Exception {
+    JsonNode results = new JsonMapper().readTree(analyze("3c-partition", "--json").out());
+    assertThat(results.at("/net/servers/send-count").asLong()).isEqualTo(613);
+    assertThat(results.at("/net/servers/recv-count").asLong()).isEqualTo(332);
+    assertThat(results.at("/net/clients/recv-count").asLong()).isEqualTo(172);
+    assertThat(results.at("/nemesis/cut-messages").asLong()).isEqualTo(281);
+    assertThat(results.path("valid?").asBoolean()).isTrue();
+    assertThat(results.path("findings")).isEmpty();
+  }
+
+  @Tag("slow")
+  @Test
+  void a_run_of_25_nodes_is_counted() throws Exception {
+    CommandLineRun run = analyze("3d", "--strict");
+    assertThat(run.out()).contains("  messages      30166 between nodes");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  void a_run_that_is_valid_by_luck_gets_a_finding_which_counts_if_strict() throws Exception {
+    CommandLineRun run = analyze("first-peer-only");
+    assertThat(run.out())
+        .contains(
+            "not-everywhere n3 lacked values at the end that others had: [0, 1, 2, 3, 4] and 11 more")
+        .contains("With --strict, the test would be invalid.");
+    assertThat(run.status()).isZero();
+    assertThat(again("--strict").status()).isEqualTo(1);
+    Directories.delete(run().resolve("net-journal"));
+    assertThat(again().out()).contains("not-everywhere the node of process 3 lacked values");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          malformed-reply | n0 answered topology with a topology_ok that has the key "note", which Maelstrom refuses: {:type "topology_ok", :in_reply_to 1, :note "hello"}, because of {:note disallowed-key}
+          dead-node       | n1 crashed with exit status 1: cannot handle this message
+          error-text      | the error crash (once); the first text was "cannot cast Integer to Long"
+          """)
+  void a_run_that_crashed_is_invalid_and_says_why(String store, String why) throws Exception {
+    CommandLineRun run = analyze(store);
+    assertThat(run.out()).contains(why).contains("Analysis invalid!");
+    assertThat(run.status()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "missing, net-journal does not exist",
+    "empty, net-journal has no init message",
+    "cut, net-journal/12.fressian ends in the middle of an event",
+    "one file less, net-journal lacks event",
+    "another run, net-journal does not have the operations of this history",
+    "another clock, net-journal does not have the operations of this history",
+    "text, 12.fressian is not a journal",
+    "huge list, 12.fressian is not a journal",
+    "deep nesting, 12.fressian is not a journal",
+    "references to references, 12.fressian is not a journal"
+  })
+  void a_bad_journal_costs_only_the_messages(String damage, String why) throws Exception {
+    copy(LOST, run());
+    damage(damage, run().resolve("net-journal"));
+    CommandLineRun run = again();
+    assertThat(run.out().lines().filter(line -> line.contains("net-journal")))
+        .singleElement()
+        .asString()
+        .startsWith("  no-messages   the messages are left out: ")
+        .contains(why);
+    assertThat(run.out()).contains("19 lost", "The node of process 2 was asked to broadcast it");
+    assertThat(run.err()).isEmpty();
+    assertThat(run.status()).isEqualTo(1);
+  }
+
+  private void damage(String damage, Path journal) throws IOException {
+    Path file = journal.resolve("12.fressian");
+    Path history = journal.resolveSibling("history.edn");
+    switch (damage) {
+      case "missing" -> Directories.delete(journal);
+      case "empty" -> {
+        Directories.delete(journal);
+        Files.createDirectory(journal);
+      }
+      case "cut" -> Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 2540));
+      case "one file less" -> Files.delete(file);
+      case "another run" -> {
+        Directories.delete(journal);
+        copy(store("3c-partition", directory.resolve("other")).resolve("net-journal"), journal);
+      }
+      case "another clock" ->
+          Files.writeString(history, Files.readString(history).replaceAll("(:time \\d+)", "$10"));
+      case "text" -> Files.writeString(file, "hello");
+      case "huge list" -> Files.write(file, HexFormat.of().parseHex("ecf8000000007fffffff"));
+      case "deep nesting" -> Files.write(file, HexFormat.of().parseHex("e5".repeat(200_000)));
+      default -> Files.write(file, doubling());
+    }
+  }
+
+  /** An event with 2 to the power of 30 numbers: each list refers twice to the one before it. */
+  private static byte[] doubling() throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    FressianWriter out = new FressianWriter(bytes);
+    out.writeTag("ev", 4).writeInt(0).writeInt(0).writeString("send");
+    out.writeTag("msg", 4).writeInt(0).writeString("n0").writeString("n1").writeTag("map", 1);
+    StringBuilder body = new StringBuilder("e6db61" + "ed" + "cd01"); // {"a": [1, ...
+    for (int i = 0; i < 30; i++) {
+      body.append("cde6").append("%02x".formatted(0x80 + i).repeat(2));
+    }
+    bytes.write(HexFormat.of().parseHex(body + "fd"));
+    return bytes.toByteArray();
+  }
+
+  private Path run() {
+    return directory.resolve("run");
+  }
+
+  private CommandLineRun analyze(String name, String... flags) throws Exception {
+    store(name, run());
+    return again(flags);
+  }
+
+  private CommandLineRun again(String... flags) throws Exception {
+    Stream<String> words =
+        Stream.concat(Stream.of("analyze", "run", "--no-report"), Stream.of(flags));
+    return CommandLineRun.of(directory, words.toArray(String[]::new));
+  }
+
+  private static Path store(String name, Path to) throws IOException {
+    if (Files.isDirectory(STORES.resolve(name))) {
+      return copy(STORES.resolve(name), to);
+    }
+    try (FileSystem archive = FileSystems.newFileSystem(STORES.resolve(name + ".zip"))) {
+      return copy(archive.getPath("/"), to);
+    }
+  }
+
+  private static Path copy(Path from, Path to) throws IOException {
+    try (Stream<Path> walk = Files.walk(from)) {
+      List<Path> files = walk.toList();
+      for (Path file : files) {
+        Files.copy(file, to.resolve(from.relativize(file).toString()));
+      }
+    }
+    return to;
+  }
+}
