@@ -216,6 +216,20 @@ class ReportPageTest {
 
   @Tag("slow")
   @Test
+  void a_store_of_maelstrom_has_the_whole_page() throws Exception {
+    Report.run(directory, "analyze", Path.of("stores/3b-partition").toAbsolutePath().toString());
+    try (Stream<Path> files = Files.walk(directory.resolve("store"));
+        Browser page =
+            Browser.open(files.filter(file -> file.endsWith("report.html")).findFirst().get())) {
+      assertThat(page.count("#diagram .message")).isEqualTo(4);
+      assertThat(page.count("#stable-latency rect.band")).isEqualTo(3);
+      assertThat(page.count("#traffic, #knowledge, #replay")).isEqualTo(3);
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Tag("slow")
+  @Test
   void a_hundred_thousand_messages_are_drawn_in_part_and_the_page_says_so() throws Exception {
     Report report =
         Report.of("simulate", "3c", "--challenge", "3d", "--time-limit", "2", "--seed", "1");

@@ -93,9 +93,7 @@ final class AnalyzeCommand implements Callable<Integer> {
     }
     readHistory();
     try {
-      Verdict verdict = analyze(CheckResult.of(history));
-      store.open(page);
-      return VerdictText.exitStatus(verdict);
+      return VerdictText.exitStatus(analyze(CheckResult.of(history)));
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e.getMessage() + " --no-report writes nothing.");
     }
@@ -109,8 +107,8 @@ final class AnalyzeCommand implements Callable<Integer> {
     Optional<Store> directory =
         Optional.ofNullable(writes ? Store.create(store.store(), "analyzed") : null);
     if (!history.isEmpty() && Conversion.isInStore(source)) {
-      readMessages(
-          source, checked, directory.map(Store::messages).orElseGet(Comparison::temporaryFile));
+      Path messages = directory.map(Store::messages).orElseGet(Comparison::temporaryFile);
+      readMessages(source, checked, messages);
     }
     check(checked, source.endsWith("history.jsonl"));
     Verdict verdict = verdict(checked);
@@ -125,11 +123,12 @@ final class AnalyzeCommand implements Callable<Integer> {
     if (directory.isPresent()) {
       write(directory.get(), checked, results);
     }
-    List<Row> rows = run.map(it -> ResultRows.of(it.outcome())).orElse(ResultRows.of(checked));
-    show(
-        results,
-        VerdictText.block(history.isEmpty() ? List.of() : rows, findings, verdict, explanations),
-        verdict);
+    if (store.json()) {
+      System.out.println(Results.json(results));
+    } else {
+      print(checked, verdict, explanations);
+    }
+    store.open(page);
     return verdict;
   }
 
@@ -191,15 +190,14 @@ final class AnalyzeCommand implements Callable<Integer> {
     page = Optional.of(directory.report());
   }
 
-  private void show(Map<String, Object> results, String block, Verdict verdict) {
-    if (store.json()) {
-      System.out.println(Results.json(results));
-    } else {
-      Paint paint = Paint.stdout();
-      System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
-      page.ifPresent(written -> System.out.println(Row.exact("report", written)));
-      System.out.println(paint.lastLine(verdict));
-    }
+  private void print(CheckResult checked, Verdict verdict, List<Explanation> explanations) {
+    List<Row> rows = history.isEmpty() ? List.of() : ResultRows.of(checked);
+    rows = run.map(Recording::outcome).map(ResultRows::of).orElse(rows);
+    String block = VerdictText.block(rows, findings, verdict, explanations);
+    Paint paint = Paint.stdout();
+    System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
+    page.ifPresent(written -> System.out.println(Row.exact("report", written)));
+    System.out.println(paint.lastLine(verdict));
   }
 
   /** A test of the real Maelstrom that came to no operation has only a log. */

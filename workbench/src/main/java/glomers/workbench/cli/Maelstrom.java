@@ -87,11 +87,11 @@ final class Maelstrom {
   }
 
   /** What tells the run behind a link from any other run; empty if there is none. */
-  static Optional<String> identity(Path link) {
+  static String identity(Path link) {
     try {
-      return Optional.of(link.toRealPath() + " " + Files.getLastModifiedTime(link));
+      return link.toRealPath() + " " + Files.getLastModifiedTime(link);
     } catch (IOException e) {
-      return Optional.empty();
+      return "";
     }
   }
 

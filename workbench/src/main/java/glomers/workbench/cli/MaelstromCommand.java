@@ -6,6 +6,7 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,10 +95,10 @@ final class MaelstromCommand implements Callable<Integer> {
   private int runAndSummarize(List<String> words) throws UserException, InterruptedException {
     Path here = Path.of("store", "latest");
     List<Path> links = List.of(here, Path.of(words.get(0)).resolveSibling(here));
-    List<String> older = links.stream().flatMap(link -> Maelstrom.identity(link).stream()).toList();
+    List<String> older = links.stream().map(Maelstrom::identity).toList();
     int status = Maelstrom.run(words);
     links.stream()
-        .filter(link -> Maelstrom.identity(link).filter(run -> !older.contains(run)).isPresent())
+        .filter(link -> Files.exists(link) && !older.contains(Maelstrom.identity(link)))
         .findFirst()
         .ifPresentOrElse(
             link -> summarize(link, status),

@@ -20,7 +20,6 @@ import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Link;
 import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.scenario.Scenario;
-import glomers.workbench.scenario.Schedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +47,7 @@ public final class Conversion {
   private final long finalReads;
   private final long origin;
   private final Scenario scenario;
-  private final Schedule schedule;
+  private final List<Operation> early; // the invocations before the final reads
   private final List<InjectedFault> partitions;
   private long now = Long.MIN_VALUE;
 
@@ -63,16 +62,15 @@ public final class Conversion {
     directory = file.resolveSibling("net-journal");
     NetJournal.read(directory, survey::add);
     List<Operation> operations = history.stream().filter(Operation::byClient).toList();
-    origin = survey.origin(operations);
     List<Operation> invoked = operations.stream().filter(it -> it.type() == Type.INVOKE).toList();
-    List<Operation> early = invoked.stream().filter(it -> it.time() < finalReads).toList();
+    early = invoked.stream().filter(it -> it.time() < finalReads).toList();
     scenario =
         survey
-            .scenario(operations, invoked.size() - early.size())
+            .scenario(invoked.size() - early.size())
             .timeLimit(early.stream().mapToLong(Operation::time).max().orElse(0))
             .faults(history.size() > operations.size() ? List.of(FaultKind.PARTITION) : List.of())
             .build();
-    schedule = RecordedSchedule.of(early, scenario::nodeOf, List.of());
+    origin = survey.origin(operations, scenario::nodeOf);
     partitions = Partitions.of(history, scenario.nodeIds());
   }
 
@@ -109,7 +107,9 @@ public final class Conversion {
       if (!ofClient && NodeNames.isService(message.dest())) {
         net.asked(message.src(), message.dest());
       }
-      journal.sent(id, packet, now);
+      if (now >= 0) { // as in our own runs, the charts begin with the operations
+        journal.sent(id, packet, now);
+      }
       if (!survey.unreceived.containsKey(id)) {
         inFlight.put(id, new Journal.Entry(id, packet, now, now, Optional.empty()));
       } else if (!ofClient) {
@@ -165,6 +165,6 @@ public final class Conversion {
         List.of(),
         true,
         Optional.empty(),
-        schedule);
+        RecordedSchedule.of(early, scenario::nodeOf, List.of()));
   }
 }

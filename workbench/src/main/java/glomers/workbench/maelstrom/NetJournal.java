@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.fressian.FressianReader;
 import org.fressian.Reader;
@@ -27,9 +26,7 @@ import org.fressian.handlers.ReadHandler;
  * it sent and received. Not thread-safe.
  */
 final class NetJournal {
-  private static final Pattern ADDRESS = Pattern.compile("[\\w.-]+");
-
-  private final Path file;
+  private final String name;
   private final InputStream in;
   private final FressianReader reader;
   private final long bytes;
@@ -48,14 +45,13 @@ final class NetJournal {
   record Message(long id, String src, String dest, Map<?, ?> body) {}
 
   private NetJournal(Path file) throws IOException {
-    this.file = file;
+    name = "net-journal/" + file.getFileName();
     bytes = Files.size(file);
     in = new BufferedInputStream(Files.newInputStream(file));
     // The library's own maps and sets would compute hashes before we have checked any size.
     ReadHandler ours = NetJournal::tagged;
-    reader =
-        new FressianReader(
-            in, tag -> List.of("bigint", "bigdec").contains(tag) ? null : ours, false);
+    List<String> numbers = List.of("bigint", "bigdec");
+    reader = new FressianReader(in, tag -> numbers.contains(tag) ? null : ours, false);
   }
 
   /**
@@ -93,7 +89,6 @@ final class NetJournal {
       return;
     }
     in.reset();
-    String name = "net-journal/" + file.getFileName();
     try {
       event = (Event) reader.readObject();
       room = 4 * bytes;
@@ -140,7 +135,7 @@ final class NetJournal {
   }
 
   private static String address(Reader in) throws IOException {
-    return Optional.of((String) in.readObject()).filter(ADDRESS.asMatchPredicate()).orElseThrow();
+    return Optional.of((String) in.readObject()).filter(it -> it.matches("[\\w.-]+")).orElseThrow();
   }
 
   private static Map<String, Object> map(List<?> keysAndValues) {

@@ -51,13 +51,8 @@ public final class Partitions {
         nodes.stream().filter(senders::contains).forEach(from -> links.add(new Link(from, to)));
       }
     }
-    String detail = Printable.text(first.value().orElse("").toString(), 200);
-    for (PartitionShape shape : PartitionShape.values()) {
-      detail =
-          shape.toString().equals(detail) && !links.isEmpty()
-              ? shape.describe(nodes, links)
-              : detail;
-    }
+    String shape = Printable.text(first.value().orElse("").toString(), 200);
+    String detail = links.isEmpty() ? shape : PartitionShape.describe(shape, nodes, links);
     return Fault.cut(FaultKind.PARTITION, detail, links);
   }
 }

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
 
 /** What must be known of a whole journal before its first message is converted. Not thread-safe. */
 final class Survey {
@@ -50,9 +50,9 @@ final class Survey {
       topology = body.get("topology");
     } else if (Operation.BROADCAST.equals(type) || Operation.READ.equals(type)) {
       firstRequest = Math.min(firstRequest, event.time());
-      if (Operation.BROADCAST.equals(type) && body.containsKey("msg_id")) {
-        broadcasts.putIfAbsent(body.get("message"), event); // a node may forward it as it came
-      }
+    }
+    if (Operation.BROADCAST.equals(type)) {
+      broadcasts.putIfAbsent(body.get("message"), event); // a node may forward it as it came
     }
   }
 
@@ -63,8 +63,7 @@ final class Survey {
    * @param operations those of clients
    * @throws IOException if the journal is not that of these operations
    */
-  long origin(List<Operation> operations) throws IOException {
-    require(!nodes.isEmpty(), "net-journal has no init message");
+  long origin(List<Operation> operations, IntFunction<String> nodeOf) throws IOException {
     long ok = operations.stream().filter(it -> it.type() == Type.OK).count();
     require(firstRequest < Long.MAX_VALUE && !operations.isEmpty(), FOREIGN);
     require(replies.size() >= ok + 2L * nodes.size(), FOREIGN); // with init and topology
@@ -73,7 +72,8 @@ final class Survey {
     int invoked = 0;
     for (Operation operation : operations.stream().filter(Operation::isBroadcast).toList()) {
       Event request = broadcasts.get(operation.broadcastValue());
-      require(request != null, FOREIGN);
+      String node = nodeOf.apply(operation.process());
+      require(request != null && request.message().dest().equals(node), FOREIGN);
       if (operation.type() == Type.INVOKE) {
         latest = Math.min(latest, request.time() - operation.time());
         invoked++;
@@ -93,23 +93,13 @@ final class Survey {
    *
    * @param finalReads how many reads are marked as final: each client makes one
    */
-  ScenarioBuilder scenario(List<Operation> operations, int finalReads) throws IOException {
-    List<Operation> asked = operations.stream().filter(Operation::isBroadcast).toList();
-    int clients =
-        IntStream.of(finalReads, nodes.size())
-            .filter(count -> count > 0 && asked.stream().allMatch(it -> fits(it, count)))
-            .findFirst()
-            .orElseThrow(() -> new IOException(FOREIGN));
-    ScenarioBuilder scenario = ScenarioBuilder.of(Challenge.NONE).nodes(nodes).concurrency(clients);
+  ScenarioBuilder scenario(int finalReads) throws IOException {
+    require(!nodes.isEmpty(), "net-journal has no init message");
+    ScenarioBuilder scenario = ScenarioBuilder.of(Challenge.NONE).nodes(nodes);
     Arrays.stream(Topology.values())
         .filter(one -> one.neighbours(nodes).equals(topology))
         .forEach(scenario::topology);
-    return scenario;
-  }
-
-  private boolean fits(Operation broadcast, int clients) {
-    String node = broadcasts.get(broadcast.broadcastValue()).message().dest();
-    return node.equals(nodes.get(broadcast.process() % clients % nodes.size()));
+    return scenario.concurrency(finalReads > 0 ? finalReads : nodes.size());
   }
 
   private static void require(boolean holds, String otherwise) throws IOException {

@@ -91,7 +91,7 @@ public enum FaultKind implements Fault.Kind {
       shape = PartitionShape.values()[random.nextInt(PartitionShape.values().length)];
       cuts = shape.cuts(nodes, random);
     } while (cuts.isEmpty() && nodes.size() > 1);
-    return Fault.cut(kind, shape.describe(nodes, cuts), cuts);
+    return Fault.cut(kind, PartitionShape.describe(shape.toString(), nodes, cuts), cuts);
   }
 
   private static Fault oneWay(FaultKind kind, List<String> nodes, RandomGenerator random) {

@@ -31,11 +31,8 @@ public enum PartitionShape {
     };
   }
 
-  /** Its name, and the two sides of the partition if there are two. */
-  public String describe(List<String> nodes, List<Link> cuts) {
-    if (this == MAJORITIES_RING) {
-      return toString();
-    }
+  /** A shape's name, and the two sides of the partition if there are two. */
+  public static String describe(String name, List<String> nodes, List<Link> cuts) {
     List<String> otherSide =
         cuts.stream()
             .filter(cut -> cut.to().equals(nodes.get(0)))
@@ -43,7 +40,11 @@ public enum PartitionShape {
             .sorted()
             .toList();
     List<String> side = nodes.stream().filter(node -> !otherSide.contains(node)).sorted().toList();
-    return this + ": " + String.join(" ", side) + " | " + String.join(" ", otherSide);
+    if (name.equals(MAJORITIES_RING.toString())
+        || cuts.size() != 2 * side.size() * otherSide.size()) {
+      return name;
+    }
+    return name + ": " + String.join(" ", side) + " | " + String.join(" ", otherSide);
   }
 
   @Override
