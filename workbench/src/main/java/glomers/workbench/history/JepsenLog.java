@@ -51,11 +51,9 @@ public final class JepsenLog {
       return Optional.empty(); // the history can be judged without it
     }
     if (!hasOperations) {
-      String stopped =
-          "There is no history, and jepsen.log tells of no crash: the test was stopped";
-      String text =
-          crash.map(it -> "There is no history. jepsen.log says: " + it.text).orElse(stopped);
-      return Optional.of(new Failure(crash.isPresent(), text));
+      String stopped = ", and jepsen.log tells of no crash: the test was stopped";
+      String why = crash.map(it -> ". jepsen.log says: " + it.text).orElse(stopped);
+      return Optional.of(new Failure(crash.isPresent(), "There is no history" + why));
     }
     boolean hasResults = Files.exists(log.resolveSibling("results.edn"));
     String missing = "there is no results.edn: the test ended before its verdict";

@@ -99,12 +99,11 @@ public final class Conversion {
     }
     Message message = event.message();
     long id = message.id();
-    boolean ofClient = NodeNames.isClient(message.src()) || NodeNames.isClient(message.dest());
-    Traffic traffic = ofClient ? Traffic.CLIENTS : Traffic.SERVERS;
     if (event.isSend()) {
       Packet packet = Packet.of(message.src(), message.dest(), message.body());
+      Traffic traffic = Traffic.of(packet, Traffic.SERVERS);
       net.sent(traffic, packet.isReply());
-      if (!ofClient && NodeNames.isService(message.dest())) {
+      if (NodeNames.isService(message.dest())) {
         net.asked(message.src(), message.dest());
       }
       if (now >= 0) { // as in our own runs, the charts begin with the operations
@@ -112,12 +111,12 @@ public final class Conversion {
       }
       if (!survey.unreceived.containsKey(id)) {
         inFlight.put(id, new Journal.Entry(id, packet, now, now, Optional.empty()));
-      } else if (!ofClient) {
+      } else if (traffic == Traffic.SERVERS) {
         lose(id, packet, journal);
       }
     } else if (inFlight.containsKey(id)) {
       Journal.Entry sent = inFlight.remove(id);
-      net.received(traffic);
+      net.received(Traffic.of(sent.packet(), Traffic.SERVERS));
       journal.add(new Journal.Entry(id, sent.packet(), sent.sent(), now, Optional.empty()));
     }
   }

@@ -43,11 +43,10 @@ public final class Partitions {
   /** The first line has the shape. In the second, each node has the senders that it drops. */
   private static Fault cut(Operation first, Operation second, List<String> nodes) {
     List<Link> links = new ArrayList<>();
-    List<?> pair = second.value().orElse("") instanceof List<?> list ? list : List.of();
+    Object last =
+        second.value().orElse("") instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : "";
     for (String to : nodes) {
-      if (pair.size() == 2
-          && pair.get(1) instanceof Map<?, ?> drops
-          && drops.get(to) instanceof List<?> senders) {
+      if (last instanceof Map<?, ?> drops && drops.get(to) instanceof List<?> senders) {
         nodes.stream().filter(senders::contains).forEach(from -> links.add(new Link(from, to)));
       }
     }

@@ -29,7 +29,6 @@ final class Survey {
   private final Map<List<?>, Long> replies = new HashMap<>(); // times, by client and msg_id
   private List<String> nodes = List.of();
   private Object topology;
-  private long firstRequest = Long.MAX_VALUE;
 
   void add(Event event) {
     Message message = event.message();
@@ -48,10 +47,7 @@ final class Survey {
       nodes = names.stream().map(String::valueOf).toList();
     } else if ("topology".equals(type)) {
       topology = body.get("topology");
-    } else if (Operation.BROADCAST.equals(type) || Operation.READ.equals(type)) {
-      firstRequest = Math.min(firstRequest, event.time());
-    }
-    if (Operation.BROADCAST.equals(type)) {
+    } else if (Operation.BROADCAST.equals(type)) {
       broadcasts.putIfAbsent(body.get("message"), event); // a node may forward it as it came
     }
   }
@@ -65,9 +61,9 @@ final class Survey {
    */
   long origin(List<Operation> operations, IntFunction<String> nodeOf) throws IOException {
     long ok = operations.stream().filter(it -> it.type() == Type.OK).count();
-    require(firstRequest < Long.MAX_VALUE && !operations.isEmpty(), FOREIGN);
+    require(!broadcasts.isEmpty(), "net-journal has no broadcast, which would set its clock");
     require(replies.size() >= ok + 2L * nodes.size(), FOREIGN); // with init and topology
-    long latest = firstRequest - operations.get(0).time();
+    long latest = Long.MAX_VALUE;
     long earliest = Long.MIN_VALUE;
     int invoked = 0;
     for (Operation operation : operations.stream().filter(Operation::isBroadcast).toList()) {

@@ -18,7 +18,7 @@ public enum Traffic {
    *
    * @param betweenNodes that of messages between nodes now
    */
-  static Traffic of(Packet packet, Traffic betweenNodes) {
+  public static Traffic of(Packet packet, Traffic betweenNodes) {
     if (packet.src().equals(Network.OBSERVER) || packet.dest().equals(Network.OBSERVER)) {
       return OBSERVER;
     }

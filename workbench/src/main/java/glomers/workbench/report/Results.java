@@ -108,9 +108,8 @@ public final class Results {
       for (JsonNode one : results.path("explanations")) {
         List<String> text = new ArrayList<>();
         one.path("text").forEach(it -> text.add(Printable.text(it.asString(), Integer.MAX_VALUE)));
-        stored.add(
-            new Explanation(
-                one.path("value").asLong(), one.path("outcome").asString(), text, List.of()));
+        long value = one.path("value").asLong();
+        stored.add(new Explanation(value, one.path("outcome").asString(), text, List.of()));
       }
       boolean same = json(results.at("/workload/lost")).equals(json(checked.workload().lost()));
       return same && history.endsWith("history.jsonl") ? Optional.of(stored) : Optional.empty();

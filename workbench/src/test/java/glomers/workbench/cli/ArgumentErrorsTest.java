@@ -131,7 +131,7 @@ class ArgumentErrorsTest {
           learn mine --once --repeat 0 | --repeat must be 1 or more, but is 0
           learn mine --challenge 3f | there is no challenge '3f': choose one of 3a, 3b, 3c, 3d, 3e, crash
           test --program mine --bin mine | --bin and --program don't go together: each names the program to test
-          maelstrom 3a --program mine | --program is the workbench's: a real Maelstrom has no such flag. It runs executables, such as --bin DIR/node
+          maelstrom --program mine --bin mine | --bin and --program don't go together: each names the program to test
           new 3d x                  | there is no '3d': choose one of 3a, 3b, 3c, crash. To run 3c in challenge 3d: 3c --challenge 3d
           bench 3x --quick          | there is no '3x': choose one of 3a, 3b, 3c
           bench --growth 3b         | --growth measures our own solutions, and takes no programs
