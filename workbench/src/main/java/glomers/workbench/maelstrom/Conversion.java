@@ -5,7 +5,6 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
-import glomers.workbench.history.Operation.Type;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.maelstrom.NetJournal.Event;
 import glomers.workbench.maelstrom.NetJournal.Message;
@@ -62,7 +61,8 @@ public final class Conversion {
     directory = file.resolveSibling("net-journal");
     NetJournal.read(directory, survey::add);
     List<Operation> operations = history.stream().filter(Operation::byClient).toList();
-    List<Operation> invoked = operations.stream().filter(it -> it.type() == Type.INVOKE).toList();
+    List<Operation> invoked =
+        operations.stream().filter(it -> it.type() == Operation.Type.INVOKE).toList();
     early = invoked.stream().filter(it -> it.time() < finalReads).toList();
     scenario =
         survey

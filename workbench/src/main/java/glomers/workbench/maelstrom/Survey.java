@@ -1,7 +1,6 @@
 package glomers.workbench.maelstrom;
 
 import glomers.workbench.history.Operation;
-import glomers.workbench.history.Operation.Type;
 import glomers.workbench.maelstrom.NetJournal.Event;
 import glomers.workbench.maelstrom.NetJournal.Message;
 import glomers.workbench.scenario.Challenge;
@@ -60,7 +59,7 @@ final class Survey {
    * @throws IOException if the journal is not that of these operations
    */
   long origin(List<Operation> operations, IntFunction<String> nodeOf) throws IOException {
-    long ok = operations.stream().filter(it -> it.type() == Type.OK).count();
+    long ok = operations.stream().filter(it -> it.type() == Operation.Type.OK).count();
     require(!broadcasts.isEmpty(), "net-journal has no broadcast, which would set its clock");
     require(replies.size() >= ok + 2L * nodes.size(), FOREIGN); // with init and topology
     long latest = Long.MAX_VALUE;
@@ -70,10 +69,10 @@ final class Survey {
       Event request = broadcasts.get(operation.broadcastValue());
       String node = nodeOf.apply(operation.process());
       require(request != null && request.message().dest().equals(node), FOREIGN);
-      if (operation.type() == Type.INVOKE) {
+      if (operation.type() == Operation.Type.INVOKE) {
         latest = Math.min(latest, request.time() - operation.time());
         invoked++;
-      } else if (operation.type() == Type.OK) {
+      } else if (operation.type() == Operation.Type.OK) {
         Message asked = request.message();
         Long replied = replies.get(Arrays.asList(asked.src(), asked.body().get("msg_id")));
         require(replied != null, FOREIGN);
