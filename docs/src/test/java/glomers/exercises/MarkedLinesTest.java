@@ -6,6 +6,7 @@ import glomers.docs.CommandRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,15 +32,22 @@ class MarkedLinesTest {
     "short-circuit-merge, 3c, faulty",
     "suspects-for-ever, 3c, another",
   })
-  void the_trace_marks_the_faulty_line_or_another_or_none(
+  void the_trace_shows_the_faulty_line_and_marks_it_or_another_or_none(
       String name, String challenge, String marked, @TempDir Path directory) throws Exception {
     Path source =
         Files.copy(Path.of("src/test/resources/wrong", name, FILE), directory.resolve(FILE));
     CommandRun run =
         CommandRun.of(directory, "learn", ".", "--challenge", challenge, "--once", "--json");
-    JsonNode mark = JsonMapper.shared().readTree(run.output()).findPath("marked");
+    JsonNode result = JsonMapper.shared().readTree(run.output());
+    JsonNode mark = result.findPath("marked");
     List<String> lines = Files.readAllLines(source);
     assertThat(run.status()).isEqualTo(1);
+    int faulty =
+        IntStream.range(0, lines.size()).filter(i -> lines.get(i).endsWith("// the mistake")).sum()
+            + 1;
+    assertThat(result.findPath("trace"))
+        .hasSizeLessThanOrEqualTo(20)
+        .anyMatch(row -> row.asString().matches("[ >]+" + faulty + "  .*"));
     assertThat(
             mark.isMissingNode()
                 ? "none"

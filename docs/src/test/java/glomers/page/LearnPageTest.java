@@ -149,7 +149,15 @@ class LearnPageTest {
       assertThat(page.count("#inside .events mark")).isEqualTo(1);
       page.one("#inside .effect button").click();
       assertThat(page.texts("#inside .chosen .text").get(0)).contains("values.add(value)");
+      assertThat(page.texts("#inside .ran .text"))
+          .anyMatch(line -> line.contains("node.reply(request, new BroadcastOk())"))
+          .noneMatch(line -> line.contains("node.send("));
+      assertThat(page.texts("#inside .event strong")).noneMatch(title -> title.contains("init"));
       page.one("#inside .choice button:last-child").click();
+      page.one("#inside .event").click();
+      assertThat(page.texts("#inside .ran .text"))
+          .anyMatch(line -> line.contains("node.on("))
+          .noneMatch(line -> line.contains("values.add(value)"));
       assertThat(page.texts("#inside .event strong"))
           .anyMatch(title -> title.startsWith("n0: "))
           .anyMatch(title -> title.startsWith("n1: "));

@@ -20,6 +20,7 @@ public final class ProgramFrames {
           "glomers.workbench.journal.",
           "glomers.workbench.loop.",
           "glomers.workbench.message.",
+          "glomers.workbench.nemesis.",
           "glomers.workbench.network.",
           "glomers.workbench.program.",
           "glomers.workbench.races.",

@@ -89,13 +89,14 @@ public final class LadderText {
   /**
    * What a step asks for.
    *
-   * @param file the file to edit, if it is known
+   * @param file the program's main file, if it is known
+   * @param edit the file or directory to edit, if it is known
    */
-  public List<String> task(StepReport report, Optional<Path> file) {
+  public List<String> task(StepReport report, Optional<Path> file, Optional<Path> edit) {
     List<String> lines = new ArrayList<>(List.of(""));
     add(lines, Line.of(report.guide().taskFor(file)));
     lines.add("");
-    file.ifPresent(path -> lines.add(indent + LABEL.formatted("edit") + path));
+    edit.ifPresent(path -> lines.add(indent + LABEL.formatted("edit") + path));
     return lines;
   }
 
@@ -150,8 +151,10 @@ public final class LadderText {
         .trace()
         .ifPresent(
             trace -> {
-              lines.add(""); // a table needs more room than the indentation leaves
-              trace.lines(Lines.width() - 2).forEach(line -> lines.add("  " + line));
+              lines.add("");
+              trace
+                  .lines(Lines.width() - indent.length())
+                  .forEach(line -> lines.add(indent + line));
             });
     lines.addAll(List.of("", indent + "to repeat it:", indent + failure.command()));
     failure.page().ifPresent(page -> lines.add(indent + LABEL.formatted("page") + page));

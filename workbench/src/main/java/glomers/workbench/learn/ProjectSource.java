@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.Compilation.Compiled;
@@ -119,6 +120,12 @@ public final class ProjectSource implements Source {
     } catch (ProgramException e) {
       return Optional.empty();
     }
+  }
+
+  /** A failure names lines that show a mistake, but that does not tell which file has it. */
+  @Override
+  public Optional<Path> fileToEdit(StepReport report) {
+    return part.isEmpty() && watched().size() > 1 ? Optional.of(project.directory()) : file();
   }
 
   @Override

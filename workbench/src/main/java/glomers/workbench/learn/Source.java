@@ -31,15 +31,10 @@ public interface Source {
     return Optional.empty();
   }
 
-  /**
-   * The file with the marked line, or the first one whose lines a failure names, or {@link #file}.
-   */
+  /** The first file whose lines a failure names, or {@link #file}. */
   default Optional<Path> fileToEdit(StepReport report) throws IOException {
     if (!(report.result() instanceof StepResult.Failed failed)) {
       return file();
-    }
-    if (failed.failure().mark().isPresent()) {
-      return Optional.of(failed.failure().mark().get().file());
     }
     List<Path> files = Stream.concat(file().stream(), sources().stream()).toList();
     return SourceExcerpt.fileNames(failed.failure()).stream()

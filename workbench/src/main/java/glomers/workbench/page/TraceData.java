@@ -1,8 +1,10 @@
 package glomers.workbench.page;
 
 import glomers.workbench.program.SourceFile;
+import glomers.workbench.text.Lines;
 import glomers.workbench.trace.Trace;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +15,9 @@ public final class TraceData {
 
   public static Map<String, Object> of(Trace trace) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("node", trace.node());
-    data.put("rows", trace.rows().stream().map(TraceData::row).toList());
+    List<Trace.Passage> told = trace.told(Lines.TABLE_WIDTH);
+    data.put(
+        "events", trace.passages().stream().map(one -> event(one, told.contains(one))).toList());
     trace.mark().ifPresent(mark -> data.put("sentence", mark.sentence()));
     Map<String, String> sources = new LinkedHashMap<>();
     for (SourceFile source : trace.sources()) {
@@ -27,15 +30,18 @@ public final class TraceData {
     return data;
   }
 
+  private static List<Object> event(Trace.Passage event, boolean isTold) {
+    Map<String, List<Integer>> ran = new LinkedHashMap<>();
+    event
+        .lines()
+        .forEach(
+            line -> ran.computeIfAbsent(line.file(), any -> new ArrayList<>()).add(line.line()));
+    List<List<Object>> rows = event.rows().stream().map(TraceData::row).toList();
+    return List.of(event.node(), event.seconds(), event.title(), isTold, rows, ran);
+  }
+
   private static List<Object> row(Trace.Row row) {
-    return List.of(
-        row.node(),
-        row.event(),
-        row.seconds(),
-        row.title(),
-        row.place().file(),
-        row.place().line(),
-        row.text(),
-        row.weight() == Trace.Weight.MARKED);
+    String text = row.text() + row.called("");
+    return List.of(row.place().file(), row.place().line(), text, row.rank() == Trace.Rank.MARKED);
   }
 }

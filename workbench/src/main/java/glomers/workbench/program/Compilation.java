@@ -32,13 +32,15 @@ public sealed interface Compilation {
    *     empty if it can be simulated
    * @param sources the files, as they were compiled
    * @param warnings a few sentences for each line that may keep a seed from repeating a run
+   * @param words the tests and timers of each file
    */
   record Compiled(
       JavaProject project,
       SortedMap<String, byte[]> classes,
       List<SourceProblem> notSimulated,
       List<SourceFile> sources,
-      List<String> warnings)
+      List<String> warnings,
+      Map<Path, SourceWords> words)
       implements Compilation {
     public Compiled {
       classes = new TreeMap<>(classes);
@@ -49,7 +51,7 @@ public sealed interface Compilation {
 
     /** The same program with rewritten classes. */
     public Compiled with(SortedMap<String, byte[]> rewritten) {
-      return new Compiled(project, rewritten, notSimulated, sources, warnings);
+      return new Compiled(project, rewritten, notSimulated, sources, warnings, words);
     }
 
     /**

@@ -143,10 +143,17 @@ public final class ProgramCompiler {
         (JavacTask) javac.getTask(new StringWriter(), outputs, diagnostics, options, null, inputs);
     List<SourceProblem> notSimulated = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
+    Map<Path, SourceWords> words = new LinkedHashMap<>();
     try {
       List<CompilationUnitTree> units = new ArrayList<>();
       task.parse().forEach(units::add);
       if (errors(diagnostics, bySource).isEmpty()) { // otherwise more errors would only follow
+        for (CompilationUnitTree unit : units) { // before the analysis adds to the trees
+          SourceFile source = bySource.get(unit.getSourceFile().toUri());
+          words.put(
+              source.path(),
+              SourceWords.of(unit, source, Trees.instance(task).getSourcePositions()));
+        }
         task.analyze();
       }
       if (errors(diagnostics, bySource).isEmpty()) {
@@ -162,7 +169,8 @@ public final class ProgramCompiler {
     }
     List<SourceProblem> errors = errors(diagnostics, bySource);
     return errors.isEmpty()
-        ? new Compilation.Compiled(project, outputs.classes(), notSimulated, sources, warnings)
+        ? new Compilation.Compiled(
+            project, outputs.classes(), notSimulated, sources, warnings, words)
         : new Compilation.Failed(errors);
   }
 

@@ -43,7 +43,8 @@ public final class Lines {
     return wrapped(text, indent, WIDTH);
   }
 
-  static String wrapped(String text, int indent, int width) {
+  /** The same for a given width; 0 for none. */
+  public static String wrapped(String text, int indent, int width) {
     if (width == 0) {
       return text;
     }

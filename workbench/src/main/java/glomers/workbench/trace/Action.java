@@ -1,6 +1,7 @@
 package glomers.workbench.trace;
 
 import glomers.workbench.message.Packet;
+import glomers.workbench.trace.FlowProbes.Point;
 import java.util.List;
 
 /** Something that the program's code did. Immutable. */
@@ -18,18 +19,33 @@ sealed interface Action {
       return event.kind() == Event.Kind.TIMER
           && before.withoutCounts().equals(after.withoutCounts());
     }
+
+    /** Whether a field keeps a timer, such as the next tick. */
+    boolean onlyTimers() {
+      return after.name().startsWith("timer#");
+    }
   }
 
   /** Two paths begin to lead to the same collection. */
   record Share(String first, String second) implements Action {}
 
   /**
-   * A condition was evaluated.
+   * A condition, or an operand of its {@code &&} or {@code ||}, was evaluated.
    *
-   * @param words what it looked at
-   * @param isOfLoop whether it asked an iterator for more
+   * @param order how its left side compared with its right side, or its value with false
+   * @param sides both sides, if they are plain values; otherwise empty
    */
-  record Test(boolean jumps, String words, boolean isOfLoop) implements Action {}
+  record Test(Point point, int order, String sides) implements Action {}
+
+  /**
+   * A call changed nothing, but may say why something happened, or did not.
+   *
+   * @param isInVain whether it found nothing to do; otherwise it looked something up
+   */
+  record Look(String words, boolean isInVain) implements Action {
+    static final Look NO_PEERS = new Look("node.peers() is still empty", true);
+    static final Look ON_REPLY = new Look("waits for the reply", false);
+  }
 
   /**
    * A message was sent.
@@ -38,18 +54,19 @@ sealed interface Action {
    */
   record Send(long id, Packet packet) implements Action {}
 
-  record SetTimer(int timer, long delayMillis) implements Action {}
+  record SetTimer(int timer, long delayNanos) implements Action {}
 
   record Cancel(int timer) implements Action {}
 
   record Log(String line) implements Action {}
 
   /**
-   * An exception left the program's code.
+   * The program's code threw an exception.
    *
    * @param exception the simple name of its class
+   * @param isCaught whether the program or a stage kept it from the node's runtime
    */
-  record Throw(String exception, Place place) implements Action {}
+  record Throw(String exception, Place place, boolean isCaught) implements Action {}
 
   record Append(String record) implements Action {}
 

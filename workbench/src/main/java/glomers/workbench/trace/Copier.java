@@ -106,8 +106,8 @@ final class Copier {
     return of(root, name);
   }
 
-  boolean hasSeen(Object object) {
-    return paths.containsKey(object);
+  Optional<String> pathOf(Object object) {
+    return Optional.ofNullable(paths.get(object));
   }
 
   /** The collections to which more than one path leads. */
@@ -160,6 +160,9 @@ final class Copier {
       return of(reference.get(), path);
     } else if (object instanceof Optional<?> optional) {
       return optional.isEmpty() ? Snapshot.leaf("empty") : of(optional.get(), path);
+    } else if (object instanceof Map.Entry<?, ?> entry) {
+      return Snapshot.leaf(
+          of(entry.getKey(), path).text() + "=" + of(entry.getValue(), path).text());
     } else if (object instanceof Map<?, ?> map) {
       return ofMap(map, path);
     } else if (object instanceof Collection<?> elements) {

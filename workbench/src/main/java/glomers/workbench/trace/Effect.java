@@ -1,5 +1,7 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.guard.ProgramFrames;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -9,6 +11,9 @@ import java.util.Optional;
  * @param id its number in the run
  * @param moment where a replay can skip or reverse it; empty if it can't
  * @param state the node's fields afterwards
+ * @param peer the node whose name the code had used last, as in a round of a loop; or else empty
+ * @param writers the ids of the changes that last wrote what the code has read since its last test
+ * @param stack made where it happened; null in a very long run
  */
 record Effect(
     int id,
@@ -16,7 +21,10 @@ record Effect(
     Place place,
     Action action,
     Optional<Moment> moment,
-    Map<String, Snapshot> state) {
+    Map<String, Snapshot> state,
+    String peer,
+    List<Integer> writers,
+    Throwable stack) {
   /**
    * A node reaches a site of its code.
    *
@@ -28,6 +36,24 @@ record Effect(
 
   String node() {
     return event.node();
+  }
+
+  Effect with(Action other) {
+    return new Effect(id, event, place, other, moment, state, peer, writers, stack);
+  }
+
+  boolean is(Class<? extends Action> kind) {
+    return kind.isInstance(action);
+  }
+
+  /** The lines that called its line, from the innermost. */
+  List<Place> callers() {
+    List<String> lines = stack == null ? List.of() : ProgramFrames.lines(stack.getStackTrace());
+    List<Place> places =
+        lines.stream().map(Place::parse).filter(Place::isKnown).distinct().toList();
+    return places.contains(place)
+        ? places.subList(places.indexOf(place) + 1, places.size())
+        : List.of();
   }
 
   /** Whether it happened on the same node as another, and later. */

@@ -10,16 +10,11 @@ import java.util.Optional;
  * @param time when, on the loop's clock, in nanoseconds
  * @param packet the message that arrived
  * @param peer the node that sent it, or that did not reply in time; otherwise empty
- * @param delayMillis the delay of the timer that fired; otherwise 0
+ * @param cause the number of the timer that fired, or the id of the request that got no reply;
+ *     otherwise 0
  */
 record Event(
-    int id,
-    String node,
-    long time,
-    Kind kind,
-    Optional<Packet> packet,
-    String peer,
-    long delayMillis) {
+    int id, String node, long time, Kind kind, Optional<Packet> packet, String peer, long cause) {
   enum Kind {
     START,
     RESTART,

@@ -49,7 +49,7 @@ final class Experiment implements Follower {
   }
 
   @Override
-  public boolean jumps(Point point, boolean wouldJump, int[] compared) {
+  public boolean jumps(Point point, boolean wouldJump, int order, Object left, Object right) {
     return wouldJump != changes(point);
   }
 

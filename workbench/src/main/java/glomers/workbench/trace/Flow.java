@@ -22,6 +22,19 @@ public final class Flow {
     Replay.current().ifPresent(run -> run.follower().returns(run.reaches(point)));
   }
 
+  public static void runs(int point) {
+    Replay.current().ifPresent(run -> run.follower().runs(run.point(point)));
+  }
+
+  public static void meets(Throwable thrown) {
+    Replay.current().ifPresent(run -> run.follower().meets(thrown));
+  }
+
+  public static int compare(long left, long right) {
+    Replay.current().ifPresent(run -> run.follower().compares(left, right));
+    return Long.compare(left, right);
+  }
+
   public static boolean jumps(int left, int right, int opcode, int point) {
     boolean hasTwo = opcode >= Opcodes.IF_ICMPEQ;
     boolean wouldJump =
@@ -33,17 +46,18 @@ public final class Flow {
           case Opcodes.IFGT -> left > right;
           default -> left <= right;
         };
-    return follow(point, wouldJump, hasTwo ? new int[] {left, right} : new int[0]);
+    return follow(point, wouldJump, Integer.compare(left, right), left, right);
   }
 
   public static boolean jumps(Object left, Object right, int opcode, int point) {
     boolean ifSame = opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IFNULL;
-    return follow(point, (left == right) == ifSame, new int[0]);
+    return follow(point, (left == right) == ifSame, left == right ? 0 : 1, left, right);
   }
 
-  private static boolean follow(int point, boolean wouldJump, int[] compared) {
+  private static boolean follow(
+      int point, boolean wouldJump, int order, Object left, Object right) {
     return Replay.current()
-        .map(run -> run.follower().jumps(run.reaches(point), wouldJump, compared))
+        .map(run -> run.follower().jumps(run.reaches(point), wouldJump, order, left, right))
         .orElse(wouldJump);
   }
 }

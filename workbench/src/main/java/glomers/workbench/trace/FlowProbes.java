@@ -14,8 +14,8 @@ import org.objectweb.asm.Type;
 
 /**
  * Rewrites a program so that it reports to {@link Flow} what the race check has no use for: its
- * methods, their parameters, and its conditions. It adds no jumps, so stack frames stay as they
- * are.
+ * methods, their parameters, its lines, its conditions, and its exceptions. It adds no jumps, so
+ * stack frames stay as they are.
  */
 final class FlowProbes {
   private static final String FLOW = Type.getInternalName(Flow.class);
@@ -27,19 +27,30 @@ final class FlowProbes {
    *
    * @param name for the method of a {@code Runnable}, that of its class
    * @param variables the first name of each slot
+   * @param jumps the ids of its conditional jumps, without those that ask an iterator for more
    */
-  record Method(String name, boolean isVoid, Map<Integer, String> variables) {
+  record Method(String name, boolean isVoid, Map<Integer, String> variables, List<Integer> jumps) {
     boolean isLambda() {
       return name.startsWith("lambda$");
     }
   }
 
   /**
-   * A method's start, a return, or a conditional jump.
+   * A method's start, a line, a return, or a conditional jump.
    *
    * @param isOfLoop whether it asks an iterator for more
    */
-  record Point(int id, Method method, Place place, boolean isOfLoop) {}
+  record Point(int id, Method method, Place place, boolean isOfLoop) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Point point && point.id == id;
+    }
+
+    @Override
+    public int hashCode() {
+      return id;
+    }
+  }
 
   /** The points of all classes so far, in the order of their ids. */
   List<Point> points() {
@@ -68,10 +79,12 @@ final class FlowProbes {
                 new Method(
                     name.equals("run") && type.matches("\\D.*") ? type : name,
                     descriptor.endsWith(")V"),
-                    new LinkedHashMap<>());
+                    new LinkedHashMap<>(),
+                    new ArrayList<>());
             Probed probed = new Probed(code, method, file);
             probed.owner = Type.getObjectType(reader.getClassName());
-            if ((access & Opcodes.ACC_STATIC) == 0) {
+            probed.isStatic = (access & Opcodes.ACC_STATIC) != 0;
+            if (!probed.isStatic) {
               probed.parameters.add(probed.owner);
             }
             probed.parameters.addAll(List.of(Type.getArgumentTypes(descriptor)));
@@ -86,7 +99,12 @@ final class FlowProbes {
     private final Method method;
     private final String file;
     private final List<Type> parameters = new ArrayList<>();
+    private final List<Label> handlers = new ArrayList<>();
+    private final Label body = new Label();
     private Type owner;
+    private boolean isStatic;
+    private Label last;
+    private boolean isLineNew; // its probe must wait for the stack frame, if one follows
     private int line;
     private boolean askedIterator;
 
@@ -110,11 +128,81 @@ final class FlowProbes {
         }
         slot += type.getSize();
       }
+      super.visitLabel(body);
+    }
+
+    @Override
+    public void visitTryCatchBlock(Label start, Label end, Label handler, String type) {
+      handlers.add(handler);
+      super.visitTryCatchBlock(start, end, handler, type);
+    }
+
+    @Override
+    public void visitLabel(Label next) {
+      last = next;
+      isLineNew = false;
+      super.visitLabel(next);
+    }
+
+    @Override
+    public void visitFrame(int type, int locals, Object[] local, int stacks, Object[] stack) {
+      super.visitFrame(type, locals, local, stacks, stack);
+      if (handlers.contains(last)) {
+        reportException();
+      }
+    }
+
+    /** Adds a last handler, which sees what a stage will swallow, and throws it on. */
+    @Override
+    public void visitMaxs(int maxStack, int maxLocals) {
+      if (!method.name().startsWith("<")) {
+        Label end = new Label();
+        super.visitLabel(end);
+        super.visitTryCatchBlock(body, end, end, null);
+        // A synchronized method gets one more handler, which needs its object.
+        Object[] own = isStatic ? new Object[0] : new Object[] {owner.getInternalName()};
+        super.visitFrame(Opcodes.F_FULL, own.length, own, 1, new Object[] {"java/lang/Throwable"});
+        reportException();
+        super.visitInsn(Opcodes.ATHROW);
+      }
+      super.visitMaxs(maxStack, maxLocals);
+    }
+
+    private void reportException() {
+      super.visitInsn(Opcodes.DUP);
+      super.visitMethodInsn(Opcodes.INVOKESTATIC, FLOW, "meets", "(Ljava/lang/Throwable;)V", false);
+    }
+
+    /** Each line that does something has one of the instructions that call this. */
+    private void reportLine() {
+      if (isLineNew) {
+        isLineNew = false;
+        report("runs", "(I)V");
+      }
+    }
+
+    @Override
+    public void visitVarInsn(int opcode, int variable) {
+      reportLine();
+      super.visitVarInsn(opcode, variable);
+    }
+
+    @Override
+    public void visitIincInsn(int variable, int increment) {
+      reportLine();
+      super.visitIincInsn(variable, increment);
+    }
+
+    @Override
+    public void visitFieldInsn(int opcode, String of, String name, String descriptor) {
+      reportLine();
+      super.visitFieldInsn(opcode, of, name, descriptor);
     }
 
     @Override
     public void visitLineNumber(int number, Label start) {
       line = number;
+      isLineNew = true;
       super.visitLineNumber(number, start);
     }
 
@@ -127,8 +215,12 @@ final class FlowProbes {
 
     @Override
     public void visitInsn(int opcode) {
+      reportLine();
       if (opcode == Opcodes.RETURN) {
         report("returns", "(I)V");
+      } else if (opcode == Opcodes.LCMP) {
+        super.visitMethodInsn(Opcodes.INVOKESTATIC, FLOW, "compare", "(JJ)I", false);
+        return;
       }
       super.visitInsn(opcode);
     }
@@ -136,12 +228,14 @@ final class FlowProbes {
     @Override
     public void visitMethodInsn(
         int opcode, String of, String name, String descriptor, boolean isInterface) {
+      reportLine();
       askedIterator = name.equals("hasNext");
       super.visitMethodInsn(opcode, of, name, descriptor, isInterface);
     }
 
     @Override
     public void visitJumpInsn(int opcode, Label label) {
+      reportLine();
       if (opcode == Opcodes.GOTO) {
         super.visitJumpInsn(opcode, label);
         return;
@@ -151,6 +245,9 @@ final class FlowProbes {
       }
       String operands = opcode <= Opcodes.IF_ICMPLE ? "II" : "Ljava/lang/Object;".repeat(2);
       super.visitLdcInsn(opcode);
+      if (!askedIterator) {
+        method.jumps().add(points.size());
+      }
       report("jumps", "(" + operands + "II)Z");
       super.visitJumpInsn(Opcodes.IFNE, label);
       askedIterator = false;

@@ -17,7 +17,7 @@ interface Follower extends Observer {
   void settle();
 
   /** Returns whether a conditional jump is taken. */
-  boolean jumps(Point point, boolean wouldJump, int[] compared);
+  boolean jumps(Point point, boolean wouldJump, int order, Object left, Object right);
 
   /** Returns whether the timer is really cancelled. */
   boolean cancels(int timer);
@@ -39,6 +39,14 @@ interface Follower extends Observer {
   default void parameter(Object value, int slot, Method method) {}
 
   default void returns(Point point) {}
+
+  default void runs(Point line) {}
+
+  /** An exception leaves a method of the program, or one catches it. */
+  default void meets(Throwable thrown) {}
+
+  /** The next jump is about these numbers. */
+  default void compares(long left, long right) {}
 
   @Override
   default Object ofNode(Object object) {

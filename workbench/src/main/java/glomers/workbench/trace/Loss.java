@@ -56,6 +56,25 @@ record Loss(long value, List<String> nodes, SortedSet<Long> expected) {
     return Snapshot.mentions(Words.fields(packet), value);
   }
 
+  /** Whether an effect sends the value to a node that lacks it at the end. */
+  boolean isAttempt(Effect effect) {
+    return effect.action() instanceof Action.Send send
+        && nodes.contains(send.packet().dest())
+        && isIn(send.packet());
+  }
+
+  /** Whether an effect sends the value, adds it to a field, or takes it out of one. */
+  boolean isMovedBy(Effect effect) {
+    return effect.action() instanceof Action.Change change
+        ? change.before().count(value) != change.after().count(value)
+        : effect.action() instanceof Action.Send send && isIn(send.packet());
+  }
+
+  boolean isStoredIn(Recorder.Handling handling) {
+    return handling.effects.stream()
+        .anyMatch(effect -> effect.is(Action.Change.class) && isMovedBy(effect));
+  }
+
   private static boolean shows(FinalReads reads, String node, long value) {
     return reads.shown(node).filter(shown -> shown.contains(value)).isPresent();
   }

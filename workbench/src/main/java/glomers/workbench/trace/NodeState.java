@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -56,8 +57,9 @@ final class NodeState {
     return object == program;
   }
 
-  boolean has(Object object) {
-    return last != null && last.hasSeen(object);
+  /** The first path that leads to an object in the last copy. */
+  Optional<String> pathOf(Object object) {
+    return last == null ? Optional.empty() : last.pathOf(object);
   }
 
   /** How many objects it has copied so far. */
@@ -82,7 +84,7 @@ final class NodeState {
     List<Action.Share> sharing = last.shared().stream().filter(shared::add).toList();
     captured.forEach(
         (name, object) -> {
-          if (!last.hasSeen(object)) {
+          if (last.pathOf(object).isEmpty()) {
             fields.put(name + " ", last.copy(object, name)); // a field may have the same name
           }
         });

@@ -28,6 +28,11 @@ public record Place(String file, int line) {
     return line > 0 ? new Place(place.substring(0, colon), line) : NONE;
   }
 
+  /** Such as {@code Outbox:12}; in a given file, only its number; empty if it is not known. */
+  String label(String inFile) {
+    return isKnown() ? (file.equals(inFile) ? "" : file.replace(".java", ":")) + line : "";
+  }
+
   boolean isKnown() {
     return line > 0;
   }

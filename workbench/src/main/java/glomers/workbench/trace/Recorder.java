@@ -12,6 +12,7 @@ import glomers.workbench.trace.FlowProbes.Method;
 import glomers.workbench.trace.FlowProbes.Point;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +36,9 @@ final class Recorder implements Follower, Journal {
   /** After this many, nothing is compared any more. */
   private static final int TOO_MANY_COPIED = 1_500_000;
 
+  /** Later effects don't know their callers. */
+  private static final int MOST_STACKS = 20_000;
+
   /** Methods after which no copy is needed. */
   private static final Pattern READER =
       Pattern.compile(
@@ -49,19 +53,21 @@ final class Recorder implements Follower, Journal {
   private final Deque<Moment> calls = new ArrayDeque<>(); // that have not returned
   private final Deque<Class<?>> initializing = new ArrayDeque<>();
   private final Set<Object> reached = new LinkedHashSet<>(); // the sites of this event
+  private final List<Effect> effects = new ArrayList<>();
+  private final Reads reads = new Reads();
   private Handling running; // the last event: an unfinished line is logged after its end
   private boolean isRunning;
   private NodeState state;
   private Method entry; // the event's first method, while it gets its parameters
   private Moment write; // null unless the last write has not been compared
-  private Site read; // what a condition on the same line may be about; null if nothing is
-  private String reading = "";
+  private Throwable writeStack;
+  private Throwable thrown; // the last exception
+  private String longs; // null unless the next jump compares two of them
   private boolean isCopying;
   private boolean isBehind; // a comparison was left out
   private long copiedInEvent;
   private long copied;
   private long origin;
-  private int effects;
 
   Recorder(List<Site> sites) {
     this.sites = sites;
@@ -71,16 +77,27 @@ final class Recorder implements Follower, Journal {
   static final class Handling {
     final Event event;
     final List<Effect> effects = new ArrayList<>();
+    final Set<Place> lines = new LinkedHashSet<>(); // that ran
+    boolean isCut; // by a crash
     Method method; // the one that the event is about; null if no method ran
     Place end = Place.NONE; // where that method returned
 
     Handling(Event event) {
       this.event = event;
     }
+
+    boolean has(Class<? extends Action> kind) {
+      return effects.stream().anyMatch(effect -> effect.is(kind));
+    }
   }
 
   List<Handling> handlings() {
     return handlings;
+  }
+
+  /** Those of all events, in the order of their ids. */
+  List<Effect> effects() {
+    return effects;
   }
 
   /** Whether it has recorded all changes. */
@@ -120,19 +137,21 @@ final class Recorder implements Follower, Journal {
     handlings.add(next);
     if (event.kind() == Event.Kind.CRASH) {
       states.remove(event.node());
+      running.isCut |= isRunning && running.event.node().equals(event.node());
     } else {
       running = next;
       isRunning = true;
       state = states.computeIfAbsent(event.node(), node -> new NodeState());
       copiedInEvent = 0;
       reached.clear();
+      reads.begin(event);
     }
   }
 
   @Override
   public void created(NodeProgram program) {
     state.created(program);
-    running.method = null; // not the constructor
+    running.method = null; // not what the constructor called
     compare(null);
   }
 
@@ -155,6 +174,7 @@ final class Recorder implements Follower, Journal {
       Moment written = write;
       write = null;
       compareIfAffordable(written);
+      writeStack = null;
     }
   }
 
@@ -171,11 +191,14 @@ final class Recorder implements Follower, Journal {
     } else if (uses(owner) || isInChange) {
       compareIfAffordable(calls.peek());
     }
-    if (running.method == null) {
+    reads.entered();
+    if (method.name().startsWith("<")) {
+      return; // such as the record of a message, before its handler
+    } else if (running.method == null) {
       entry = method;
       running.method = method;
     } else if (running.method.isLambda() && running.effects.isEmpty() && calls.isEmpty()) {
-      running.method = method.isVoid() && !method.name().startsWith("<") ? method : running.method;
+      running.method = method.isVoid() ? method : running.method;
     }
   }
 
@@ -193,8 +216,12 @@ final class Recorder implements Follower, Journal {
 
   @Override
   public void parameter(Object value, int slot, Method method) {
+    reads.mention(value);
     boolean isGiven =
-        value instanceof Request || value instanceof Body || value instanceof Throwable;
+        value instanceof Request
+            || value instanceof Body
+            || value instanceof Throwable
+            || value instanceof Map.Entry;
     if (method.equals(entry) && value != null && !isGiven && !state.isProgram(value)) {
       String name = method.variables().getOrDefault(slot, "this");
       state.capture(name.equals("this") ? Copier.nameOf(value.getClass()) : name, value);
@@ -210,15 +237,38 @@ final class Recorder implements Follower, Journal {
   }
 
   @Override
-  public boolean jumps(Point point, boolean wouldJump, int[] compared) {
-    settle();
-    String words =
-        read != null && placeOf(read).equals(point.place()) ? "tests, with " + reading : "";
-    if (compared.length == 2) {
-      words = "compares " + compared[0] + " with " + compared[1];
+  public void runs(Point line) {
+    running.lines.add(line.place());
+  }
+
+  @Override
+  public void meets(Throwable met) {
+    boolean isKnown = met == thrown || (thrown != null && met.getCause() == thrown);
+    if (met instanceof Exception && !isKnown && !isCopying && Place.of(met).isKnown()) {
+      settle();
+      thrown = met;
+      record(
+          Place.of(met),
+          new Action.Throw(met.getClass().getSimpleName(), Place.of(met), true),
+          null,
+          met);
     }
-    record(point.place(), new Action.Test(wouldJump, words, point.isOfLoop()), reach(point));
-    read = null;
+  }
+
+  @Override
+  public void compares(long left, long right) {
+    longs = Reads.sides(left, right);
+  }
+
+  @Override
+  public boolean jumps(Point point, boolean wouldJump, int order, Object left, Object right) {
+    settle();
+    String sides = longs == null ? Reads.sides(left, right) : longs;
+    longs = null;
+    record(point.place(), new Action.Test(point, order, sides), reach(point), stack());
+    if (!point.isOfLoop()) {
+      reads.tested();
+    }
     return wouldJump;
   }
 
@@ -226,20 +276,40 @@ final class Recorder implements Follower, Journal {
   public boolean cancels(int timer) {
     settle();
     Place place = Place.current();
-    record(place, new Action.Cancel(timer), reach(place));
+    record(place, new Action.Cancel(timer), reach(place), stack());
     return true;
   }
 
   @Override
   public void did(Action action) {
     settle();
-    record(action instanceof Action.Throw thrown ? thrown.place() : Place.current(), action, null);
+    if (action instanceof Action.Throw reported) {
+      Action caught = new Action.Throw(reported.exception(), reported.place(), true);
+      for (Effect met : running.effects) {
+        if (met.action().equals(caught)) { // it was not, after all
+          Effect uncaught = met.with(reported);
+          effects.set(met.id(), uncaught);
+          running.effects.set(running.effects.lastIndexOf(met), uncaught);
+          return;
+        }
+      }
+      record(reported.place(), action, null, null);
+    } else {
+      Throwable stack = new Throwable();
+      record(Place.of(stack), action, null, stack);
+    }
   }
 
   @Override
-  public Object value(Object value, int site) {
-    note(sites.get(site), sites.get(site).field().name(), value);
-    return value;
+  public void read(Object owner, int site) {
+    settle();
+    reads.read(owner, sites.get(site).field().name());
+  }
+
+  @Override
+  public void copy(Object from, int site) {
+    settle();
+    reads.read(from, "");
   }
 
   @Override
@@ -249,12 +319,30 @@ final class Recorder implements Follower, Journal {
       compareIfAffordable(null);
     }
     write = sites.get(site).access() == Access.INITIALIZE ? null : reach(site);
+    writeStack = write == null ? null : stack();
+    reads.writes(owner, sites.get(site).field().name());
+  }
+
+  /** No field leads to an object that is being made, but its constructor may read the disk. */
+  @Override
+  public void name(Object value, int site) {
+    boolean isFilled = value instanceof Collection || value instanceof Map;
+    if (isFilled
+        && running.event.kind() == Event.Kind.RESTART
+        && sites.get(site).method().startsWith("new ")) {
+      settle();
+      state.capture(sites.get(site).field().name(), value);
+      compareIfAffordable(null);
+    }
   }
 
   @Override
   public void element(Object array, int index, int site) {
     settle();
     write = sites.get(site).access() == Access.WRITE_ELEMENT ? reach(site) : null;
+    writeStack = write == null ? null : stack();
+    reads.read(array, "");
+    reads.writes(array, "");
   }
 
   @Override
@@ -268,6 +356,7 @@ final class Recorder implements Follower, Journal {
       compareIfAffordable(null);
     }
     calls.push(reach(site));
+    reads.calls(sites.get(site).call().name(), arguments);
     return false;
   }
 
@@ -279,24 +368,25 @@ final class Recorder implements Follower, Journal {
     Object of = arguments.length > 0 ? arguments[0] : null;
     boolean mayChange =
         of instanceof StringBuilder
-            ? state.has(of)
+            ? state.pathOf(of).isPresent()
             : of instanceof LinkedHashMap // whose get may change its order
                 || !READER.matcher(call.call().name()).matches();
     if (mayChange) {
+      reads.writes(of, "");
       compareIfAffordable(moment);
     }
-    note(call, call.call().name() + (arguments.length > 1 ? "(…)" : "()"), result);
+    reads
+        .returned(call.call().name(), arguments, result, state.pathOf(of))
+        .ifPresent(look -> record(placeOf(call), look, null, stack()));
   }
 
-  private void note(Site site, String name, Object value) {
-    boolean isPlain =
-        value == null
-            || value instanceof Enum
-            || value instanceof Boolean
-            || value instanceof Long
-            || value instanceof Integer;
-    read = isPlain ? site : null;
-    reading = isPlain ? name + " = " + (value instanceof Enum<?> one ? one.name() : value) : "";
+  @Override
+  public void failed(Object[] arguments, int site) {
+    after(Reads.NO_RESULT, arguments, site);
+  }
+
+  private Throwable stack() {
+    return effects.size() < MOST_STACKS ? new Throwable() : null;
   }
 
   private Moment reach(Object site) {
@@ -330,13 +420,28 @@ final class Recorder implements Follower, Journal {
     copiedInEvent += state.copied() - before;
     copied += state.copied() - before;
     Place place = cause == null ? Place.NONE : placeOf(siteOf(cause));
-    changes.forEach(change -> record(place, change, cause));
+    for (Action change : changes) {
+      record(place, change, cause, writeStack == null ? stack() : writeStack);
+      if (cause != null && change instanceof Action.Change) {
+        reads.wrote(effects.size() - 1);
+      }
+    }
   }
 
-  private void record(Place place, Action action, Moment moment) {
-    running.effects.add(
+  private void record(Place place, Action action, Moment moment, Throwable stack) {
+    Effect effect =
         new Effect(
-            effects++, running.event, place, action, Optional.ofNullable(moment), state.fields()));
+            effects.size(),
+            running.event,
+            place,
+            action,
+            Optional.ofNullable(moment),
+            state.fields(),
+            reads.peer(),
+            reads.writers(),
+            stack);
+    effects.add(effect);
+    running.effects.add(effect);
   }
 
   private Site siteOf(Moment use) {

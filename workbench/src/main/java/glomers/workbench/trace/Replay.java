@@ -87,7 +87,12 @@ final class Replay implements NodeLog {
       loop.stop();
       throw ProgramGuard.crashed();
     }
-    return program.points().get(point);
+    return point(point);
+  }
+
+  /** A point whose probe does not count as work. */
+  Point point(int id) {
+    return program.points().get(id);
   }
 
   @Override
@@ -118,15 +123,15 @@ final class Replay implements NodeLog {
     List<LoggedException> thrown = LoggedException.in(lines, node, OptionalLong.empty());
     for (LoggedException one : thrown) {
       Place place = one.place().map(Place::parse).orElse(Place.NONE);
-      follower.did(new Action.Throw(one.exception(), place));
+      follower.did(new Action.Throw(one.exception(), place, false));
     }
     if (thrown.isEmpty()) {
       lines.forEach(line -> follower.did(new Action.Log(line)));
     }
   }
 
-  private Event event(String node, Kind kind, String peer, long delayMillis) {
-    return new Event(events++, node, loop.now(), kind, Optional.empty(), peer, delayMillis);
+  private Event event(String node, Kind kind, String peer, long cause) {
+    return new Event(events++, node, loop.now(), kind, Optional.empty(), peer, cause);
   }
 
   private void follow(Event event, Runnable code) {
@@ -139,7 +144,7 @@ final class Replay implements NodeLog {
     } catch (RuntimeException | Error e) { // what the node's runtime does not log
       if (!down.contains(event.node())) {
         Throwable own = Place.of(e).isKnown() || e.getCause() == null ? e : e.getCause();
-        follower.did(new Action.Throw(own.getClass().getSimpleName(), Place.of(own)));
+        follower.did(new Action.Throw(own.getClass().getSimpleName(), Place.of(own), false));
       }
       throw e;
     } finally {
@@ -171,7 +176,7 @@ final class Replay implements NodeLog {
   private final class Followed implements Environment {
     private final String node;
     private final Environment real;
-    private String[] asked = {""}; // by the last RPC, whose timer is set before it is sent
+    private Message[] asked = {null}; // by the last RPC, whose timer is set before it is sent
 
     Followed(String node, Environment real) {
       this.node = node;
@@ -181,7 +186,7 @@ final class Replay implements NodeLog {
     @Override
     public void send(Message message) {
       if (message.msgId().isPresent()) {
-        asked[0] = message.dest();
+        asked[0] = asked[0] == null ? message : asked[0];
       }
       real.send(message);
     }
@@ -189,13 +194,23 @@ final class Replay implements NodeLog {
     @Override
     public Timer runLater(Duration delay, Runnable task) {
       if (task.getClass().getNestHost() != Node.class) { // the timeout of an RPC
-        String[] peer = {""};
-        asked = peer;
-        return real.runLater(delay, () -> follow(event(node, Kind.TIMEOUT, peer[0], 0), task));
+        Message[] request = {null};
+        asked = request;
+        return real.runLater(delay, () -> follow(timeout(request[0]), task));
       }
-      follower.did(new Action.SetTimer(++timers, delay.toMillis()));
-      Runnable fires = () -> follow(event(node, Kind.TIMER, "", delay.toMillis()), task);
-      return new NumberedTimer(timers, real.runLater(delay, fires), follower);
+      int timer = ++timers;
+      follower.did(new Action.SetTimer(timer, delay.toNanos()));
+      Runnable fires = () -> follow(event(node, Kind.TIMER, "", timer), task);
+      return new NumberedTimer(timer, real.runLater(delay, fires), follower);
+    }
+
+    /**
+     * @param request null if it could not be sent
+     */
+    private Event timeout(Message request) {
+      return request == null
+          ? event(node, Kind.TIMEOUT, "", 0)
+          : event(node, Kind.TIMEOUT, request.dest(), request.msgId().orElseThrow());
     }
 
     @Override

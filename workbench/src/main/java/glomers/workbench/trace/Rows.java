@@ -1,239 +1,209 @@
 package glomers.workbench.trace;
 
-import glomers.workbench.history.Operation;
 import glomers.workbench.text.Printable;
 import glomers.workbench.trace.Event.Kind;
 import glomers.workbench.trace.Recorder.Handling;
+import glomers.workbench.trace.Story.Scene;
+import glomers.workbench.trace.Trace.Rank;
 import glomers.workbench.trace.Trace.Row;
-import glomers.workbench.trace.Trace.Weight;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Makes the rows of a recorded run. Equal events of a node are folded until a field changes. */
+/**
+ * Makes the rows of one event. A line of a loop gets a row for each different thing that it does.
+ */
 final class Rows {
   private static final int MOST_CHARS = 300;
 
-  private final Recorder run;
+  private final Handling handling;
+  private final Words words;
+  private final Story story;
   private final Optional<Loss> loss;
-  private final Optional<Effect> marked;
-
-  Rows(Recorder run, Optional<Loss> loss, Optional<Effect> marked) {
-    this.run = run;
-    this.loss = loss;
-    this.marked = marked;
-  }
+  private final int marked;
+  private final Optional<Effect> key;
+  private final Optional<Effect> deciding; // the test that led to the key, or else the last
+  private final boolean decides;
+  private final boolean hasMark;
+  private final Set<List<Object>> lines = new LinkedHashSet<>(); // each with a kind of action
+  private final Set<Place> named = new LinkedHashSet<>(); // as callers
 
   /**
-   * A row without its event.
-   *
-   * @param action what it tells; null if it tells what did not happen
-   * @param rest what follows the words for the action
+   * @param marked the id of the marked effect; negative if there is none
    */
-  private record Part(Place place, Action action, String rest, Weight weight) {
-    String text() {
-      return action == null ? rest : Words.of(action) + rest;
-    }
-
-    /** This change and a later one of the same field, as one. */
-    Part until(Part later) {
-      return action instanceof Action.Change first && later.action instanceof Action.Change last
-          ? new Part(
-              place, new Action.Change(first.name(), first.before(), last.after()), rest, weight)
-          : this;
-    }
-  }
-
-  /** An event, and how often it occurred. */
-  private static final class Fold {
-    private final Event event;
-    private final String title;
-    private final List<Part> parts;
-    private int times = 1;
-
-    Fold(Event event, String title, List<Part> parts) {
-      this.event = event;
-      this.title = title;
-      this.parts = parts;
-    }
+  Rows(Handling handling, Words words, Story story, Optional<Loss> loss, int marked) {
+    this.handling = handling;
+    this.words = words;
+    this.story = story;
+    this.loss = loss;
+    this.marked = marked;
+    hasMark = handling.effects.stream().anyMatch(effect -> effect.id() == marked);
+    key = story.sceneOf(handling).flatMap(Scene::key);
+    decides = story.sceneOf(handling).filter(Scene::decides).isPresent();
+    deciding = story.lastTest(handling, key).filter(any -> decides);
+    handling.effects.forEach(one -> lines.add(List.of(one.place(), one.action().getClass())));
   }
 
   List<Row> all() {
-    List<Fold> folds = new ArrayList<>();
-    Map<String, Map<List<Object>, Fold>> open =
-        new LinkedHashMap<>(); // by node, and by what they tell
-    for (Handling handling : run.handlings()) {
-      Event event = handling.event;
-      Fold fold = new Fold(event, Words.title(event, handling.method), parts(handling));
-      Map<List<Object>, Fold> ofNode =
-          open.computeIfAbsent(event.node(), node -> new LinkedHashMap<>());
-      List<Object> key = key(fold);
-      Fold same = ofNode.get(key);
-      if (same != null) {
-        same.times++;
-        for (int i = 0; i < same.parts.size(); i++) {
-          same.parts.set(i, same.parts.get(i).until(fold.parts.get(i)));
-        }
-        continue;
+    Map<List<Object>, List<Effect>> alike = new LinkedHashMap<>();
+    for (Effect effect : handling.effects) {
+      if (isShown(effect)) {
+        alike.computeIfAbsent(kindOf(effect), any -> new ArrayList<>()).add(effect);
       }
-      if (event.kind() == Kind.CRASH
-          || fold.parts.stream().anyMatch(part -> separates(event, part))) {
-        ofNode.clear();
-      }
-      if (fold.parts.stream().noneMatch(part -> changes(event, part))) {
-        ofNode.put(key, fold);
-      }
-      folds.add(fold);
     }
-    return folds.stream()
-        .flatMap(fold -> fold.parts.stream().map(part -> row(fold, part)))
+    List<Row> rows = new ArrayList<>(alike.values().stream().map(this::row).toList());
+    ending()
+        .filter(
+            end ->
+                rows.stream()
+                    .noneMatch(row -> row.place().isKnown() && row.place().equals(end.place())))
+        .ifPresent(rows::add);
+    return rows;
+  }
+
+  private boolean isShown(Effect effect) {
+    if (effect.id() == marked || story.isKey(effect)) {
+      return true;
+    } else if (effect.action() instanceof Action.Test test) { // a change says it, as in if (add(x))
+      return words.of(test).isPresent() && !isOnItsLine(effect, Action.Change.class);
+    } else if (effect.action() instanceof Action.Look look) {
+      return look.isInVain()
+          || (look != Action.Look.ON_REPLY && !isOnItsLine(effect, Action.Test.class));
+    }
+    return !effect.is(Action.ReadDisk.class) || handling.event.kind() != Kind.START;
+  }
+
+  /** Effects of the same kind share a row. */
+  private List<Object> kindOf(Effect effect) {
+    Action action = effect.action();
+    Object detail =
+        action instanceof Action.Change change
+            ? change.name()
+            : action instanceof Action.Send || action instanceof Action.Log ? words.of(effect) : "";
+    return List.of(effect.place(), action.getClass(), detail, effect.id() == marked);
+  }
+
+  private Row row(List<Effect> alike) {
+    Effect best =
+        alike.stream()
+            .min(
+                Comparator.comparing(this::rank)
+                    .thenComparing(effect -> !story.isKey(effect))
+                    .thenComparing(effect -> !story.isForLacking(effect))
+                    .thenComparing(effect -> -effect.id()))
+            .orElseThrow();
+    String text = words.of(best);
+    if (best.is(Action.Send.class)) {
+      text += words.destinations(alike);
+    } else if (alike.get(0).action() instanceof Action.Change first
+        && alike.get(alike.size() - 1).action() instanceof Action.Change last
+        && !first.before().equals(last.after())) {
+      text = words.of(best.with(new Action.Change(first.name(), first.before(), last.after())));
+    }
+    return row(best.place(), text, callersOf(best), rank(best));
+  }
+
+  /** The mark names its callers. Rows that are keys, or beside the mark, name one if it is news. */
+  private List<Place> callersOf(Effect effect) {
+    if (effect.id() == marked) {
+      return effect.callers();
+    }
+    Place entry = handling.lines.stream().findFirst().orElse(Place.NONE);
+    List<Place> callers = hasMark || story.isKey(effect) ? effect.callers() : List.of();
+    return callers.stream()
+        .limit(1)
+        .filter(caller -> !caller.equals(entry) && named.add(caller))
         .toList();
   }
 
-  private static List<Object> key(Fold fold) {
-    List<Object> key = new ArrayList<>(List.of(fold.title, fold.event.packet().map(Words::fields)));
-    for (Part part : fold.parts) {
-      String text =
-          part.action instanceof Action.Change change && !changes(fold.event, part)
-              ? change.name()
-              : part.text();
-      key.add(List.of(part.place, text.replaceAll("timer#\\d+", ""), part.weight == Weight.MARKED));
-    }
-    return key;
+  private static Row row(Place place, String text, List<Place> callers, Rank rank) {
+    return new Row(place, Printable.text(text.replace('\n', ' '), MOST_CHARS), callers, rank);
   }
 
-  private static boolean changes(Event event, Part part) {
-    return part.action instanceof Action.Change change && !change.onlyCounts(event);
-  }
-
-  private static boolean separates(Event event, Part part) {
-    return changes(event, part) || part.weight == Weight.MARKED;
-  }
-
-  private Row row(Fold fold, Part part) {
-    return new Row(
-        fold.event.node(),
-        fold.event.id(),
-        Operation.seconds(Math.max(0, fold.event.time() - run.origin())),
-        Printable.text(fold.title, MOST_CHARS)
-            + (fold.times > 1 ? " (" + fold.times + " times)" : ""),
-        part.place,
-        Printable.text(part.text().replace('\n', ' '), MOST_CHARS),
-        part.weight == Weight.IDLE && !part.place.isKnown() && fold.times == 1
-            ? Weight.MINOR
-            : part.weight);
-  }
-
-  private List<Part> parts(Handling handling) {
-    List<Part> parts = new ArrayList<>();
-    for (Effect effect : handling.effects) {
-      weight(effect).ifPresent(weight -> add(parts, effect, weight));
-    }
-    Kind kind = handling.event.kind();
-    boolean sends = has(handling, Action.Send.class);
-    boolean goesOn = has(handling, Action.SetTimer.class);
-    boolean returned = handling.end.isKnown() && !has(handling, Action.Throw.class);
-    if (kind == Kind.CRASH) {
-      parts.add(new Part(Place.NONE, null, "", Weight.ESSENTIAL));
-    } else if ((kind == Kind.TIMER || kind == Kind.TIMEOUT) && returned && !sends) {
-      parts.add(
-          goesOn
-              ? new Part(Place.NONE, null, "sends nothing", Weight.IDLE)
-              : new Part(handling.end, null, "returns; no message, no timer", Weight.ABOUT_VALUE));
-    } else if (kind == Kind.TIMER && returned && !goesOn) {
-      parts.add(new Part(handling.end, null, "returns; no new timer", Weight.IDLE));
-    } else if (parts.isEmpty() && kind != Kind.START && !Words.isClient(handling.event.peer())) {
-      parts.add(new Part(Place.NONE, null, "", Weight.MINOR));
-    }
-    return parts;
-  }
-
-  /** Adds an effect; to the last part if a loop did the same before. */
-  private void add(List<Part> parts, Effect effect, Weight weight) {
+  private Rank rank(Effect effect) {
     Action action = effect.action();
-    String to =
-        action instanceof Action.Send send
-            ? Words.name(send.packet().dest()) + (run.isLost(send) ? " (lost)" : "")
-            : "";
-    Part part = new Part(effect.place(), action, to.isEmpty() ? "" : " to " + to, weight);
-    int end = parts.size() - 1;
-    Part last = end < 0 ? null : parts.get(end);
-    if (last == null
-        || !last.place.equals(part.place)
-        || last.weight == Weight.MARKED
-        || weight == Weight.MARKED) {
-      parts.add(part);
-    } else if (last.action instanceof Action.Send
-        && Words.of(last.action).equals(Words.of(action))) {
-      parts.set(
-          end,
-          new Part(
-              last.place,
-              last.action,
-              last.rest + ((last.rest + to).contains("(") ? ", to " : ", ") + to,
-              last.weight));
-    } else if (last.action instanceof Action.Change first
-        && action instanceof Action.Change next
-        && first.name().equals(next.name())
-        && !first.before().equals(next.after())) {
-      parts.set(end, new Part(last.place, last.until(part).action, "", weight));
-    } else {
-      parts.add(part);
-    }
-  }
-
-  /** Empty if the effect gets no row. */
-  private Optional<Weight> weight(Effect effect) {
-    Action action = effect.action();
-    Event event = effect.event();
-    Weight weight = Weight.ABOUT_VALUE;
-    if (marked.filter(mark -> mark.id() == effect.id()).isPresent()) {
-      weight = Weight.MARKED;
-    } else if (action instanceof Action.Test
-        || (action instanceof Action.ReadDisk && event.kind() == Kind.START)) {
-      weight = null;
-    } else if (action instanceof Action.Throw) {
-      weight = Weight.ESSENTIAL;
-    } else if (action instanceof Action.Share share) {
-      boolean isOfOther =
-          marked.map(Effect::action).orElse(null) instanceof Action.Change change
-              && !(share.first().startsWith(change.name())
-                  || share.second().startsWith(change.name()));
-      weight = isOfOther ? Weight.MINOR : Weight.ABOUT_VALUE;
+    if (effect.id() == marked) {
+      return Rank.MARKED;
+    } else if (story.isKey(effect)
+        || action instanceof Action.Throw
+        || (key.isEmpty() && isAt(deciding, effect))) {
+      return Rank.KEY;
     } else if (action instanceof Action.Log) {
-      weight = Weight.LOG;
-    } else if (action instanceof Action.Change change) {
-      weight = isRelated(change) ? Weight.ABOUT_VALUE : Weight.CONTEXT;
-    } else if (action instanceof Action.SetTimer set) {
-      boolean repeats = event.kind() == Kind.TIMER && set.delayMillis() == event.delayMillis();
-      weight = repeats ? null : event.kind() == Kind.TIMER ? Weight.IDLE : Weight.MINOR;
+      return Rank.LOG;
     } else if (action instanceof Action.Send send && Words.isClient(send.packet().dest())) {
-      boolean lacks = loss.filter(lost -> lost.nodes().contains(event.node())).isPresent();
-      boolean tells =
-          send.packet().type().equals("error") || (lacks && send.packet().hasMessages());
-      weight = tells ? Weight.MINOR : null;
-    } else if (action instanceof Action.Send send
-        && loss.filter(lost -> lost.isIn(send.packet())).isEmpty()) {
-      weight = send.packet().isReply() ? Weight.MINOR : Weight.CONTEXT;
+      return handling.isCut ? Rank.VALUE : Rank.ASIDE;
+    } else if (action instanceof Action.Look look && !look.isInVain()) {
+      return leadsToDecision(effect) ? Rank.KEY : Rank.ASIDE;
+    } else if (isAt(deciding, effect) || loss.filter(lost -> lost.isMovedBy(effect)).isPresent()) {
+      return Rank.VALUE;
+    } else if (action instanceof Action.Change change
+        && (change.onlyTimers() || isOnItsLine(effect, Action.Log.class))) {
+      return Rank.ASIDE; // bookkeeping
+    } else if (words.isNextTick(effect)) {
+      return Rank.ASIDE;
     }
-    return Optional.ofNullable(weight);
+    boolean isContext =
+        action instanceof Action.Test
+            || action instanceof Action.Change
+            || action instanceof Action.SetTimer;
+    return handling.event.kind() == Kind.START
+        ? Rank.ASIDE
+        : isContext || !decides ? Rank.CONTEXT : Rank.VALUE;
   }
 
-  /** Whether it changes the field that the marked effect changes or tests. */
-  private boolean isRelated(Action.Change change) {
-    Action mark = marked.map(Effect::action).orElse(null);
-    if (mark instanceof Action.Change decisive) {
-      return decisive.name().equals(change.name());
-    }
-    return (mark instanceof Action.Test test && test.words().contains(" " + change.name() + " "))
-        || loss.filter(
-                lost -> change.before().has(lost.value()) != change.after().has(lost.value()))
+  /** Whether the next test, exception or message after a look-up is what the event is told for. */
+  private boolean leadsToDecision(Effect lookup) {
+    return decides
+        && handling.effects.stream()
+            .filter(next -> next.id() > lookup.id() && !next.is(Action.Look.class))
+            .findFirst()
+            .filter(next -> isAt(deciding, next) || isAt(key, next) || next.is(Action.Throw.class))
             .isPresent();
   }
 
-  private static boolean has(Handling handling, Class<? extends Action> kind) {
-    return handling.effects.stream().anyMatch(effect -> kind.isInstance(effect.action()));
+  /** What the event did not do. */
+  private Optional<Row> ending() {
+    Kind kind = handling.event.kind();
+    boolean returned = handling.end.isKnown() && !handling.has(Action.Throw.class);
+    boolean isIdle = !handling.has(Action.Send.class) && !handling.has(Action.SetTimer.class);
+    Optional<Loss> brought =
+        loss.filter(lost -> decides && handling.event.packet().filter(lost::isIn).isPresent());
+    String text = "";
+    if (handling.isCut) {
+      text = "the node crashes here";
+    } else if (kind == Kind.TIMEOUT && handling.method == null) {
+      Place callback = story.callbackOf(handling.event);
+      text =
+          callback.isKnown()
+              ? "this callback does not run: it is only for a reply"
+              : "no callback runs";
+      return Optional.of(row(callback, text, List.of(), Rank.VALUE));
+    } else if (returned && (kind == Kind.TIMER || kind == Kind.TIMEOUT) && isIdle) {
+      text = "returns; no message, no timer";
+    } else if (returned && kind == Kind.TIMER && !handling.has(Action.SetTimer.class)) {
+      text = "returns; no new timer";
+    } else if (returned
+        && brought
+            .filter(
+                lost -> lost.nodes().contains(handling.event.node()) && !lost.isStoredIn(handling))
+            .isPresent()) {
+      text = "returns; no field got " + brought.get().value();
+    }
+    Place place = returned ? handling.end : Place.NONE;
+    return Optional.of(row(place, text, List.of(), Rank.VALUE))
+        .filter(row -> !row.text().isEmpty());
+  }
+
+  private boolean isOnItsLine(Effect effect, Class<? extends Action> kind) {
+    return lines.contains(List.of(effect.place(), kind));
+  }
+
+  private static boolean isAt(Optional<Effect> one, Effect other) {
+    return one.isPresent() && one.get().id() == other.id();
   }
 }

@@ -30,7 +30,7 @@ final class Rules {
     this.run = run;
     this.loss = loss;
     this.saves = saves;
-    effects = run.handlings().stream().flatMap(handling -> handling.effects.stream()).toList();
+    effects = run.effects();
   }
 
   /** A decisive effect. */
@@ -38,22 +38,28 @@ final class Rules {
 
   /** What the first rule finds that finds anything. */
   Optional<Found> decisive() {
-    return exception().or(() -> loss.flatMap(lost -> disk(lost).or(() -> replayed(lost))));
+    return exception(false, effect -> true, "This is the first exception of the run.")
+        .or(() -> loss.flatMap(lost -> disk(lost).or(() -> replayed(lost)).or(() -> caught(lost))));
   }
 
-  /** The node that has most to do with the failure, if nothing is decisive. */
-  Optional<String> suspect() {
-    return loss.flatMap(lost -> involved(lost).reduce((earlier, later) -> later))
-        .or(() -> first(effect -> effect.action() instanceof Action.Throw).map(Effect::node))
-        .or(() -> first(effect -> effect.action() instanceof Action.Log).map(Effect::node));
-  }
-
-  private Optional<Found> exception() {
-    return first(effect -> effect.action() instanceof Action.Throw)
-        .filter(effect -> effect.place().isKnown())
-        .map(
+  private Optional<Found> exception(boolean isCaught, Predicate<Effect> which, String sentence) {
+    return first(
             effect ->
-                new Found(effect, Trace.Rule.EXCEPTION, "This is the first exception of the run."));
+                effect.action() instanceof Action.Throw thrown
+                    && thrown.isCaught() == isCaught
+                    && which.test(effect))
+        .filter(effect -> effect.place().isKnown())
+        .map(effect -> new Found(effect, Trace.Rule.EXCEPTION, sentence));
+  }
+
+  /** A node that lacks the value threw when the value arrived, and nothing reported it. */
+  private Optional<Found> caught(Loss lost) {
+    return exception(
+        true,
+        effect ->
+            lost.nodes().contains(effect.node())
+                && effect.event().packet().filter(lost::isIn).isPresent(),
+        "It threw when %d arrived, and your code or a stage caught that.".formatted(lost.value()));
   }
 
   /** A node appended a record when it got the value, crashed, and lacks the value. */
@@ -147,7 +153,7 @@ final class Rules {
     Set<List<Object>> moments = new LinkedHashSet<>();
     List<Effect> candidates = new ArrayList<>();
     for (Effect effect : effects) {
-      boolean isLoop = effect.action() instanceof Action.Test test && test.isOfLoop();
+      boolean isLoop = effect.action() instanceof Action.Test test && test.point().isOfLoop();
       if (effect.moment().isPresent()
           && effect.place().isKnown()
           && !isLoop
@@ -188,14 +194,7 @@ final class Rules {
                 event ->
                     Words.isClient(event.peer()) && event.packet().filter(lost::isIn).isPresent())
             .map(Event::node);
-    Stream<String> senders =
-        effects.stream()
-            .filter(
-                effect ->
-                    effect.action() instanceof Action.Send send
-                        && lost.nodes().contains(send.packet().dest())
-                        && lost.isIn(send.packet()))
-            .map(Effect::node);
+    Stream<String> senders = effects.stream().filter(lost::isAttempt).map(Effect::node);
     return Stream.concat(origins, senders);
   }
 

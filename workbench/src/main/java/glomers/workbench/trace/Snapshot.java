@@ -61,12 +61,18 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
 
   /** Whether a number is among its leaves and keys. */
   boolean has(long number) {
-    return mentions(name + labels, number) || parts.stream().anyMatch(part -> part.has(number));
+    return count(number) > 0;
+  }
+
+  /** How many of its parts have a number as their text, or among their keys. */
+  int count(long number) {
+    return (mentions(name + labels, number) ? 1 : 0)
+        + parts.stream().mapToInt(part -> part.count(number)).sum();
   }
 
   static boolean mentions(String text, long number) {
     return text.contains(Long.toString(number))
-        && Pattern.compile("(?<![\\w.])" + number + "(?![\\w.])").matcher(text).find();
+        && Pattern.compile("(?<![\\w.#])" + number + "(?![\\w.])").matcher(text).find();
   }
 
   /** How it became another, told of the smallest parts that hold the differences. */

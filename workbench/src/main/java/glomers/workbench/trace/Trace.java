@@ -4,17 +4,20 @@ import glomers.workbench.program.SourceFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What a program's code did in a failing run. Immutable.
  *
- * @param node the node that has most to do with the failure
- * @param rows those of all nodes, in the order in which their events began
+ * @param passages the events of all nodes, in the order in which they began; none if the trace
+ *     could not be made
+ * @param problem why it could not; otherwise empty
  */
-public record Trace(String node, List<Row> rows, Optional<Mark> mark, List<SourceFile> sources) {
+public record Trace(
+    List<Passage> passages, Optional<Mark> mark, List<SourceFile> sources, String problem) {
   /** The rules that can mark a line, in the order in which they are tried. */
   public enum Rule {
-    /** It threw the first exception. */
+    /** It threw the first exception; or, if no other rule applies, one that was caught. */
     EXCEPTION,
     /** It appended a record that a crash lost, or it did not restore a value from its record. */
     DISK,
@@ -24,15 +27,17 @@ public record Trace(String node, List<Row> rows, Optional<Mark> mark, List<Sourc
     ALWAYS
   }
 
-  /** Which rows stay if there is no room for all: the first ones. */
-  public enum Weight {
+  /** What a row is to its event. If the terminal lacks room, the last ones go first. */
+  public enum Rank {
     MARKED,
-    ESSENTIAL,
+    /** The event is told for this. */
+    KEY,
     LOG,
-    ABOUT_VALUE,
-    IDLE,
+    /** It concerns the value, or decided what happened to it. */
+    VALUE,
     CONTEXT,
-    MINOR
+    /** Only the page shows it. */
+    ASIDE
   }
 
   /**
@@ -44,27 +49,51 @@ public record Trace(String node, List<Row> rows, Optional<Mark> mark, List<Sourc
   public record Mark(Path file, int line, String code, Rule rule, String sentence) {}
 
   /**
-   * Something that a node did.
+   * An event, and what the program did in it.
    *
-   * @param event the number of its event; rows of one event stand together
-   * @param seconds when the event began, since the operations began
-   * @param title the event
+   * @param seconds when it began, since the operations began
+   * @param lines those that ran
+   * @param order its place among the events that tell the failure, by how much they matter
    */
-  public record Row(
-      String node,
-      int event,
-      String seconds,
-      String title,
-      Place place,
-      String text,
-      Weight weight) {}
+  public record Passage(
+      String node, String seconds, String title, List<Row> rows, List<Place> lines, int order) {
+    static final int UNTOLD = Integer.MAX_VALUE;
+  }
 
   /**
-   * At most 15 lines about one node.
+   * Something that a line did.
+   *
+   * @param callers the lines that called it, from the innermost, if they matter
+   */
+  public record Row(Place place, String text, List<Place> callers, Rank rank) {
+    /** Names its callers, if it has some; those in a given file only by their numbers. */
+    public String called(String file) {
+      return callers.isEmpty()
+          ? ""
+          : callers.stream()
+              .limit(2)
+              .map(caller -> caller.label(file))
+              .collect(Collectors.joining(", from ", " (called at ", ")"));
+    }
+  }
+
+  static Trace missing(String problem) {
+    return new Trace(List.of(), Optional.empty(), List.of(), problem);
+  }
+
+  /** The events that the terminal shows if it has this many columns. */
+  public List<Passage> told(int width) {
+    return new TraceText(this, width).told();
+  }
+
+  /**
+   * At most 20 lines.
    *
    * @param width the columns that a line may take
    */
   public List<String> lines(int width) {
-    return new TraceText(this, width).lines();
+    return problem.isEmpty()
+        ? new TraceText(this, width).lines()
+        : List.of(Words.cut("No trace: " + problem + ".", width));
   }
 }

@@ -1,141 +1,148 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.text.Lines;
+import glomers.workbench.trace.Trace.Passage;
+import glomers.workbench.trace.Trace.Rank;
 import glomers.workbench.trace.Trace.Row;
-import glomers.workbench.trace.Trace.Weight;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 
-/** A trace for the terminal: the weightiest rows of one node, and the log lines of the others. */
+/** A trace for the terminal: the events that tell the failure, with as many rows as fit. */
 final class TraceText {
-  private static final int MOST_LINES = 15;
+  private static final int MOST_LINES = 20;
 
-  /** More log lines would leave no room for what the marked line did. */
-  private static final int MOST_LOGS = 8;
+  /** Further log lines wait until the rows about the value have their room. */
+  private static final int EARLY_LOGS = 3;
 
-  private static final int LEAST_TITLE = 24;
   private static final int LEAST_WIDTH = 60;
-
-  /** What the time, the line and most texts take, in columns. */
-  private static final int BESIDE_TITLE = 56;
-
-  private static final int LEAST_INDENT = 12;
 
   private final Trace trace;
   private final int width;
-  private final List<Row> rows;
+  private final List<Passage> story; // in the order of time
+  private final List<Shown> shown = new ArrayList<>();
+  private final long logs;
+
+  /**
+   * A row that may be shown.
+   *
+   * @param row its index in its event; -1 for an event without rows
+   */
+  private record Shown(Passage event, int row, Rank rank) {
+    Row get() {
+      return event.rows().get(row);
+    }
+  }
 
   TraceText(Trace trace, int width) {
     this.trace = trace;
     this.width = Math.max(width, LEAST_WIDTH);
-    rows = trace.rows().stream().filter(row -> isOwn(row) || row.weight() == Weight.LOG).toList();
+    story = trace.passages().stream().filter(event -> event.order() != Passage.UNTOLD).toList();
+    logs =
+        trace.passages().stream()
+            .flatMap(event -> event.rows().stream())
+            .filter(row -> row.rank() == Rank.LOG)
+            .count();
+    for (Shown next : wanted()) {
+      shown.add(next);
+      if (shown.size() > 1 && lines().size() > MOST_LINES) {
+        shown.remove(shown.size() - 1);
+      }
+    }
+  }
+
+  /** First one row of each event, and then the others by their rank. */
+  private List<Shown> wanted() {
+    List<Shown> wanted = new ArrayList<>();
+    int early = 0;
+    for (Passage event : story.stream().sorted(Comparator.comparing(Passage::order)).toList()) {
+      List<Shown> rows = new ArrayList<>();
+      for (int i = event.rows().size() - 1; i >= 0; i--) {
+        Rank rank = event.rows().get(i).rank();
+        rows.add(new Shown(event, i, rank == Rank.LOG && ++early > EARLY_LOGS ? Rank.VALUE : rank));
+      }
+      Shown first =
+          rows.stream()
+              .min(
+                  Comparator.comparing(
+                      row -> row.get().rank() == Rank.LOG ? Rank.CONTEXT : row.rank))
+              .orElse(new Shown(event, -1, Rank.KEY));
+      wanted.add(new Shown(event, first.row, first.rank == Rank.MARKED ? Rank.MARKED : Rank.KEY));
+      rows.stream()
+          .filter(row -> row.row != first.row && row.rank != Rank.ASIDE)
+          .limit(MOST_LINES)
+          .forEach(wanted::add);
+    }
+    wanted.sort(Comparator.comparing(Shown::rank));
+    return wanted;
+  }
+
+  List<Passage> told() {
+    return story.stream()
+        .filter(event -> shown.stream().anyMatch(row -> row.event == event))
+        .toList();
   }
 
   List<String> lines() {
-    int centre =
-        IntStream.range(0, rows.size())
-            .filter(i -> rows.get(i).weight() == Weight.MARKED)
-            .findFirst()
-            .orElse(0);
-    List<Integer> wanted = new ArrayList<>(IntStream.range(0, rows.size()).boxed().toList());
-    wanted.sort(
-        Comparator.<Integer, Weight>comparing(i -> rows.get(i).weight())
-            .thenComparing(i -> !isOwn(rows.get(i)))
-            .thenComparing(i -> Math.abs(i - centre)));
-    List<Integer> furtherLogs =
-        wanted.stream().filter(i -> rows.get(i).weight() == Weight.LOG).skip(MOST_LOGS).toList();
-    wanted.removeAll(new TreeSet<>(furtherLogs));
-    int context =
-        (int) wanted.stream().filter(i -> rows.get(i).weight().compareTo(Weight.IDLE) < 0).count();
-    wanted.addAll(context, furtherLogs);
-    SortedSet<Integer> shown = new TreeSet<>();
-    for (int index : wanted.subList(0, Math.min(wanted.size(), MOST_LINES))) {
-      shown.add(index);
-      if (shown.size() > 1 && lines(shown.stream().map(rows::get).toList()).size() > MOST_LINES) {
-        shown.remove(index);
-      }
-    }
-    return lines(shown.stream().map(rows::get).toList());
-  }
-
-  private List<String> lines(List<Row> shown) {
-    List<String> files = shown.stream().map(row -> row.place().file()).toList();
+    List<Row> rows = shown.stream().filter(row -> row.row >= 0).map(Shown::get).toList();
+    List<String> files = rows.stream().map(row -> row.place().file()).toList();
     String file = // the rows name the other files, so this one saves most room
         files.stream()
             .max(Comparator.comparing(name -> name.length() * Collections.frequency(files, name)))
             .orElse("");
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "Inside "
-            + trace.node()
-            + (file.isEmpty() ? "" : ", with the lines of " + file)
-            + (shown.size() < rows.size()
-                ? " (" + shown.size() + " of " + rows.size() + " rows):"
-                : ":"));
-    int times = shown.stream().mapToInt(row -> row.seconds().length()).max().orElse(1);
-    int mostTitle = Math.max(LEAST_TITLE, width - BESIDE_TITLE);
-    List<String> events = new ArrayList<>();
-    int column = 0;
-    for (int i = 0; i < shown.size(); i++) {
-      Row row = shown.get(i);
-      boolean isFirst = i == 0 || shown.get(i - 1).event() != row.event();
-      events.add(
-          isFirst
-              ? ("  %" + times + "s s  %s").formatted(row.seconds(), title(row, mostTitle))
-              : "");
-      column = Math.max(column, events.get(i).length() + 2 + label(row, file).length());
-    }
-    for (int i = 0; i < shown.size(); i++) {
-      String label = label(shown.get(i), file);
-      String gap = " ".repeat(column - events.get(i).length() - label.length());
-      wrap(events.get(i) + gap + label + "  ", shown.get(i).text(), lines);
+    lines.add("Inside the program" + (file.isEmpty() ? "" : ", with the lines of " + file) + ":");
+    int times = told().stream().mapToInt(event -> event.seconds().length()).max().orElse(1);
+    int column =
+        rows.stream().mapToInt(row -> label(row, file).length() + 4).reduce(times + 6, Math::max);
+    for (Passage event : told()) {
+      String head = ("%" + times + "s s  ").formatted(event.seconds());
+      lines.add(Words.cut(head + event.node() + ": " + event.title(), width));
+      shown.stream()
+          .filter(row -> row.event == event && row.row >= 0)
+          .sorted(Comparator.comparing(Shown::row))
+          .map(Shown::get)
+          .forEach(
+              row ->
+                  wrap(
+                      ("%" + column + "s  ").formatted(label(row, file)),
+                      row.text(),
+                      row.called(file),
+                      lines));
     }
     trace
         .mark()
         .ifPresent(
             mark -> {
-              String name = mark.file().getFileName().toString();
-              String place = (name.equals(file) ? "" : name + ":") + mark.line();
+              String place =
+                  new Place(mark.file().getFileName().toString(), mark.line()).label(file);
               lines.add(Words.cut("> " + place + "  " + mark.code(), width));
-              wrap("  ", mark.sentence(), lines);
+              String caveat = " The mistake may be in what led there, or in missing code.";
+              lines.addAll(
+                  Lines.wrapped(mark.sentence() + caveat, 2, width).indent(2).lines().toList());
             });
+    if (rows.stream().filter(row -> row.rank() == Rank.LOG).count() < logs) {
+      lines.add("The page and --log-stderr show the other log lines.");
+    }
     return lines;
   }
 
-  /** Adds a text in at most two lines. */
-  private void wrap(String head, String text, List<String> lines) {
-    int room = Math.max(1, width - head.length());
-    int end = text.length() <= room ? text.length() : Math.max(0, text.lastIndexOf(' ', room));
-    lines.add((head + text.substring(0, end)).stripTrailing());
-    if (end < text.length()) {
-      String rest =
-          Words.cut(text.substring(end).strip(), width - Math.min(head.length(), LEAST_INDENT));
-      lines.add(" ".repeat(Math.min(head.length(), width - rest.length())) + rest);
+  /** Adds a text in at most two lines. Its end is never cut. */
+  private void wrap(String head, String text, String end, List<String> lines) {
+    int room = Math.max(LEAST_WIDTH / 2, width - head.length());
+    if (text.length() + end.length() <= room) {
+      lines.add(head + text + end);
+      return;
     }
-  }
-
-  /** A long title keeps its end, which says who sent a message, and how often. */
-  private String title(Row row, int most) {
-    String title = (isOwn(row) ? "" : "in " + row.node() + ": ") + row.title();
-    title = title.length() > most ? title.replace(" from a client", "") : title;
-    int end = title.contains(" from ") ? title.lastIndexOf(" from ") : title.lastIndexOf(" (");
-    String kept = end > 0 ? title.substring(end) : "";
-    String start = title.substring(0, title.length() - kept.length());
-    return Words.cut(start, Math.max(LEAST_TITLE / 2, most - kept.length())) + kept;
+    int blank = text.length() <= room ? text.length() : text.lastIndexOf(' ', room);
+    int cut = blank > 0 ? blank : room;
+    String rest = Words.cut(text.substring(cut).strip(), Math.max(1, room - end.length()));
+    lines.add(head + text.substring(0, cut));
+    lines.add(" ".repeat(head.length()) + (rest + end).strip());
   }
 
   private static String label(Row row, String file) {
-    Place place = row.place();
-    String other = place.file().equals(file) ? "" : place.file().replace(".java", ":");
-    return (row.weight() == Weight.MARKED ? "> " : "")
-        + (place.isKnown() ? other + place.line() : "");
-  }
-
-  private boolean isOwn(Row row) {
-    return row.node().equals(trace.node());
+    return (row.rank() == Rank.MARKED ? "> " : "") + row.place().label(file);
   }
 }

@@ -9,12 +9,12 @@ import glomers.workbench.program.SourceFile;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
+import glomers.workbench.text.Lines;
 import glomers.workbench.text.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.objectweb.asm.MethodTooLargeException;
 
 /**
  * Makes the trace of a failure. Its limits count replays and probes, not time, so every machine
@@ -27,7 +27,9 @@ public final class Tracer {
   private static final int MOST_REPLAYS = 200;
 
   /** The limit for all experiments together, in probes. */
-  private static final long MOST_WORK = 3_000_000;
+  private static final long MOST_WORK = 1_000_000;
+
+  private static final String DIFFERS = "a replay of this run does not do the same";
 
   private final ProbedProgram program;
   private final Outcome failure;
@@ -45,14 +47,25 @@ public final class Tracer {
    * logged.
    *
    * @param failure a simulation of the program; a small one, since it is replayed many times
-   * @return empty for other failures, if the workbench has not compiled the program, or if a replay
-   *     differs from the failure
+   * @return empty for other failures, and if the workbench has not compiled the program. A trace
+   *     that can't be made says why: the verdict must not depend on it
    */
   public static Optional<Trace> of(SystemUnderTest system, Outcome failure) {
-    Optional<Compiled> compiled = system.compiled();
-    if (compiled.isEmpty() || failure.isHandlerTimeout()) {
-      return Optional.empty();
+    try {
+      return system
+          .compiled()
+          .filter(any -> !failure.isHandlerTimeout())
+          .flatMap(program -> of(system, program, failure));
+    } catch (RuntimeException | Error e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      return Optional.of(
+          Trace.missing("making it failed with " + printable(e.getClass().getSimpleName())));
     }
+  }
+
+  private static Optional<Trace> of(SystemUnderTest system, Compiled compiled, Outcome failure) {
     Wire wire = new Wire();
     List<String> logging = new ArrayList<>();
     Outcome again =
@@ -66,27 +79,30 @@ public final class Tracer {
             EventLoop.virtual());
     boolean hasTrace = !logging.isEmpty() || !again.completed() || Loss.in(failure).isPresent();
     if (!hasTrace || !isSame(again, failure)) {
-      return Optional.empty();
+      return Optional.of(Trace.missing(DIFFERS)).filter(any -> hasTrace);
     }
     try {
-      return new Tracer(ProbedProgram.of(compiled.get(), system.args()), failure)
-          .trace(wire, compiled.get().sources());
-    } catch (ProgramException | MethodTooLargeException e) {
-      return Optional.empty(); // the probes don't fit
+      Trace trace =
+          new Tracer(ProbedProgram.of(compiled, system.args()), failure).trace(wire, compiled);
+      trace.lines(Lines.TABLE_WIDTH); // an error in its text must not cost the verdict either
+      return Optional.of(trace)
+          .filter(any -> !trace.problem().isEmpty() || !trace.told(Lines.TABLE_WIDTH).isEmpty());
+    } catch (ProgramException e) {
+      throw new IllegalStateException(e);
     }
   }
 
-  private Optional<Trace> trace(Wire expected, List<SourceFile> sources) {
+  private Trace trace(Wire expected, Compiled compiled) {
+    List<SourceFile> sources = compiled.sources();
     Recorder run = new Recorder(program.sites());
     Replay replay = new Replay(program, run, MOST_RECORDED);
     Wire wire = new Wire();
     Outcome outcome = replay.run(failure.scenario(), Tee.of(run, wire));
     workOfRun = replay.work();
-    if (workOfRun > MOST_RECORDED
-        || !run.isComplete()
-        || !isSame(outcome, failure)
-        || wire.hash != expected.hash) {
-      return Optional.empty();
+    if (workOfRun > MOST_RECORDED || !run.isComplete()) {
+      return Trace.missing("the run is too long to record");
+    } else if (!isSame(outcome, failure) || wire.hash != expected.hash) {
+      return Trace.missing(DIFFERS);
     }
     Optional<Loss> loss = Loss.in(failure);
     Rules rules =
@@ -94,10 +110,8 @@ public final class Tracer {
     Optional<Rules.Found> found = rules.decisive();
     Optional<Trace.Mark> mark = found.flatMap(decisive -> mark(decisive, sources));
     Optional<Effect> marked = mark.flatMap(any -> found).map(Rules.Found::effect);
-    return marked
-        .map(Effect::node)
-        .or(rules::suspect)
-        .map(node -> new Trace(node, new Rows(run, loss, marked).all(), mark, sources));
+    Words words = new Words(run, program.points(), compiled.words());
+    return new Trace(Passages.of(run, words, loss, marked), mark, sources, "");
   }
 
   private boolean saves(Loss loss, Effect effect, boolean isLasting) {

@@ -1,19 +1,58 @@
 package glomers.workbench.trace;
 
 import glomers.workbench.finding.Phrases;
+import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
-import glomers.workbench.trace.FlowProbes.Method;
+import glomers.workbench.program.SourceWords;
+import glomers.workbench.program.SourceWords.Operand;
+import glomers.workbench.text.Printable;
+import glomers.workbench.trace.FlowProbes.Point;
+import glomers.workbench.trace.Recorder.Handling;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The words for events and actions. */
+/** The words for the events and actions of a recorded run. */
 final class Words {
   private static final Set<String> NOT_SHOWN = Set.of("type", "msg_id", "in_reply_to");
-  private static final int MOST_IN_TITLE = 16;
+  private static final int MOST_IN_TITLE = 24;
   private static final int MOST_IN_ROW = 48;
 
-  private Words() {}
+  private static final int MOST_CHARS = 300;
+  private static final Pattern TIMER = Pattern.compile("timer#(\\d+)");
+
+  private final Recorder run;
+  private final List<Point> points;
+  private final Map<Path, SourceWords> sources;
+  private final Map<Integer, Effect> timers = new LinkedHashMap<>(); // where each was set
+  private final Map<Integer, String> tasks = new LinkedHashMap<>(); // of the timers that fired
+  private final Map<Point, Optional<Operand>> operands = new LinkedHashMap<>();
+
+  Words(Recorder run, List<Point> points, Map<Path, SourceWords> sources) {
+    this.run = run;
+    this.points = points;
+    this.sources = sources;
+    for (Effect effect : run.effects()) {
+      if (effect.action() instanceof Action.SetTimer set) {
+        timers.put(set.timer(), effect);
+      }
+    }
+    for (Handling handling : run.handlings()) {
+      if (handling.event.kind() == Event.Kind.TIMER && handling.method != null) {
+        tasks.put(
+            (int) handling.event.cause(),
+            handling.method.name().replaceAll("lambda\\$(.*)\\$\\d+", "in $1"));
+      }
+    }
+  }
 
   static boolean isClient(String name) {
     return name.matches("c\\d+");
@@ -27,22 +66,86 @@ final class Words {
         .collect(Collectors.joining());
   }
 
-  /**
-   * @param method the one that a timer ran; null if it ran none
-   */
-  static String title(Event event, Method method) {
-    return switch (event.kind()) {
-      case START -> "starts";
-      case RESTART -> "starts again";
-      case CRASH -> "crashes";
-      case TIMEOUT -> "no reply from " + event.peer();
-      case TIMER ->
-          method == null
-              ? "timer"
-              : "timer " + method.name().replaceAll("lambda\\$(.*)\\$\\d+", "in $1");
-      case MESSAGE, REPLY ->
-          message(event.packet().orElseThrow(), MOST_IN_TITLE) + " from " + name(event.peer());
-    };
+  /** A time of the loop, since the operations began. */
+  String seconds(long nanos) {
+    return Operation.seconds(Math.max(0, nanos - run.origin()));
+  }
+
+  String title(Handling handling) {
+    Event event = handling.event;
+    String title =
+        switch (event.kind()) {
+          case START -> "starts";
+          case RESTART -> "starts again";
+          case CRASH -> "crashes";
+          case TIMEOUT -> "no reply from " + event.peer();
+          case TIMER -> timer((int) event.cause());
+          case MESSAGE, REPLY ->
+              message(event.packet().orElseThrow(), MOST_IN_TITLE) + " from " + name(event.peer());
+        };
+    return Printable.text(title, MOST_CHARS);
+  }
+
+  /** A timer has the name of its method: as the line that sets it says, or else as it ran. */
+  private String timer(int number) {
+    Place set = timers.get(number).place();
+    return sourceOf(set)
+        .map(source -> source.tasks().get(set.line()))
+        .or(() -> Optional.ofNullable(tasks.get(number)))
+        .map(task -> "timer " + task)
+        .orElse("timer");
+  }
+
+  /** Several timers may run one method, so a field's timer also has its time. */
+  private String withTime(int number) {
+    Effect set = timers.get(number);
+    long due = set.event().time() + ((Action.SetTimer) set.action()).delayNanos();
+    return timer(number) + " due at " + seconds(due) + " s";
+  }
+
+  /** Whether a timer sets its successor, with its own delay. */
+  boolean isNextTick(Effect effect) {
+    return effect.event().kind() == Event.Kind.TIMER
+        && effect.action() instanceof Action.SetTimer next
+        && next.delayNanos()
+            == ((Action.SetTimer) timers.get((int) effect.event().cause()).action()).delayNanos();
+  }
+
+  /** A test as the learner wrote it, with its outcome; empty if its text is not known. */
+  Optional<String> of(Action.Test test) {
+    return operands
+        .computeIfAbsent(test.point(), this::operand)
+        .map(
+            it ->
+                it.isTrue().test(test.order())
+                    + ": "
+                    + it.text()
+                    + (it.compares() ? test.sides() : ""));
+  }
+
+  private Optional<Operand> operand(Point jump) {
+    List<Integer> jumps = jump.method().jumps();
+    List<Integer> lines = jumps.stream().map(id -> points.get(id).place().line()).toList();
+    return sourceOf(jump.place())
+        .flatMap(
+            source -> source.operand(lines, jumps.indexOf(jump.id()), jump.method().isLambda()));
+  }
+
+  /** Empty if several files have the name that the classes know. */
+  private Optional<SourceWords> sourceOf(Place place) {
+    List<Path> files =
+        sources.keySet().stream().filter(file -> file.endsWith(place.file())).toList();
+    return files.size() == 1 ? Optional.of(sources.get(files.get(0))) : Optional.empty();
+  }
+
+  /** Where equal messages went. */
+  String destinations(List<Effect> sends) {
+    List<String> all = new ArrayList<>();
+    for (Effect effect : sends) {
+      Action.Send send = (Action.Send) effect.action();
+      all.add(name(send.packet().dest()) + (run.isLost(send) ? " (lost)" : ""));
+    }
+    return " to " + String.join(all.toString().contains("(") ? ", to " : ", ", all);
   }
 
   /** What a replay proved. */
@@ -58,24 +161,30 @@ final class Words {
   }
 
   /** The words for an action; for a message, without its destination. */
-  static String of(Action action) {
+  String of(Effect effect) {
+    Action action = effect.action();
     if (action instanceof Action.Change change) {
-      return change.before().change(change.name(), change.after());
+      return TIMER
+          .matcher(change.before().change(change.name(), change.after()))
+          .replaceAll(
+              found -> Matcher.quoteReplacement(withTime(Integer.parseInt(found.group(1)))));
     } else if (action instanceof Action.Share share) {
       return share.first() + " and " + share.second() + " are the same object";
     } else if (action instanceof Action.Test test) {
-      return test.words().isEmpty() ? "tests a condition" : test.words();
+      return of(test).orElse("tests a condition");
+    } else if (action instanceof Action.Look look) {
+      return look.words();
     } else if (action instanceof Action.Send send) {
       return (send.packet().isReply() ? "replies " : "sends ")
           + message(send.packet(), MOST_IN_ROW);
     } else if (action instanceof Action.SetTimer set) {
-      return "sets timer#" + set.timer() + " for " + set.delayMillis() + " ms";
+      return "sets " + withTime(set.timer());
     } else if (action instanceof Action.Cancel cancel) {
-      return "cancels timer#" + cancel.timer();
+      return "cancels " + withTime(cancel.timer());
     } else if (action instanceof Action.Log log) {
       return "logs \"" + log.line() + "\"";
     } else if (action instanceof Action.Throw thrown) {
-      return "throws " + thrown.exception();
+      return "throws " + thrown.exception() + (thrown.isCaught() ? ", which is caught" : "");
     } else if (action instanceof Action.Append append) {
       return "appends \"" + append.record() + "\"";
     } else if (action instanceof Action.ReadDisk read) {

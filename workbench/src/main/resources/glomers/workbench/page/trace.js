@@ -1,18 +1,20 @@
 // Shows what happened inside the nodes. A run may have either of these; TraceData.java and LoggedRun.java write them:
 //
-//   trace   of a compiled program: node (the one to show first), sentence (about the marked row; missing if there is none), sources (the
-//           text of each file, by its name), and rows: [node, event, seconds, title, file, line (0 if none), text, isMarked]
+//   trace   of a compiled program: sentence (about the marked row; missing if there is none), sources (the text of each file, by its name), and
+//           events: [node, seconds, title, isTold (in the terminal), rows: [file, line (0 if none), text, isMarked], the lines that ran, by file]
 //   stderr  of processes: lines: [node, time, text]; messages: [src, dest, sent, arrived, isLost, body]; isCut (there were more)
 // @ts-check
 import { h, section } from "glomers/dom";
 
 /**
- * @typedef {[string, number, string, string, string, number, string, boolean]} Row
- * @typedef {{node: string, sentence?: string, sources: Record<string, string>, rows: Row[]}} Trace
+ * @typedef {[string, number, string, boolean]} Row
+ * @typedef {[string, string, string, boolean, Row[], Record<string, number[]>]} Event
+ * @typedef {{sentence?: string, sources: Record<string, string>, events: Event[]}} Trace
  * @typedef {{lines: [string, number, string][], messages: [string, string, number, number, boolean, string][], isCut: boolean}} Stderr
  * @typedef {{time: number, text: string, isLine: boolean}} Entry
  */
 
+const STORY = "the story";
 const ALL = "all nodes";
 
 /** STDOUT and STDERR are two pipes, so what is closer than this may have happened in either order, in microseconds. */
@@ -20,7 +22,7 @@ const UNORDERED = 10_000;
 
 /** @param {{nodes: string[], trace?: Trace, stderr?: Stderr}} [data] */
 export function inside(data) {
-  return [data?.trace ? traced(data.trace, data.nodes) : data?.stderr ? logged(data.stderr, data.nodes) : null];
+  return [data?.trace?.events.length ? traced(data.trace, data.nodes) : data?.stderr ? logged(data.stderr, data.nodes) : null];
 }
 
 /**
@@ -44,44 +46,79 @@ function choice(names, first, show) {
  * @param {Trace} trace
  * @param {string[]} nodes
  */
-function traced({ node, sentence, sources, rows }, nodes) {
-  const marked = rows.find((row) => row[7]);
+function traced({ sentence, sources, events }, nodes) {
+  const decisive = events.find((event) => event[4].some((row) => row[3]));
+  const marked = decisive?.[4].find((row) => row[3]);
   const list = h("div", { class: "events", tabindex: 0 });
-  const source = h("figure", { class: "excerpt" });
-  const showLine = (/** @type {Row|undefined} */ row) => {
-    const file = row?.[4] ?? Object.keys(sources)[0];
-    const lines = (sources[file] ?? "").replace(/\r?\n$/, "").split(/\r\n|\r|\n/).map((text, i) => {
-      const tag = marked?.[4] === file && marked[5] === i + 1 ? "mark" : "div";
-      return h(tag, { class: row?.[5] === i + 1 ? "line chosen" : "line" }, h("span", { class: "number" }, String(i + 1)), h("span", { class: "text" }, text));
-    });
-    const listing = h("div", { class: "listing", tabindex: 0 }, lines);
-    source.replaceChildren(h("figcaption", {}, file), listing);
-    queueMicrotask(() => centre(listing, ".chosen")); // when it is in the page
+  const source = sourceView(sources, marked);
+  const hasFiles = Object.keys(sources).length > 1;
+  /** @type {Map<Event, HTMLElement>} */
+  const headings = new Map();
+  let chosen = decisive ?? events.findLast((event) => event[3]) ?? events[0];
+  const choose = (/** @type {Event} */ event, /** @type {Row|undefined} */ row) => {
+    chosen = event;
+    headings.forEach((heading, of) => heading.setAttribute("aria-pressed", String(of === event)));
+    source.show(event, row);
   };
-  const hasFiles = new Set(rows.filter((row) => row[5] > 0).map((row) => row[4])).size > 1;
-  const showNode = (/** @type {string} */ name) => {
-    const shown = rows.filter((row) => name === ALL || row[0] === name);
+  const effect = (/** @type {Event} */ event, /** @type {Row} */ row) => {
+    const [file, line, text, isMarked] = row;
+    const place = line > 0 ? h("button", { type: "button", click: () => choose(event, row) }, `${hasFiles ? file.replace(/\.java$/, ":") : ""}${line}`) : h("span");
+    return h(isMarked ? "mark" : "div", { class: "effect" }, place, h("span", {}, text));
+  };
+  const showEvents = (/** @type {string} */ name) => {
+    headings.clear();
+    const shown = events.filter((event) => (name === STORY ? event[3] : name === ALL || event[0] === name));
     list.replaceChildren(
-      ...shown.flatMap((row, i) => {
-        const [of, event, seconds, title, file, line, text, isMarked] = row;
-        const place = line > 0 ? h("button", { type: "button", click: () => showLine(row) }, `${hasFiles ? file.replace(/\.java$/, ":") : ""}${line}`) : h("span");
-        return [
-          ...(shown[i - 1]?.[1] === event ? [] : [h("div", { class: "event" }, h("span", {}, `${seconds} s`), h("strong", {}, name === ALL ? `${of}: ${title}` : title))]),
-          ...(text === "" ? [] : [h(isMarked ? "mark" : "div", { class: "effect" }, place, h("span", {}, text))]),
-        ];
+      ...shown.flatMap((event) => {
+        const [node, seconds, title, , rows] = event;
+        const heading = h("button", { type: "button", class: "event", click: () => choose(event, undefined) }, h("span", {}, `${seconds} s`), h("strong", {}, `${node}: ${title}`));
+        headings.set(event, heading);
+        return [heading, ...rows.map((row) => effect(event, row))];
       }),
     );
-    queueMicrotask(() => centre(list, "mark"));
+    choose(shown.includes(chosen) ? chosen : (shown[0] ?? chosen), chosen === decisive && shown.includes(chosen) ? marked : undefined);
+    queueMicrotask(() => centre(list, "[aria-pressed=true]")); // when it is in the page
   };
-  showLine(marked ?? rows.find((row) => row[0] === node && row[5] > 0));
   return section(
     "inside",
     "Inside the program",
-    marked ? h("p", {}, h("mark", {}, `${marked[4]}:${marked[5]}`), ` in ${node}. ${sentence}`) : null,
-    h("p", { class: "hint" }, `${marked ? "The mistake may be in what led to this line, or in code that is missing. " : ""}Press a line's number to see its source.`),
-    choice([...nodes, ALL], node, showNode),
-    h("div", { class: "with-source" }, list, source),
+    marked ? h("p", {}, h("mark", {}, `${marked[0]}:${marked[1]}`), ` in ${decisive?.[0]}. ${sentence}`) : null,
+    h("p", { class: "hint" }, `${marked ? "The mistake may be in what led to this line, or in code that is missing. " : ""}Press an event to shade the lines that ran in it, or a line's number to find that line.`),
+    choice([STORY, ...nodes, ALL], STORY, showEvents),
+    h("div", { class: "with-source" }, list, source.element),
   );
+}
+
+/**
+ * All files of the program, one below the other.
+ *
+ * @param {Record<string, string>} sources
+ * @param {Row|undefined} marked
+ */
+function sourceView(sources, marked) {
+  const files = Object.entries(sources).map(([name, text]) => {
+    const lines = text.replace(/\r?\n$/, "").split(/\r\n|\r|\n/).map((code, i) => {
+      const tag = marked?.[0] === name && marked[1] === i + 1 ? "mark" : "div";
+      return h(tag, { class: "line" }, h("span", { class: "number" }, String(i + 1)), h("span", { class: "text" }, code));
+    });
+    return { name, lines };
+  });
+  const listing = h("div", { class: "listing", tabindex: 0 }, files.flatMap(({ name, lines }) => [h("div", { class: "file" }, name), ...lines]));
+  const caption = h("figcaption");
+  const find = (/** @type {string} */ name, /** @type {number} */ number) => {
+    files.forEach((file) => file.lines.forEach((line, i) => line.classList.toggle("chosen", file.name === name && i + 1 === number)));
+    queueMicrotask(() => centre(listing, ".chosen"));
+  };
+  const show = (/** @type {Event} */ event, /** @type {Row|undefined} */ row) => {
+    const [node, seconds, , , rows, ran] = event;
+    files.forEach(({ name, lines }) => lines.forEach((line, i) => line.classList.toggle("ran", ran[name]?.includes(i + 1) ?? false)));
+    const links = Object.entries(ran).map(([name, numbers]) => h("button", { type: "button", click: () => find(name, numbers[0]) }, `${name} (${numbers.length})`));
+    caption.replaceChildren(links.length ? `Lines that ran in ${node} at ${seconds} s: ` : `None of your code ran in ${node} at ${seconds} s.`, ...links);
+    const [name, numbers] = Object.entries(ran)[0] ?? ["", [0]];
+    const first = row ?? rows.find((one) => one[1] > 0);
+    find(first?.[0] ?? name, first?.[1] ?? numbers[0]);
+  };
+  return { element: h("figure", { class: "excerpt" }, caption, listing), show };
 }
 
 /**
@@ -92,7 +129,7 @@ function traced({ node, sentence, sources, rows }, nodes) {
  */
 function centre(box, selector) {
   const element = /** @type {HTMLElement|null} */ (box.querySelector(selector));
-  box.scrollTop = element ? element.offsetTop - box.clientHeight / 2 : 0;
+  box.scrollTop = element ? element.offsetTop - box.clientHeight / 2 : box.scrollTop;
 }
 
 /**

@@ -98,13 +98,13 @@ class LearnCommandTest {
   }
 
   @Test
-  void the_file_to_edit_is_the_one_whose_line_fails() throws Exception {
+  void a_line_that_fails_does_not_tell_which_of_several_files_to_edit() throws Exception {
     Files.writeString(
         program.resolve("Helper.java"),
         "class Helper { static long check(long value) { throw new IllegalStateException(); } }");
     CommandLineRun run =
         learn(SOLUTION.replace("request.body().message()", "Helper.check(1)"), "--once");
-    assertThat(run.out()).contains("edit      my 3a/Helper.java\n");
+    assertThat(run.out()).contains("edit      my 3a\n", "Helper.java:1");
   }
 
   @Test
@@ -118,9 +118,9 @@ class LearnCommandTest {
             .takeWhile(line -> !line.contains("to repeat it"))
             .toList();
     assertThat(failure)
-        .anyMatch(line -> line.startsWith("  Inside n0"))
+        .anyMatch(line -> line.startsWith("          Inside the program"))
         .allMatch(line -> line.length() <= 72);
-    assertThat(failure.stream().takeWhile(line -> !line.startsWith("  Inside")))
+    assertThat(failure)
         .anyMatch(line -> line.contains("The smallest case"))
         .allMatch(line -> line.matches("( {10}.{0,62})?"));
     assertThat(inNarrowTerminal("--json")).containsPattern("The smallest case[^\\\\\"]*, 0 faults");

@@ -79,7 +79,7 @@ class ProjectClimbTest {
     Scenario cut = ScenarioBuilder.of(Challenge.C3C).nodes(2).seconds(2).seed(7).build();
     assertThatThrownBy(() -> ProjectSimulation.requireValid(JavaProject.of(directory), cut))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("partition 1 stopped", "The smallest case", "Inside n");
+        .hasMessageContainingAll("partition 1 stopped", "The smallest case", "Inside the program");
   }
 
   private ProjectClimb climb(String... skipped) throws Exception {

@@ -3,9 +3,11 @@ package glomers.workbench.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.Compilation;
+import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.program.SourceFile;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
@@ -40,6 +42,7 @@ class TracerTest {
         private final Map<Integer, Integer> large = new HashMap<>();
         private final Set<Long> sorted = new TreeSet<>((a, b) -> { looks++; return Long.compare(a, b); });
         private final Object shy = new Object() { public String toString() { return "" + looks++; } };
+        private final List<Map.Entry<Long, String>> entries = new ArrayList<>();
         private Set<Long> view = Set.of();
         private static int looks;
         private Environment.Timer timer;
@@ -93,6 +96,15 @@ class TracerTest {
               node.send("n1", new Broadcast(1000 + looks + recent.keySet().iterator().next().charAt(0)));
               outbox.clear();
             }
+            case "tests" -> {
+              boolean isLarge = !(2 * value < 100);
+              if (isLarge
+                  && (timer == null || recent.size() > 1)) {
+                recent.keySet().removeIf(key -> key.length() == (isClosed ? 7 : 8));
+              }
+              outbox.clear();
+            }
+            case "entries" -> { entries.add(Map.entry(value, "n1")); outbox.clear(); }
             case "differs" -> {
               node.send("n1", new Broadcast(new Throwable().getStackTrace().length));
               outbox.clear();
@@ -134,10 +146,14 @@ class TracerTest {
 
   @BeforeAll
   static void compile() throws Exception {
-    Files.writeString(directory.resolve("Mine.java"), PROGRAM);
+    program = compiled(directory, PROGRAM);
+  }
+
+  private static LoadedProgram compiled(Path directory, String text) throws Exception {
+    Files.writeString(directory.resolve("Mine.java"), text);
     Files.writeString(directory.resolve("Outbox.java"), OUTBOX);
     Compilation compiled = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
-    program = LoadedProgram.load((Compilation.Compiled) compiled);
+    return LoadedProgram.load((Compiled) compiled);
   }
 
   @ParameterizedTest
@@ -160,45 +176,101 @@ class TracerTest {
   }
 
   @Test
-  void the_terminal_shows_the_events_of_one_node_and_folds_equal_ones() throws Exception {
-    assertThat(String.join("\n", trace("clears", "cut 0.4").orElseThrow().lines(80)))
+  void the_terminal_tells_where_the_value_went_and_where_it_stopped() throws Exception {
+    assertThat(text("clears"))
         .isEqualTo(
             """
-            Inside n0, with the lines of Mine.java (12 of 13 rows):
-              0.000 s  starts                 24  mistake: null -> clears
-                                              25  recent: {} -> {a=0}
-                                              26  recent: {a=0} -> {a=0, b=0}
-                                              33  timer: null -> timer#1
-              0.000 s  broadcast 100          38  values: [] -> [100]
-                                              40  outbox.values: [] -> [100]
-              0.300 s  timer tick             77  sends broadcast 100 to n1 (lost)
-                                      > Outbox:5  outbox.values: [100] -> []
-                                              86  timer: timer#1 -> timer#3
-              0.400 s  no reply from n1
-              0.600 s  timer tick (33 times)  86  timer: timer#3 -> timer#69
-                                                  sends nothing
-            > Outbox.java:5  values.clear(); // clears
-              In a replay where this line is skipped, just once, n1 gets 100.""");
+            Inside the program, with the lines of Mine.java:
+            0.000 s  n0: broadcast 100 from a client
+                        39  values: [] -> [100]
+                        40  true: !node.peers().contains(request.src())
+                        41  outbox.values: [] -> [100]
+            0.300 s  n0: timer tick
+                        85  true: !isClosed
+                        87  sends broadcast 100 to n1 (lost)
+                > Outbox:5  outbox.values: [100] -> [] (called at 90)
+            0.600 s  n0: timer tick (33 times); does not send 100 to n1
+                        85  true: !isClosed
+                        86  the loop has nothing to go through
+            > Outbox:5  values.clear(); // clears
+              In a replay where this line is skipped, just once, n1 gets 100. The mistake
+              may be in what led there, or in missing code.""");
+  }
+
+  @Test
+  void tests_read_as_they_were_written_with_their_outcomes() throws Exception {
+    assertThat(rows(trace("tests", "cut 0.4").orElseThrow()))
+        .contains(
+            "true: !(2 * value < 100) (200 and 100)",
+            "true: recent.size() > 1 (2 and 1)",
+            "false: key.length() == (isClosed ? 7 : 8) (1 and 8)");
+  }
+
+  @Test
+  void a_timer_that_never_fires_has_the_name_of_its_method() throws Exception {
+    assertThat(text("cancels")).contains("cancels timer tick due at 0.300 s").doesNotContain("#");
+  }
+
+  @Test
+  void an_entry_of_a_map_shows_its_key_and_its_value() throws Exception {
+    assertThat(text("entries")).contains("entries: [] -> [100=n1]");
+  }
+
+  @Test
+  void an_exception_that_a_stage_swallows_is_shown_on_the_node_that_got_the_value(
+      @TempDir Path other) throws Exception {
+    String swallows =
+        """
+        if (node.id().equals("n1")) {
+          java.util.concurrent.CompletableFuture.completedFuture(value).thenAccept(got ->
+              values.add(got + recent.get("c")));
+          node.reply(request, new BroadcastOk());
+          return;
+        }
+        values.add(value);
+        """;
+    Trace trace =
+        trace(
+                compiled(other, PROGRAM.replace("values.add(value);\n    if", swallows + "if")),
+                "none",
+                "cut 0.1")
+            .orElseThrow();
+    assertThat(String.join("\n", trace.lines(100)))
+        .containsSubsequence(
+            "n0: timer tick",
+            "n1: broadcast 100 from n0",
+            "throws NullPointerException, which is caught");
+  }
+
+  @Test
+  void an_error_in_the_trace_costs_only_the_trace() throws Exception {
+    Compiled whole = program.compiled();
+    List<SourceFile> broken = List.of(new SourceFile(null, ""));
+    LoadedProgram copy =
+        LoadedProgram.load(
+            new Compiled(
+                whole.project(), whole.classes(), List.of(), broken, List.of(), whole.words()));
+    assertThat(trace(copy, "clears", "cut 0.4").orElseThrow().lines(80))
+        .containsExactly("No trace: making it failed with NullPointerException.");
   }
 
   @Test
   void looking_runs_no_code_of_the_program_and_reorders_nothing() throws Exception {
     Trace trace = trace("awkward", "cut 0.4").orElseThrow();
-    assertThat(trace.rows())
-        .extracting(Row::text)
+    assertThat(rows(trace))
         .contains("view: [] -> ?")
         .anyMatch(text -> text.startsWith("looks: 0 -> "));
     assertThat(trace.mark().orElseThrow().code()).endsWith("// clears");
-    assertThat(trace.lines(80)).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 80);
+    assertThat(trace.lines(80)).hasSizeLessThanOrEqualTo(20).allMatch(line -> line.length() <= 80);
   }
 
   @Test
   void log_lines_are_shown_in_order_even_if_nothing_is_lost() throws Exception {
     Trace trace = trace("logs", "cut 0.4").orElseThrow();
     assertThat(trace.mark()).isEmpty();
-    assertThat(trace.rows()).filteredOn(row -> row.weight() == Trace.Weight.LOG).hasSize(4);
     assertThat(String.join("\n", trace.lines(80)))
-        .containsSubsequence("\"first\"", "\"second\"", "\"INFO: third\"", "\"fourth\"", "timer");
+        .containsSubsequence("\"first\"", "\"second\"", "\"INFO: third\"", "\"fourth\"")
+        .doesNotContain("other log lines");
   }
 
   @Test
@@ -208,10 +280,26 @@ class TracerTest {
 
   @Test
   void a_replay_that_differs_from_the_failure_is_not_shown() throws Exception {
-    assertThat(trace("differs", "cut 0.4")).isEmpty();
+    assertThat(text("differs")).isEqualTo("No trace: a replay of this run does not do the same.");
+  }
+
+  private static String text(String mistake) throws Exception {
+    return String.join("\n", trace(mistake, "cut 0.4").orElseThrow().lines(80));
+  }
+
+  private static List<String> rows(Trace trace) {
+    return trace.passages().stream()
+        .flatMap(event -> event.rows().stream())
+        .map(Row::text)
+        .toList();
   }
 
   private static Optional<Trace> trace(String mistake, String fault) throws Exception {
+    return trace(program, mistake, fault);
+  }
+
+  private static Optional<Trace> trace(LoadedProgram program, String mistake, String fault)
+      throws Exception {
     String written =
         fault.equals("crash")
             ? "\"fault\": \"crash\", \"from\": \"0.1 s\", \"to\": \"0.2 s\", \"nodes\": [\"n0\"]"

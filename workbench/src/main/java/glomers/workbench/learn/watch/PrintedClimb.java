@@ -179,7 +179,7 @@ public final class PrintedClimb implements Climb.Listener {
         page.climbing(done);
       }
     } else {
-      text.task(report, source.fileToEdit(report)).forEach(out::println);
+      text.task(report, source.file(), source.fileToEdit(report)).forEach(out::println);
     }
     text.explanation(report).forEach(out::println);
     if (report.result() instanceof StepResult.Failed) {

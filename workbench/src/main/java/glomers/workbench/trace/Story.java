@@ -1,0 +1,302 @@
+package glomers.workbench.trace;
+
+import glomers.workbench.trace.Event.Kind;
+import glomers.workbench.trace.Recorder.Handling;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Chooses the few events that tell a failure, on whichever node they ran: where the value went,
+ * where it stopped, and what last wrote the state that stopped it.
+ */
+final class Story {
+  /** Of a failure that has only log lines to show. */
+  private static final int MOST_LOGGING = 6;
+
+  private final Recorder run;
+  private final Optional<Loss> loss;
+  private final boolean isMarked;
+  private final Map<Handling, Scene> scenes = new LinkedHashMap<>();
+  private final Set<Integer> keys = new LinkedHashSet<>(); // the effects for which events are told
+
+  /**
+   * Why an event is told.
+   *
+   * @param order 0 for the event that matters most
+   * @param key the effect for which it is told
+   * @param decides whether the value's way may have ended there, so that its tests matter
+   * @param remark what follows its title
+   */
+  record Scene(int order, Optional<Effect> key, boolean decides, String remark) {}
+
+  Story(Recorder run, Optional<Loss> loss, Optional<Effect> marked) {
+    this.run = run;
+    this.loss = loss;
+    isMarked = marked.isPresent();
+    marked.ifPresent(mark -> add(mark, true));
+    marked
+        .flatMap(
+            mark ->
+                cause(of(mark))
+                    .filter(send -> loss.isEmpty() || lacks(of(send)) || lacks(of(mark))))
+        .ifPresent(send -> add(send, true));
+    loss.ifPresent(this::follow);
+    List.copyOf(scenes.keySet()).forEach(this::addWriters);
+    if (loss.isEmpty() && !isMarked) {
+      run.effects().stream()
+          .filter(effect -> effect.is(Action.Log.class) || effect.is(Action.Throw.class))
+          .map(this::of)
+          .distinct()
+          .limit(MOST_LOGGING)
+          .forEach(handling -> add(handling, false, ""));
+    }
+  }
+
+  /** Empty unless the event is told. */
+  Optional<Scene> sceneOf(Handling handling) {
+    return Optional.ofNullable(scenes.get(handling));
+  }
+
+  boolean isKey(Effect effect) {
+    return keys.contains(effect.id());
+  }
+
+  private void follow(Loss lost) {
+    Optional<Handling> origin = first(-1, one -> brings(one) && Words.isClient(one.event.peer()));
+    Optional<Handling> delivery = first(-1, one -> brings(one) && isFromPeer(one) && lacks(one));
+    Optional<Effect> attempt =
+        delivery.flatMap(this::cause).or(() -> last(run.effects(), lost::isAttempt));
+    delivery.ifPresent(one -> add(one, true, ""));
+    attempt.ifPresent(send -> add(send, false));
+    origin.ifPresent(one -> add(one, attempt.isEmpty() || lacks(one), ""));
+    Optional<Handling> holder = attempt.map(this::of).or(() -> origin);
+    addCrashes(origin.map(one -> one.event.id()).orElse(-1));
+    if (delivery.isEmpty()) {
+      attempt
+          .flatMap(this::timeout)
+          .filter(
+              one ->
+                  one.method != null
+                      || first(one.event.id(), next -> is(next, one.event.node(), Kind.TIMER))
+                              .isEmpty()
+                          && !isMarked)
+          .ifPresent(one -> add(one, true, ""));
+      holder
+          .filter(one -> !isMarked)
+          .flatMap(one -> removal(one, lost))
+          .ifPresent(drop -> add(drop, true));
+      holder.filter(one -> !lacks(one)).ifPresent(one -> addSilence(one.event.node(), lost));
+    }
+    if (attempt.isEmpty() && !isMarked) { // it may have been meant to pass the value on
+      last(run.handlings(), one -> brings(one) && isFromPeer(one) && lost.isStoredIn(one))
+          .ifPresent(one -> add(one, true, ""));
+    }
+    delivery
+        .or(() -> origin)
+        .filter(this::lacks)
+        .filter(lost::isStoredIn)
+        .flatMap(one -> removal(one, lost).or(() -> omission(one.event.node(), lost)))
+        .ifPresent(effect -> add(effect, true));
+    holder.ifPresent(one -> addSetup(one.event.node(), lost));
+  }
+
+  /** The first crash of each node that is told, once the value exists, and its restart. */
+  private void addCrashes(int after) {
+    for (String node : scenes.keySet().stream().map(one -> one.event.node()).distinct().toList()) {
+      for (Kind kind : List.of(Kind.CRASH, Kind.RESTART)) {
+        first(after, one -> is(one, node, kind))
+            .ifPresent(one -> add(one, kind == Kind.RESTART, ""));
+      }
+    }
+  }
+
+  /** The next chances that a node had to send the value, or else its last timer. */
+  private void addSilence(String node, Loss lost) {
+    int after =
+        scenes.keySet().stream()
+            .filter(one -> one.event.node().equals(node))
+            .mapToInt(one -> one.event.id())
+            .max()
+            .orElseThrow();
+    String remark = "; does not send " + lost.value() + " to " + String.join(", ", lost.nodes());
+    Optional<Handling> timer = first(after, one -> is(one, node, Kind.TIMER));
+    timer.ifPresent(one -> add(one, true, remark));
+    first(
+            after,
+            one ->
+                one.event.node().equals(node)
+                    && one.method != null
+                    && one.event.packet().isPresent()
+                    && lost.nodes().contains(one.event.peer()))
+        .filter(one -> timer.isEmpty() || !isMarked)
+        .ifPresent(one -> add(one, true, remark));
+    last(run.handlings(), one -> timer.isEmpty() && is(one, node, Kind.TIMER))
+        .ifPresent(one -> add(one, true, "; its last timer"));
+  }
+
+  /** The last change that takes the value out of a field, in an event or later on its node. */
+  private Optional<Effect> removal(Handling from, Loss lost) {
+    return last(
+        run.effects(),
+        effect ->
+            effect.node().equals(from.event.node())
+                && effect.event().id() >= from.event.id()
+                && effect.action() instanceof Action.Change change
+                && change.after().count(lost.value()) < change.before().count(lost.value()));
+  }
+
+  /** The last read of a node whose fields have the value, although the read does not show it. */
+  private Optional<Effect> omission(String node, Loss lost) {
+    return last(
+            run.effects(),
+            effect ->
+                effect.node().equals(node)
+                    && effect.action() instanceof Action.Send send
+                    && send.packet().hasMessages()
+                    && Words.isClient(send.packet().dest()))
+        .filter(read -> read.state().values().stream().anyMatch(field -> field.has(lost.value())));
+  }
+
+  /** What goes wrong long before a value exists: no peers yet, or one collection for several. */
+  private void addSetup(String node, Loss lost) {
+    last(run.effects(), effect -> effect.action() == Action.Look.NO_PEERS && isTold(effect.node()))
+        .ifPresent(effect -> add(effect, false));
+    run.effects().stream()
+        .filter(effect -> effect.node().equals(node))
+        .filter(
+            effect -> effect.action() instanceof Action.Share share && holds(share.first(), lost))
+        .findFirst()
+        .ifPresent(effect -> add(effect, false));
+  }
+
+  private boolean holds(String path, Loss lost) {
+    return run.effects().stream()
+        .anyMatch(
+            effect ->
+                effect.action() instanceof Action.Change change
+                    && path.startsWith(change.name())
+                    && lost.isMovedBy(effect));
+  }
+
+  /** The events that wrote what an event's deciding effect had read, the latest first. */
+  private void addWriters(Handling handling) {
+    Scene scene = scenes.get(handling);
+    Optional<Effect> deciding =
+        scene
+            .key
+            .filter(key -> !key.is(Action.Send.class) && !key.is(Action.Change.class))
+            .or(() -> lastTest(handling, scene.key));
+    List<Integer> writers =
+        new ArrayList<>(
+            deciding.filter(any -> scene.decides).map(Effect::writers).orElse(List.of()));
+    writers.sort((one, other) -> other - one);
+    writers.stream()
+        .map(run.effects()::get)
+        .filter(writer -> writer.event().kind() != Kind.START && of(writer) != handling)
+        .limit(2)
+        .forEach(writer -> add(writer, true));
+  }
+
+  /**
+   * The last test of an event, before an effect if one is given. In a loop over nodes, it is that
+   * of the round for a node that lacks the value.
+   */
+  Optional<Effect> lastTest(Handling handling, Optional<Effect> before) {
+    int end = before.map(Effect::id).orElse(Integer.MAX_VALUE);
+    Predicate<Effect> isTest =
+        effect ->
+            effect.id() < end
+                && (effect.action() instanceof Action.Test test
+                    ? !test.point().isOfLoop()
+                    : effect.action() instanceof Action.Look look && look.isInVain());
+    return last(handling.effects, isTest.and(this::isForLacking))
+        .or(() -> last(handling.effects, isTest));
+  }
+
+  boolean isForLacking(Effect effect) {
+    return loss.filter(lost -> lost.nodes().contains(effect.peer())).isPresent();
+  }
+
+  /** The sending of the peer's message that began an event. */
+  private Optional<Effect> cause(Handling handling) {
+    Object packet = handling.event.packet().orElse(null);
+    return last(
+        run.effects(),
+        effect -> effect.action() instanceof Action.Send send && send.packet() == packet);
+  }
+
+  /** The line whose callback would have run if the request of a timeout had got its reply. */
+  Place callbackOf(Event timeout) {
+    return last(
+            run.effects(),
+            effect ->
+                effect.node().equals(timeout.node())
+                    && requestOf(effect) == timeout.cause()
+                    && effect.event().id() < timeout.id())
+        .flatMap(
+            send -> of(send).effects.stream().filter(next -> next.id() > send.id()).findFirst())
+        .filter(next -> next.action() == Action.Look.ON_REPLY)
+        .map(Effect::place)
+        .orElse(Place.NONE);
+  }
+
+  private static long requestOf(Effect effect) {
+    return effect.action() instanceof Action.Send send ? send.packet().msgId().orElse(-1) : -1;
+  }
+
+  private Optional<Handling> timeout(Effect attempt) {
+    return first(
+            attempt.event().id(),
+            one -> is(one, attempt.node(), Kind.TIMEOUT) && one.event.cause() == requestOf(attempt))
+        .filter(
+            one ->
+                scenes.keySet().stream().noneMatch(told -> is(told, attempt.node(), Kind.TIMEOUT)));
+  }
+
+  private void add(Effect key, boolean decides) {
+    keys.add(key.id());
+    scenes.putIfAbsent(of(key), new Scene(scenes.size(), Optional.of(key), decides, ""));
+  }
+
+  private void add(Handling handling, boolean decides, String remark) {
+    scenes.putIfAbsent(handling, new Scene(scenes.size(), Optional.empty(), decides, remark));
+  }
+
+  private Handling of(Effect effect) {
+    return run.handlings().get(effect.event().id());
+  }
+
+  private boolean isTold(String node) {
+    return scenes.keySet().stream().anyMatch(one -> one.event.node().equals(node));
+  }
+
+  private boolean brings(Handling handling) {
+    return handling.event.packet().filter(loss.orElseThrow()::isIn).isPresent();
+  }
+
+  private boolean lacks(Handling handling) {
+    return loss.orElseThrow().nodes().contains(handling.event.node());
+  }
+
+  private static boolean isFromPeer(Handling handling) {
+    return !Words.isClient(handling.event.peer());
+  }
+
+  private static boolean is(Handling handling, String node, Kind kind) {
+    return handling.event.node().equals(node) && handling.event.kind() == kind;
+  }
+
+  private Optional<Handling> first(int after, Predicate<Handling> which) {
+    return run.handlings().stream().skip(after + 1L).filter(which).findFirst();
+  }
+
+  private static <T> Optional<T> last(List<T> all, Predicate<T> which) {
+    return all.stream().filter(which).reduce((earlier, later) -> later);
+  }
+}
