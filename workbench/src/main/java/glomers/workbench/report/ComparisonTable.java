@@ -33,7 +33,7 @@ public final class ComparisonTable {
   public static final String LEGEND =
       """
       lost: values missing at the end; retries: messages that were sent again
-      half ms, all ms: time until half of the values, and all, were in every read
+      half ms, all ms: time until reads showed half, and all, of the values not lost
       msgs/op, /value: messages between nodes per client request, and per value
       quiet ms: time until messages stopped; met, missed: targets for cost and speed
 

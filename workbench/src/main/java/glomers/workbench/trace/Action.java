@@ -44,7 +44,6 @@ sealed interface Action {
    */
   record Look(String words, boolean isInVain) implements Action {
     static final Look NO_PEERS = new Look("node.peers() is still empty", true);
-    static final Look ON_REPLY = new Look("waits for the reply", false);
   }
 
   /**

@@ -63,16 +63,20 @@ record Loss(long value, List<String> nodes, SortedSet<Long> expected) {
         && isIn(send.packet());
   }
 
+  /** How many more places of a field have the value after an effect. */
+  int gainBy(Effect effect) {
+    return effect.action() instanceof Action.Change change
+        ? change.after().count(value) - change.before().count(value)
+        : 0;
+  }
+
   /** Whether an effect sends the value, adds it to a field, or takes it out of one. */
   boolean isMovedBy(Effect effect) {
-    return effect.action() instanceof Action.Change change
-        ? change.before().count(value) != change.after().count(value)
-        : effect.action() instanceof Action.Send send && isIn(send.packet());
+    return effect.action() instanceof Action.Send send ? isIn(send.packet()) : gainBy(effect) != 0;
   }
 
   boolean isStoredIn(Recorder.Handling handling) {
-    return handling.effects.stream()
-        .anyMatch(effect -> effect.is(Action.Change.class) && isMovedBy(effect));
+    return handling.effects.stream().anyMatch(effect -> gainBy(effect) > 0);
   }
 
   private static boolean shows(FinalReads reads, String node, long value) {

@@ -116,8 +116,6 @@ final class Reads {
         arguments.length > 0 && (arguments[0] instanceof Collection || arguments[0] instanceof Map);
     if (name.equals("peers") && result instanceof List<?> peers && peers.isEmpty()) {
       return Optional.of(Look.NO_PEERS);
-    } else if (name.startsWith("then") && callBefore.equals("rpc")) {
-      return Optional.of(Look.ON_REPLY);
     } else if ((name.equals("hasNext") && isFalse && callBefore.equals("iterator"))
         || (hadNoRound && isOfCollection && result == null)) {
       return Optional.of(new Look("the loop has nothing to go through", true));

@@ -54,6 +54,7 @@ final class Recorder implements Follower, Journal {
   private final Deque<Class<?>> initializing = new ArrayDeque<>();
   private final Set<Object> reached = new LinkedHashSet<>(); // the sites of this event
   private final List<Effect> effects = new ArrayList<>();
+  private final Map<List<Object>, Place> callbacks = new LinkedHashMap<>(); // by node and request
   private final Reads reads = new Reads();
   private Handling running; // the last event: an unfinished line is logged after its end
   private boolean isRunning;
@@ -78,6 +79,7 @@ final class Recorder implements Follower, Journal {
     final Event event;
     final List<Effect> effects = new ArrayList<>();
     final Set<Place> lines = new LinkedHashSet<>(); // that ran
+    Place skipped = Place.NONE; // of a timeout: the callback that only a reply would have run
     boolean isCut; // by a crash
     Method method; // the one that the event is about; null if no method ran
     Place end = Place.NONE; // where that method returned
@@ -145,6 +147,9 @@ final class Recorder implements Follower, Journal {
       copiedInEvent = 0;
       reached.clear();
       reads.begin(event);
+      if (event.kind() == Event.Kind.TIMEOUT) {
+        next.skipped = callbacks.getOrDefault(List.of(event.node(), event.cause()), Place.NONE);
+      }
     }
   }
 
@@ -366,6 +371,13 @@ final class Recorder implements Follower, Journal {
     Site call = sites.get(site);
     Moment moment = calls.poll();
     Object of = arguments.length > 0 ? arguments[0] : null;
+    if (call.call().name().startsWith("then")
+        && !effects.isEmpty()
+        && effects.get(effects.size() - 1).action() instanceof Action.Send send) {
+      send.packet()
+          .msgId()
+          .ifPresent(id -> callbacks.putIfAbsent(List.of(send.packet().src(), id), placeOf(call)));
+    }
     boolean mayChange =
         of instanceof StringBuilder
             ? state.pathOf(of).isPresent()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Makes the rows of one event. A line of a loop gets a row for each different thing that it does.
@@ -57,12 +58,13 @@ final class Rows {
       }
     }
     List<Row> rows = new ArrayList<>(alike.values().stream().map(this::row).toList());
-    ending()
-        .filter(
-            end ->
-                rows.stream()
-                    .noneMatch(row -> row.place().isKnown() && row.place().equals(end.place())))
-        .ifPresent(rows::add);
+    Place end =
+        handling.method == null ? handling.skipped : handling.isCut ? Place.NONE : handling.end;
+    String ending = ending();
+    if (!ending.isEmpty()
+        && rows.stream().noneMatch(row -> end.isKnown() && row.place().equals(end))) {
+      rows.add(new Row(end, ending, List.of(), Rank.VALUE));
+    }
     return rows;
   }
 
@@ -72,8 +74,7 @@ final class Rows {
     } else if (effect.action() instanceof Action.Test test) { // a change says it, as in if (add(x))
       return words.of(test).isPresent() && !isOnItsLine(effect, Action.Change.class);
     } else if (effect.action() instanceof Action.Look look) {
-      return look.isInVain()
-          || (look != Action.Look.ON_REPLY && !isOnItsLine(effect, Action.Test.class));
+      return look.isInVain() || !isOnItsLine(effect, Action.Test.class);
     }
     return !effect.is(Action.ReadDisk.class) || handling.event.kind() != Kind.START;
   }
@@ -105,7 +106,8 @@ final class Rows {
         && !first.before().equals(last.after())) {
       text = words.of(best.with(new Action.Change(first.name(), first.before(), last.after())));
     }
-    return row(best.place(), text, callersOf(best), rank(best));
+    text = Printable.text(text.replace('\n', ' '), MOST_CHARS);
+    return new Row(best.place(), text, callersOf(best), rank(best));
   }
 
   /** The mark names its callers. Rows that are keys, or beside the mark, name one if it is news. */
@@ -119,10 +121,6 @@ final class Rows {
         .limit(1)
         .filter(caller -> !caller.equals(entry) && named.add(caller))
         .toList();
-  }
-
-  private static Row row(Place place, String text, List<Place> callers, Rank rank) {
-    return new Row(place, Printable.text(text.replace('\n', ' '), MOST_CHARS), callers, rank);
   }
 
   private Rank rank(Effect effect) {
@@ -144,16 +142,13 @@ final class Rows {
     } else if (action instanceof Action.Change change
         && (change.onlyTimers() || isOnItsLine(effect, Action.Log.class))) {
       return Rank.ASIDE; // bookkeeping
-    } else if (words.isNextTick(effect)) {
+    } else if (words.isNextTick(effect) || handling.event.kind() == Kind.START) {
       return Rank.ASIDE;
     }
     boolean isContext =
-        action instanceof Action.Test
-            || action instanceof Action.Change
-            || action instanceof Action.SetTimer;
-    return handling.event.kind() == Kind.START
-        ? Rank.ASIDE
-        : isContext || !decides ? Rank.CONTEXT : Rank.VALUE;
+        Stream.of(Action.Test.class, Action.Change.class, Action.SetTimer.class)
+            .anyMatch(effect::is);
+    return isContext || !decides ? Rank.CONTEXT : Rank.VALUE;
   }
 
   /** Whether the next test, exception or message after a look-up is what the event is told for. */
@@ -166,37 +161,25 @@ final class Rows {
             .isPresent();
   }
 
-  /** What the event did not do. */
-  private Optional<Row> ending() {
+  /** What the event did not do; empty if nothing is worth saying. */
+  private String ending() {
     Kind kind = handling.event.kind();
-    boolean returned = handling.end.isKnown() && !handling.has(Action.Throw.class);
-    boolean isIdle = !handling.has(Action.Send.class) && !handling.has(Action.SetTimer.class);
-    Optional<Loss> brought =
-        loss.filter(lost -> decides && handling.event.packet().filter(lost::isIn).isPresent());
-    String text = "";
+    boolean isTimed = kind == Kind.TIMER || kind == Kind.TIMEOUT;
     if (handling.isCut) {
-      text = "the node crashes here";
+      return "the node crashes here";
     } else if (kind == Kind.TIMEOUT && handling.method == null) {
-      Place callback = story.callbackOf(handling.event);
-      text =
-          callback.isKnown()
-              ? "this callback does not run: it is only for a reply"
-              : "no callback runs";
-      return Optional.of(row(callback, text, List.of(), Rank.VALUE));
-    } else if (returned && (kind == Kind.TIMER || kind == Kind.TIMEOUT) && isIdle) {
-      text = "returns; no message, no timer";
-    } else if (returned && kind == Kind.TIMER && !handling.has(Action.SetTimer.class)) {
-      text = "returns; no new timer";
-    } else if (returned
-        && brought
-            .filter(
-                lost -> lost.nodes().contains(handling.event.node()) && !lost.isStoredIn(handling))
-            .isPresent()) {
-      text = "returns; no field got " + brought.get().value();
+      return handling.skipped.isKnown() ? "this callback is only for a reply" : "no callback runs";
+    } else if (!handling.end.isKnown() || handling.has(Action.Throw.class)) {
+      return "";
+    } else if (isTimed && !handling.has(Action.SetTimer.class)) {
+      return !handling.has(Action.Send.class)
+          ? "returns; no message, no timer"
+          : kind == Kind.TIMER ? "returns; no new timer" : "";
     }
-    Place place = returned ? handling.end : Place.NONE;
-    return Optional.of(row(place, text, List.of(), Rank.VALUE))
-        .filter(row -> !row.text().isEmpty());
+    return loss.filter(lost -> decides && handling.event.packet().filter(lost::isIn).isPresent())
+        .filter(lost -> lost.nodes().contains(handling.event.node()) && !lost.isStoredIn(handling))
+        .map(lost -> "returns; no field got " + lost.value())
+        .orElse("");
   }
 
   private boolean isOnItsLine(Effect effect, Class<? extends Action> kind) {

@@ -2,7 +2,7 @@ package glomers.workbench.trace;
 
 import glomers.workbench.trace.Event.Kind;
 import glomers.workbench.trace.Recorder.Handling;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,14 +40,17 @@ final class Story {
     this.loss = loss;
     isMarked = marked.isPresent();
     marked.ifPresent(mark -> add(mark, true));
-    marked
-        .flatMap(
-            mark ->
-                cause(of(mark))
-                    .filter(send -> loss.isEmpty() || lacks(of(send)) || lacks(of(mark))))
-        .ifPresent(send -> add(send, true));
+    Optional<Handling> decisive = marked.map(this::of);
+    Optional<Effect> cause = decisive.flatMap(this::cause);
+    if (cause.isPresent() && (loss.isEmpty() || lacks(of(cause.get())) || lacks(decisive.get()))) {
+      add(cause.get(), true);
+    }
     loss.ifPresent(this::follow);
-    List.copyOf(scenes.keySet()).forEach(this::addWriters);
+    List<Handling> told = List.copyOf(scenes.keySet());
+    if (decisive.filter(one -> one.event.kind() == Kind.REPLY).isPresent()) {
+      cause.map(this::of).flatMap(this::cause).ifPresent(request -> add(request, false));
+    }
+    told.forEach(this::addWriters);
     if (loss.isEmpty() && !isMarked) {
       run.effects().stream()
           .filter(effect -> effect.is(Action.Log.class) || effect.is(Action.Throw.class))
@@ -75,35 +78,29 @@ final class Story {
     delivery.ifPresent(one -> add(one, true, ""));
     attempt.ifPresent(send -> add(send, false));
     origin.ifPresent(one -> add(one, attempt.isEmpty() || lacks(one), ""));
-    Optional<Handling> holder = attempt.map(this::of).or(() -> origin);
     addCrashes(origin.map(one -> one.event.id()).orElse(-1));
+    Optional<Handling> holder = attempt.map(this::of).or(() -> origin);
+    Optional<Handling> last = delivery.or(() -> holder); // the furthest that the value got
     if (delivery.isEmpty()) {
-      attempt
-          .flatMap(this::timeout)
-          .filter(
-              one ->
-                  one.method != null
-                      || first(one.event.id(), next -> is(next, one.event.node(), Kind.TIMER))
-                              .isEmpty()
-                          && !isMarked)
-          .ifPresent(one -> add(one, true, ""));
-      holder
-          .filter(one -> !isMarked)
-          .flatMap(one -> removal(one, lost))
-          .ifPresent(drop -> add(drop, true));
-      holder.filter(one -> !lacks(one)).ifPresent(one -> addSilence(one.event.node(), lost));
+      attempt.ifPresent(this::addTimeout);
     }
-    if (attempt.isEmpty() && !isMarked) { // it may have been meant to pass the value on
+    last.filter(one -> !isMarked || lacks(one)).ifPresent(one -> addRemoval(one, lost));
+    last.filter(one -> !lacks(one)).ifPresent(one -> addSilence(one.event.node(), lost));
+    if (attempt.isEmpty() && !isMarked) { // a peer may have been meant to pass the value on
       last(run.handlings(), one -> brings(one) && isFromPeer(one) && lost.isStoredIn(one))
           .ifPresent(one -> add(one, true, ""));
     }
-    delivery
-        .or(() -> origin)
-        .filter(this::lacks)
-        .filter(lost::isStoredIn)
-        .flatMap(one -> removal(one, lost).or(() -> omission(one.event.node(), lost)))
-        .ifPresent(effect -> add(effect, true));
     holder.ifPresent(one -> addSetup(one.event.node(), lost));
+  }
+
+  /** A timeout without code matters only if nothing else could have sent the value again. */
+  private void addTimeout(Effect attempt) {
+    String node = attempt.node();
+    long request = ((Action.Send) attempt.action()).packet().msgId().orElse(-1);
+    first(attempt.event().id(), one -> is(one, node, Kind.TIMEOUT) && one.event.cause() == request)
+        .filter(one -> one.method != null || (!isMarked && timer(node, one.event.id()).isEmpty()))
+        .filter(one -> scenes.keySet().stream().noneMatch(told -> is(told, node, Kind.TIMEOUT)))
+        .ifPresent(one -> add(one, true, ""));
   }
 
   /** The first crash of each node that is told, once the value exists, and its restart. */
@@ -119,84 +116,76 @@ final class Story {
   /** The next chances that a node had to send the value, or else its last timer. */
   private void addSilence(String node, Loss lost) {
     int after =
-        scenes.keySet().stream()
-            .filter(one -> one.event.node().equals(node))
-            .mapToInt(one -> one.event.id())
-            .max()
-            .orElseThrow();
+        last(run.handlings(), one -> is(one, node) && scenes.containsKey(one))
+            .orElseThrow()
+            .event
+            .id();
     String remark = "; does not send " + lost.value() + " to " + String.join(", ", lost.nodes());
-    Optional<Handling> timer = first(after, one -> is(one, node, Kind.TIMER));
+    Optional<Handling> timer = timer(node, after);
     timer.ifPresent(one -> add(one, true, remark));
-    first(
-            after,
-            one ->
-                one.event.node().equals(node)
-                    && one.method != null
-                    && one.event.packet().isPresent()
-                    && lost.nodes().contains(one.event.peer()))
+    Predicate<Handling> asks =
+        one -> one.event.packet().isPresent() && lost.nodes().contains(one.event.peer());
+    first(after, asks.and(one -> is(one, node) && one.method != null))
         .filter(one -> timer.isEmpty() || !isMarked)
         .ifPresent(one -> add(one, true, remark));
     last(run.handlings(), one -> timer.isEmpty() && is(one, node, Kind.TIMER))
         .ifPresent(one -> add(one, true, "; its last timer"));
   }
 
-  /** The last change that takes the value out of a field, in an event or later on its node. */
-  private Optional<Effect> removal(Handling from, Loss lost) {
-    return last(
-        run.effects(),
-        effect ->
-            effect.node().equals(from.event.node())
-                && effect.event().id() >= from.event.id()
-                && effect.action() instanceof Action.Change change
-                && change.after().count(lost.value()) < change.before().count(lost.value()));
-  }
-
-  /** The last read of a node whose fields have the value, although the read does not show it. */
-  private Optional<Effect> omission(String node, Loss lost) {
-    return last(
-            run.effects(),
-            effect ->
-                effect.node().equals(node)
-                    && effect.action() instanceof Action.Send send
-                    && send.packet().hasMessages()
-                    && Words.isClient(send.packet().dest()))
-        .filter(read -> read.state().values().stream().anyMatch(field -> field.has(lost.value())));
+  /** The last change that takes the value out of a field, or else a last read that omits it. */
+  private void addRemoval(Handling from, Loss lost) {
+    Predicate<Effect> isLater =
+        effect -> is(of(effect), from.event.node()) && effect.event().id() >= from.event.id();
+    Optional<Effect> read =
+        last(
+                run.effects(),
+                isLater.and(
+                    effect ->
+                        effect.action() instanceof Action.Send send
+                            && Words.isClient(send.packet().dest())))
+            .filter(
+                reply ->
+                    lacks(from)
+                        && lost.isStoredIn(from)
+                        && reply.state().values().stream()
+                            .anyMatch(field -> field.has(lost.value())));
+    last(run.effects(), isLater.and(effect -> lost.gainBy(effect) < 0))
+        .or(() -> read)
+        .ifPresent(effect -> add(effect, true));
   }
 
   /** What goes wrong long before a value exists: no peers yet, or one collection for several. */
   private void addSetup(String node, Loss lost) {
-    last(run.effects(), effect -> effect.action() == Action.Look.NO_PEERS && isTold(effect.node()))
+    Predicate<Effect> isOfTold =
+        effect -> scenes.keySet().stream().anyMatch(one -> is(one, effect.node()));
+    last(run.effects(), effect -> effect.action() == Action.Look.NO_PEERS && isOfTold.test(effect))
         .ifPresent(effect -> add(effect, false));
+    List<String> fields =
+        run.effects().stream()
+            .filter(effect -> lost.gainBy(effect) > 0)
+            .map(effect -> ((Action.Change) effect.action()).name())
+            .toList();
     run.effects().stream()
         .filter(effect -> effect.node().equals(node))
         .filter(
-            effect -> effect.action() instanceof Action.Share share && holds(share.first(), lost))
+            effect ->
+                effect.action() instanceof Action.Share share
+                    && fields.stream().anyMatch(share.first()::startsWith))
         .findFirst()
         .ifPresent(effect -> add(effect, false));
-  }
-
-  private boolean holds(String path, Loss lost) {
-    return run.effects().stream()
-        .anyMatch(
-            effect ->
-                effect.action() instanceof Action.Change change
-                    && path.startsWith(change.name())
-                    && lost.isMovedBy(effect));
   }
 
   /** The events that wrote what an event's deciding effect had read, the latest first. */
   private void addWriters(Handling handling) {
     Scene scene = scenes.get(handling);
-    Optional<Effect> deciding =
-        scene
-            .key
-            .filter(key -> !key.is(Action.Send.class) && !key.is(Action.Change.class))
-            .or(() -> lastTest(handling, scene.key));
-    List<Integer> writers =
-        new ArrayList<>(
-            deciding.filter(any -> scene.decides).map(Effect::writers).orElse(List.of()));
-    writers.sort((one, other) -> other - one);
-    writers.stream()
+    scene
+        .key
+        .filter(key -> !key.is(Action.Send.class) && !key.is(Action.Change.class))
+        .or(() -> lastTest(handling, scene.key))
+        .filter(deciding -> scene.decides)
+        .stream()
+        .flatMap(deciding -> deciding.writers().stream())
+        .sorted(Comparator.reverseOrder())
         .map(run.effects()::get)
         .filter(writer -> writer.event().kind() != Kind.START && of(writer) != handling)
         .limit(2)
@@ -231,32 +220,8 @@ final class Story {
         effect -> effect.action() instanceof Action.Send send && send.packet() == packet);
   }
 
-  /** The line whose callback would have run if the request of a timeout had got its reply. */
-  Place callbackOf(Event timeout) {
-    return last(
-            run.effects(),
-            effect ->
-                effect.node().equals(timeout.node())
-                    && requestOf(effect) == timeout.cause()
-                    && effect.event().id() < timeout.id())
-        .flatMap(
-            send -> of(send).effects.stream().filter(next -> next.id() > send.id()).findFirst())
-        .filter(next -> next.action() == Action.Look.ON_REPLY)
-        .map(Effect::place)
-        .orElse(Place.NONE);
-  }
-
-  private static long requestOf(Effect effect) {
-    return effect.action() instanceof Action.Send send ? send.packet().msgId().orElse(-1) : -1;
-  }
-
-  private Optional<Handling> timeout(Effect attempt) {
-    return first(
-            attempt.event().id(),
-            one -> is(one, attempt.node(), Kind.TIMEOUT) && one.event.cause() == requestOf(attempt))
-        .filter(
-            one ->
-                scenes.keySet().stream().noneMatch(told -> is(told, attempt.node(), Kind.TIMEOUT)));
+  private Optional<Handling> timer(String node, int after) {
+    return first(after, one -> is(one, node, Kind.TIMER));
   }
 
   private void add(Effect key, boolean decides) {
@@ -272,10 +237,6 @@ final class Story {
     return run.handlings().get(effect.event().id());
   }
 
-  private boolean isTold(String node) {
-    return scenes.keySet().stream().anyMatch(one -> one.event.node().equals(node));
-  }
-
   private boolean brings(Handling handling) {
     return handling.event.packet().filter(loss.orElseThrow()::isIn).isPresent();
   }
@@ -289,7 +250,11 @@ final class Story {
   }
 
   private static boolean is(Handling handling, String node, Kind kind) {
-    return handling.event.node().equals(node) && handling.event.kind() == kind;
+    return is(handling, node) && handling.event.kind() == kind;
+  }
+
+  private static boolean is(Handling handling, String node) {
+    return handling.event.node().equals(node);
   }
 
   private Optional<Handling> first(int after, Predicate<Handling> which) {
