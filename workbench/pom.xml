@@ -15,8 +15,8 @@
   <description>The embedded Maelstrom: runs node programs, breaks their network, judges what happened</description>
 
   <properties>
-    <!-- These tests run much code, and each only briefly, so the optimizing compiler C2 would cost more than it gains. -->
-    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+    <!-- These tests run much code, and each only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM reserves too little room for compiled code. -->
+    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</argLine>
     <main.class>glomers.workbench.cli.Glomers</main.class>
     <libraries>lib/</libraries>
   </properties>

@@ -57,7 +57,7 @@ public final class Tracer {
           .filter(any -> !failure.isHandlerTimeout())
           .flatMap(program -> of(system, program, failure));
     } catch (RuntimeException | Error e) {
-      if (Thread.currentThread().isInterrupted()) {
+      if (e.getCause() instanceof InterruptedException) {
         throw e;
       }
       return Optional.of(

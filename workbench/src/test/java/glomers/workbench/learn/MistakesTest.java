@@ -86,7 +86,7 @@ class MistakesTest {
           tells of fifteen values                 | challenge-3b | is lost
           sends every two seconds until the end of time  | quiet | the same ones again and again
           sends every four seconds until the end of time | quiet | the same ones again and again
-          acknowledges only what is new           | quiet        | n1 did not answer n0's broadcast (msg_id 26), which n0 sends again and again
+          acknowledges only what is new           | quiet        | n2 did not answer n1's broadcast (msg_id 26), which n1 sends again and again
           waits too little for an acknowledgement | quiet        | the same ones again and again
           waits a second for an acknowledgement   | quiet        | The timeout of the RPC decides: the sender waits 1000 ms for a reply, and ignores any later one.
           counts acknowledgements                 | faults       | lacked values at the end

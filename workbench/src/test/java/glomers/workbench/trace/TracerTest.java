@@ -1,6 +1,7 @@
 package glomers.workbench.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.Compilation.Compiled;
@@ -255,6 +256,16 @@ class TracerTest {
   }
 
   @Test
+  void an_interruption_is_not_taken_for_an_error_of_the_trace() throws Exception {
+    Outcome outcome = Simulation.run(scenario("cut 0.4"), program, "clears");
+    SystemUnderTest system =
+        SystemUnderTest.simulated(JavaProject.of(directory), program, List.of("clears"));
+    Thread.currentThread().interrupt();
+    assertThatIllegalStateException().isThrownBy(() -> Tracer.of(system, outcome));
+    assertThat(Thread.interrupted()).isTrue();
+  }
+
+  @Test
   void looking_runs_no_code_of_the_program_and_reorders_nothing() throws Exception {
     Trace trace = trace("awkward", "cut 0.4").orElseThrow();
     assertThat(rows(trace))
@@ -300,6 +311,12 @@ class TracerTest {
 
   private static Optional<Trace> trace(LoadedProgram program, String mistake, String fault)
       throws Exception {
+    Outcome outcome = Simulation.run(scenario(fault), program, mistake);
+    JavaProject project = JavaProject.of(directory);
+    return Tracer.of(SystemUnderTest.simulated(project, program, List.of(mistake)), outcome);
+  }
+
+  private static Scenario scenario(String fault) throws Exception {
     String written =
         fault.equals("crash")
             ? "\"fault\": \"crash\", \"from\": \"0.1 s\", \"to\": \"0.2 s\", \"nodes\": [\"n0\"]"
@@ -313,9 +330,6 @@ class TracerTest {
          "faults": [{%s}]}
         """
             .formatted(written));
-    Scenario scenario = ScenarioFile.read(file).scenario();
-    Outcome outcome = Simulation.run(scenario, program, mistake);
-    JavaProject project = JavaProject.of(directory);
-    return Tracer.of(SystemUnderTest.simulated(project, program, List.of(mistake)), outcome);
+    return ScenarioFile.read(file).scenario();
   }
 }
