@@ -226,7 +226,8 @@ public final class Scenarios {
     if (seed % 4 == 3) {
       return sized(seed).nodes(2).latency(100).faults(FaultKind.LOSS).interval(1).build();
     }
-    ScenarioBuilder builder = sized(seed).seconds(2 + seed / 10.0).interval(1);
+    // Faults that outlast a client's patience together are the challenge's own subject.
+    ScenarioBuilder builder = sized(seed).seconds(Math.min(4.5, 2 + seed / 10.0)).interval(1);
     return seed < 20
         ? builder.faults(FAULTS.get((int) (seed % (FAULTS.size() - 1)))).build()
         : builder.faults(FAULTS).build();
