@@ -83,7 +83,7 @@ public final class ProgramFrames {
   private static String method(StackTraceElement frame) {
     String name = frame.getMethodName();
     if (name.startsWith("lambda$")) {
-      name = name.split("\\$")[1];
+      name = name.split("\\$", -1)[1];
     }
     return name.startsWith("<") || name.matches("new|static") ? "" : ", in " + name;
   }

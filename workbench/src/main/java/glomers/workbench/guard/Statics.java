@@ -9,7 +9,6 @@ import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Supplier;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
  * Confined to the thread that runs the program's code.
  */
 public final class Statics {
-  private final Map<Thread, OfNode> paused = new IdentityHashMap<>();
+  private final IdentityHashMap<Thread, OfNode> paused = new IdentityHashMap<>();
   private OfNode entered; // whose values the fields have; null before the first node
   private Copy copy; // null unless it has borrowed one
   private Queue<Copy> pool;
@@ -67,7 +66,7 @@ public final class Statics {
 
   /** The static fields of a node, from its start to its crash. */
   public final class OfNode {
-    private final Map<Object, Object> standIns = new IdentityHashMap<>(2);
+    private final IdentityHashMap<Object, Object> standIns = new IdentityHashMap<>(2);
     private Object[] values; // while another node runs; null until they are needed
 
     /** The node's code is about to run. */

@@ -25,7 +25,8 @@ final class Reads {
   private static final Pattern LOOKUP = Pattern.compile("get(OrDefault)?|peek\\w*|poll\\w*");
 
   private final IdentityTable<int[]> lastWrites = new IdentityTable<>(() -> new int[] {-1});
-  private final Map<Object, Object> viewed = new IdentityHashMap<>(); // by the views of this event
+  private final IdentityHashMap<Object, Object> viewed =
+      new IdentityHashMap<>(); // by the views of this event
   private final Set<Integer> writers = new LinkedHashSet<>();
   private String node = "";
   private String peer = "";

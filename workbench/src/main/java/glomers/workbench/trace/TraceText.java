@@ -80,7 +80,7 @@ final class TraceText {
 
   List<Passage> told() {
     return story.stream()
-        .filter(event -> shown.stream().anyMatch(row -> row.event == event))
+        .filter(event -> shown.stream().anyMatch(row -> row.event.order() == event.order()))
         .toList();
   }
 
@@ -100,7 +100,7 @@ final class TraceText {
       String head = ("%" + times + "s s  ").formatted(event.seconds());
       lines.add(Words.cut(head + event.node() + ": " + event.title(), width));
       shown.stream()
-          .filter(row -> row.event == event && row.row >= 0)
+          .filter(row -> row.event.order() == event.order() && row.row >= 0)
           .sorted(Comparator.comparing(Shown::row))
           .map(Shown::get)
           .forEach(
