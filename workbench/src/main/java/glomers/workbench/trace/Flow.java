@@ -35,6 +35,10 @@ public final class Flow {
     return Long.compare(left, right);
   }
 
+  public static void comparesFractions() {
+    Replay.current().ifPresent(run -> run.follower().compares(null, null));
+  }
+
   public static boolean jumps(int left, int right, int opcode, int point) {
     boolean hasTwo = opcode >= Opcodes.IF_ICMPEQ;
     boolean wouldJump =

@@ -221,6 +221,8 @@ final class FlowProbes {
       } else if (opcode == Opcodes.LCMP) {
         super.visitMethodInsn(Opcodes.INVOKESTATIC, FLOW, "compare", "(JJ)I", false);
         return;
+      } else if (opcode >= Opcodes.FCMPL && opcode <= Opcodes.DCMPG) {
+        super.visitMethodInsn(Opcodes.INVOKESTATIC, FLOW, "comparesFractions", "()V", false);
       }
       super.visitInsn(opcode);
     }

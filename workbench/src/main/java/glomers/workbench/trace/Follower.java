@@ -45,8 +45,8 @@ interface Follower extends Observer {
   /** An exception leaves a method of the program, or one catches it. */
   default void meets(Throwable thrown) {}
 
-  /** The next jump is about these numbers. */
-  default void compares(long left, long right) {}
+  /** The next jump sees only the order of these numbers; they are null if they are fractions. */
+  default void compares(Long left, Long right) {}
 
   @Override
   default Object ofNode(Object object) {

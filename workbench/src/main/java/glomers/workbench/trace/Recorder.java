@@ -63,7 +63,7 @@ final class Recorder implements Follower, Journal {
   private Moment write; // null unless the last write has not been compared
   private Throwable writeStack;
   private Throwable thrown; // the last exception
-  private String longs; // null unless the next jump compares two of them
+  private String numbers; // null unless the next jump sees only their order
   private boolean isCopying;
   private boolean isBehind; // a comparison was left out
   private long copiedInEvent;
@@ -261,15 +261,15 @@ final class Recorder implements Follower, Journal {
   }
 
   @Override
-  public void compares(long left, long right) {
-    longs = Reads.sides(left, right);
+  public void compares(Long left, Long right) {
+    numbers = Reads.sides(left, right);
   }
 
   @Override
   public boolean jumps(Point point, boolean wouldJump, int order, Object left, Object right) {
     settle();
-    String sides = longs == null ? Reads.sides(left, right) : longs;
-    longs = null;
+    String sides = numbers == null ? Reads.sides(left, right) : numbers;
+    numbers = null;
     record(point.place(), new Action.Test(point, order, sides), reach(point), stack());
     if (!point.isOfLoop()) {
       reads.tested();

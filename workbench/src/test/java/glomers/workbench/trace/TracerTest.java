@@ -103,7 +103,7 @@ class TracerTest {
                   && (timer == null || recent.size() > 1)) {
                 recent.keySet().removeIf(key -> key.length() == (isClosed ? 7 : 8));
               }
-              outbox.clear();
+              if (value / 3.0 < 50) { outbox.clear(); }
             }
             case "entries" -> { entries.add(Map.entry(value, "n1")); outbox.clear(); }
             case "differs" -> {
@@ -204,6 +204,7 @@ class TracerTest {
         .contains(
             "true: !(2 * value < 100) (200 and 100)",
             "true: recent.size() > 1 (2 and 1)",
+            "true: value / 3.0 < 50",
             "false: key.length() == (isClosed ? 7 : 8) (1 and 8)");
   }
 
