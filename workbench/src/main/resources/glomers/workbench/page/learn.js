@@ -43,7 +43,7 @@ const PIECES = [
   [({ broken }) => [broken], compiler],
   [(climb) => [stopped(climb)?.sentence, toldOf(climb)], failure],
   [({ source }) => [source], excerpts],
-  [({ run, trace }) => [trace ? { nodes: [trace.node], trace } : run], inside],
+  [({ run, trace }) => [trace ? { nodes: [...new Set(trace.events.map((event) => event[0]))], trace } : run], inside],
   [(climb) => [stopped(climb)?.id, stopped(climb)?.hints], hints],
   [({ run }) => [run], smallest],
   [(climb) => [stopped(climb)?.counterexample, climb.run !== undefined], words],
