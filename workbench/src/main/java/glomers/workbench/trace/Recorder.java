@@ -83,6 +83,7 @@ final class Recorder implements Follower, Journal {
     boolean isCut; // by a crash
     Method method; // the one that the event is about; null if no method ran
     Place end = Place.NONE; // where that method returned
+    Map<String, Snapshot> state = Map.of(); // the node's fields at its end
 
     Handling(Event event) {
       this.event = event;
@@ -167,6 +168,7 @@ final class Recorder implements Follower, Journal {
       compare(null);
     }
     isBehind = false;
+    running.state = state.fields();
     state.forgetCaptured();
     calls.clear();
     isRunning = false;

@@ -178,6 +178,7 @@ final class Rows {
     }
     return loss.filter(lost -> decides && handling.event.packet().filter(lost::isIn).isPresent())
         .filter(lost -> lost.nodes().contains(handling.event.node()) && !lost.isStoredIn(handling))
+        .filter(lost -> handling.state.values().stream().allMatch(Snapshot::isWhole))
         .map(lost -> "returns; no field got " + lost.value())
         .orElse("");
   }

@@ -244,6 +244,26 @@ class TracerTest {
             "throws NullPointerException, which is caught");
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, true", "1000, false"})
+  void no_field_is_said_to_lack_the_value_unless_all_were_seen_whole(
+      int size, boolean isSaid, @TempDir Path other) throws Exception {
+    String ignores =
+        """
+        if (node.id().equals("n1")) {
+          for (int i = 0; i < %d; i++) large.put(-i, 0);
+          node.reply(request, new BroadcastOk());
+          return;
+        }
+        values.add(value);
+        """
+            .formatted(size);
+    LoadedProgram ignoring =
+        compiled(other, PROGRAM.replace("values.add(value);\n    if", ignores + "if"));
+    List<String> rows = rows(trace(ignoring, "none", "cut 0.1").orElseThrow());
+    assertThat(rows.contains("returns; no field got 100")).as("%s", rows).isEqualTo(isSaid);
+  }
+
   @Test
   void an_error_in_the_trace_costs_only_the_trace() throws Exception {
     Compiled whole = program.compiled();
