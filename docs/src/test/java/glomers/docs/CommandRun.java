@@ -1,5 +1,7 @@
 package glomers.docs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import glomers.workbench.cli.Glomers;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -58,7 +60,7 @@ public record CommandRun(int status, String output) {
 
     private static Path make() {
       try {
-        new ProcessBuilder(PagesTest.HOME.resolve("glomers").toString(), "learn", "--help")
+        new ProcessBuilder(PagesTest.HOME.resolve("glomers").toString(), "learn", "--no-such-flag")
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start()
@@ -67,7 +69,10 @@ public record CommandRun(int status, String output) {
         throw new IllegalStateException(e);
       }
       String name = "classes-" + System.getProperty("java.version") + ".jsa";
-      return PagesTest.HOME.resolve("workbench/target").resolve(name);
+      Path archive = PagesTest.HOME.resolve("workbench/target").resolve(name);
+      // Without it, each command would also lose the JDK's own archive, and only be slower.
+      assertThat(archive).exists();
+      return archive;
     }
   }
 }
