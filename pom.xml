@@ -41,8 +41,9 @@
     <excludedGroups>slow</excludedGroups>
     <!-- How many seeds the parts' simulation tests run. -->
     <seeds>100</seeds>
-    <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down. -->
-    <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80</argLine>
+    <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down.
+         Explanations need the stack of an exception, however often it is thrown. -->
+    <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</argLine>
     <!-- Environment variables that would change what the tests see. -->
     <users.settings>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,GLOMERS_HEAP,GLOMERS_DISK,MAELSTROM,PYTHONUNBUFFERED,COLUMNS</users.settings>
     <!-- When the build began, to the millisecond: see the execution "built". -->

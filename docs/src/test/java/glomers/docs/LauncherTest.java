@@ -284,6 +284,11 @@ class LauncherTest {
   }
 
   @Test
+  void an_exception_keeps_its_line_however_often_it_is_thrown() throws Exception {
+    assertThat(launch("simulate", "3a").output()).contains("-XX:-OmitStackTraceInFastThrow");
+  }
+
+  @Test
   void help_for_learn_needs_no_archive() throws Exception {
     launch("learn", "--help");
     assertThat(home.resolve(ARCHIVE)).doesNotExist();

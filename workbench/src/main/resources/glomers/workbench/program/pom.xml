@@ -14,6 +14,8 @@
     <challenge>{{challenge}}</challenge>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- The tests name the line of an exception, so the JVM must keep its stack, however often it is thrown. -->
+    <argLine>-XX:-OmitStackTraceInFastThrow</argLine>
   </properties>
 
   <repositories>
