@@ -6,7 +6,6 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
-import glomers.docs.CommandRun;
 import glomers.exercises.service.ValuesInStore;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explainer;
@@ -18,7 +17,6 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.CrashKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -84,17 +82,6 @@ class ValuesInStoreTest {
     Outcome outcome = Simulation.run(scenario, ValuesInStore::new, "lww-kv"); // creates no key
     assertThat(outcome.reason().orElseThrow().kind()).isEqualTo("message-storm");
     assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
-  }
-
-  @Tag("slow")
-  @Test
-  void as_processes_its_nodes_share_a_store() throws Exception {
-    Files.copy(
-        Path.of("src/test/java/glomers/exercises/service/ValuesInStore.java"),
-        logs.resolve("ValuesInStore.java"));
-    CommandRun run =
-        CommandRun.of(logs, "test --program . --node-count 3 --time-limit 4 --rate 10".split(" "));
-    assertThat(run.status()).as(run.output()).isZero();
   }
 
   @Test

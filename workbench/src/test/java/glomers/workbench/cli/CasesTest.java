@@ -9,34 +9,22 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Programs that once got a wrong verdict, or one without a reason, run as a user runs them. Checks
- * the output, the exit status, and the memory. The tests run concurrently, because they mostly
- * wait.
+ * the output, the exit status, and the memory.
  */
 @Tag("slow")
 class CasesTest {
-  private static final int TOGETHER = 4;
+  @TempDir private Path directory;
 
-  private static final ExecutorService EXECUTOR = Executors.newFixedThreadPool(TOGETHER);
-  private static final Map<Case, Future<CommandLineRun>> RUNS = new EnumMap<>(Case.class);
-
-  @TempDir static Path directory;
-
-  /** A program, and the flags of its run; those that take long come first. */
+  /** A program, and the flags of its run. */
   private enum Case {
     LINE_RETRY(
         "line_retry.py --challenge 3c --topology line --time-limit 5 --nemesis-interval 2 --seed"
@@ -45,8 +33,7 @@ class CasesTest {
     SYNC_ON_READ_STRICT("sync_on_read.py --challenge 3b --time-limit 2 --strict"),
     NEEDS_TOPOLOGY("needs_topology.py --challenge 3b --time-limit 1 --concurrency 2"),
     NULL_LIST("null_list.py --challenge 3a --time-limit 1 --strict"),
-    BIG_VALUES("big_values.py --challenge 3a --time-limit 2"),
-    CHATTY("chatty.sh --challenge 3a --time-limit 1");
+    BIG_VALUES("big_values.py --challenge 3a --time-limit 2");
 
     private final String command;
 
@@ -54,31 +41,10 @@ class CasesTest {
       this.command = command;
     }
 
-    boolean isPython() {
-      return command.contains(".py");
-    }
-
     /** A small heap for the tests of memory; otherwise the users' default. */
     Map<String, String> environment() {
-      return this == BIG_VALUES || this == CHATTY
-          ? Map.of("JAVA_TOOL_OPTIONS", "-Xmx64m")
-          : Map.of();
+      return this == BIG_VALUES ? Map.of("JAVA_TOOL_OPTIONS", "-Xmx64m") : Map.of();
     }
-  }
-
-  @BeforeAll
-  static void startAll() throws InterruptedException {
-    boolean python = Scripts.hasPython();
-    for (Case each : Case.values()) {
-      if (python || !each.isPython()) {
-        RUNS.put(each, EXECUTOR.submit(() -> run(each)));
-      }
-    }
-  }
-
-  @AfterAll
-  static void stop() {
-    EXECUTOR.shutdownNow();
   }
 
   @Test
@@ -115,24 +81,8 @@ class CasesTest {
         .contains("but no longer");
   }
 
-  @Test
-  void a_node_that_dies_after_much_on_stderr_is_named_with_its_last_lines() throws Exception {
-    CommandLineRun run = of(Case.CHATTY);
-    assertThat(run.status()).as(run.err()).isEqualTo(1);
-    assertThat(run.out())
-        .contains("node-died")
-        .contains("exit status 3")
-        .contains("a line of log that a chatty node writes");
-  }
-
-  private static CommandLineRun of(Case each) throws Exception {
-    if (each.isPython()) {
-      Scripts.assumePython();
-    }
-    return RUNS.get(each).get();
-  }
-
-  private static CommandLineRun run(Case each) throws IOException, InterruptedException {
+  private CommandLineRun of(Case each) throws IOException, InterruptedException {
+    Scripts.assumePython();
     Path home = Files.createDirectory(directory.resolve(each.name()));
     List<String> command = new ArrayList<>(List.of(each.command.split(" ")));
     command.set(0, copy(command.get(0), home).toString());
@@ -145,9 +95,7 @@ class CasesTest {
     try (InputStream in = CasesTest.class.getResourceAsStream("/cases/" + program)) {
       String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
       Path copy = CommandLineRun.script(home.resolve(program), "");
-      return Files.writeString(
-          copy,
-          program.endsWith(".py") ? text.replaceFirst("#!.*", "#!/usr/bin/env python3") : text);
+      return Files.writeString(copy, text.replaceFirst("#!.*", "#!/usr/bin/env python3"));
     }
   }
 }

@@ -128,15 +128,18 @@ class MistakesTest {
           answers late                | stores    | it is slow
           exits                       | stores    | n0 died: exit status 0
           fails                       | stores    | KeyError
-          loops for ever              | stores    | answered
           loses its thread            | stores    | thread threw RuntimeError (dictionary changed
           joins no parts              | lines     | JSONDecodeError
           skips broken parts          | lines     | join the parts until a newline arrives
-          sends without a pause       | storm     | Between two attempts, a node must wait
           notes another peer's answer | partition | n4
           """)
   void a_mistake_of_a_process_stops_the_ladder_at_its_step(
       String mistake, String step, String words) throws Exception {
+    assertProcessStops(mistake, step, words, directory);
+  }
+
+  static void assertProcessStops(String mistake, String step, String words, Path directory)
+      throws Exception {
     Scripts.assumePython();
     List<String> command = Scripts.python("mistakes", "mistaken.py");
     // Shorter than those of Maelstrom, so that tests of silent programs end sooner.
@@ -149,7 +152,7 @@ class MistakesTest {
             directory,
             timeouts,
             List.of());
-    assertStops(SHORT_LADDER, subject, step, words);
+    assertStops(SHORT_LADDER, subject, step, words, directory);
   }
 
   /** With the last two steps alone: each run has 25 nodes. */
@@ -177,11 +180,11 @@ class MistakesTest {
 
   private void assertStops(Ladder ladder, Supplier<NodeProgram> program, String step, String words)
       throws Exception {
-    assertStops(ladder, Subjects.simulated("mistaken", program), step, words);
+    assertStops(ladder, Subjects.simulated("mistaken", program), step, words, directory);
   }
 
-  private void assertStops(Ladder ladder, Subject subject, String step, String words)
-      throws Exception {
+  private static void assertStops(
+      Ladder ladder, Subject subject, String step, String words, Path directory) throws Exception {
     List<StepReport> reports =
         new Climb(ladder, new CounterexampleFiles(directory)).run(subject, Climb.Listener.NONE);
     assertStopped(ladder, reports.get(reports.size() - 1), step, words);

@@ -25,17 +25,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RealRunTest {
-  /** The silence is shorter than Maelstrom's ten seconds. */
-  private static final Timeouts SHORT =
-      new Timeouts(
-          TimeUnit.SECONDS.toNanos(10), TimeUnit.SECONDS.toNanos(5), TimeUnit.SECONDS.toNanos(5));
+  /** Other tests may keep the machine busy. The silence is shorter than Maelstrom's ten seconds. */
+  private static final Timeouts PATIENT =
+      new Timeouts(Scenario.seconds(60), Scenario.seconds(60), Scenario.seconds(5));
 
   private static final StepJudge JUDGE = new StepJudge(Set.of(), Map.of());
 
@@ -51,7 +49,7 @@ class RealRunTest {
             SystemUnderTest.executable(
                 "node", Path.of(command.get(0)), command.subList(1, command.size())),
             directory,
-            SHORT,
+            PATIENT,
             List.of());
     RealRun run = RealRun.of(Scenarios.conversation());
     assertThat(run.start(subject, own("short")).against(JUDGE)).isEmpty();
@@ -89,7 +87,7 @@ class RealRunTest {
               SystemUnderTest.executable(
                   "node", Path.of(command.get(0)), command.subList(1, command.size())),
               directory,
-              SHORT,
+              PATIENT,
               List.of());
       assertThat(run.start(subject, own("run" + commands.indexOf(command))).against(JUDGE))
           .as(command.toString())
