@@ -44,6 +44,8 @@
     <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down.
          Explanations need the stack of an exception, however often it is thrown. -->
     <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</argLine>
+    <!-- For a tool of the JDK in a process of its own, which ends before the optimizing compiler would pay. -->
+    <short.run>-J-XX:TieredStopAtLevel=1</short.run>
     <!-- Environment variables that would change what the tests see. -->
     <users.settings>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,GLOMERS_HEAP,GLOMERS_DISK,MAELSTROM,PYTHONUNBUFFERED,COLUMNS</users.settings>
     <!-- When the build began, to the millisecond: see the execution "built". -->
@@ -267,6 +269,7 @@
             <!-- A comment has no tag that would only repeat a name. -->
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
+            <additionalJOption>${short.run}</additionalJOption>
           </configuration>
           <executions>
             <execution>
@@ -502,6 +505,10 @@
           <groupId>com.spotify.fmt</groupId>
           <artifactId>fmt-maven-plugin</artifactId>
           <version>2.29</version>
+          <configuration>
+            <!-- In one JVM for all modules, the formatter warms up only once. .mvn/jvm.config lets it use the compiler. -->
+            <forkMode>never</forkMode>
+          </configuration>
           <dependencies>
             <dependency>
               <groupId>com.google.googlejavaformat</groupId>
@@ -580,6 +587,7 @@
                 </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
+                <arg>${short.run}</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:${lint.excluded}</arg>

@@ -117,7 +117,8 @@ class NewProjectIT {
 
   /** Runs Maven from another directory, as an IDE does. */
   private Run maven(String phase, Path project) throws Exception {
-    return run(directory, "mvn", "-o", "-B", "-f", project.toString(), phase);
+    String shortRun = "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1"; // for its tests' JVM, too
+    return run(directory, "env", shortRun, "mvn", "-o", "-B", "-f", project.toString(), phase);
   }
 
   private static Run run(Path directory, String... command) throws Exception {

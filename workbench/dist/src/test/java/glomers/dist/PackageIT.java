@@ -53,7 +53,8 @@ class PackageIT {
   @ResourceLock(FIVE_NODES)
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_learner_comes_from_an_empty_project_to_a_green_3c(boolean hasRuntime) throws Exception {
+  void a_learner_comes_from_an_empty_project_to_a_green_3c_and_then_breaks_a_part(
+      boolean hasRuntime) throws Exception {
     install(hasRuntime);
     assertThat(run("glomers", "new", "3a", "my 3a")).contains("next: glomers learn 'my 3a'");
     try (Session learn = new Session(command("glomers", "learn", "my 3a"))) {
@@ -79,13 +80,13 @@ class PackageIT {
     }
     assertThat(run("glomers", "test", "3c", "--program", "my 3c", "--time-limit", "1"))
         .contains("Everything looks good!");
-    assertThat(run("glomers", "compare", "--program", "my 3c")).contains("my 3c");
+    assertThat(run("glomers", "compare", "--program", "my 3c", "--challenge", "3c"))
+        .contains("my 3c");
+    assertThatAnEditedPartIsTheOneThatRuns();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void an_edited_part_is_the_one_that_runs(boolean hasRuntime) throws Exception {
-    install(hasRuntime);
+  /** In a package that has made its archive of classes, which takes long. */
+  private void assertThatAnEditedPartIsTheOneThatRuns() throws Exception {
     Path source = home.resolve("part-3a/src/main/java/glomers/part3a/SingleNodeBroadcast.java");
     String right = Files.readString(source);
     FileTime time = Files.getLastModifiedTime(source);
