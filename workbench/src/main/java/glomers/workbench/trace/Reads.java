@@ -128,6 +128,8 @@ final class Reads {
         path.get().strip() + "." + name + "(" + key + (arguments.length > 2 ? ", …)" : ")");
     if (name.startsWith("remove") && (isFalse || (result == null && arguments[0] instanceof Map))) {
       return Optional.of(new Look(words + " removes nothing", true));
+    } else if (name.equals("putIfAbsent") && result != null && result != NO_RESULT) {
+      return Optional.of(new Look(words + " keeps the old value", true));
     }
     return isPlain(result) && LOOKUP.matcher(name).matches()
         ? Optional.of(new Look(words + " is " + text(result), false))

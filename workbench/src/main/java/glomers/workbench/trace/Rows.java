@@ -110,15 +110,15 @@ final class Rows {
     return new Row(best.place(), text, callersOf(best), rank(best));
   }
 
-  /** The mark names its callers. Rows that are keys, or beside the mark, name one if it is news. */
+  /** The mark names its callers. Keys, and rows beside the mark, name those that are news. */
   private List<Place> callersOf(Effect effect) {
     if (effect.id() == marked) {
       return effect.callers();
     }
+    boolean isKey = rank(effect) == Rank.KEY;
     Place entry = handling.lines.stream().findFirst().orElse(Place.NONE);
-    List<Place> callers = hasMark || story.isKey(effect) ? effect.callers() : List.of();
-    return callers.stream()
-        .limit(1)
+    return effect.callers().stream()
+        .limit(isKey ? 2 : hasMark ? 1 : 0)
         .filter(caller -> !caller.equals(entry) && named.add(caller))
         .toList();
   }

@@ -105,7 +105,7 @@ class TracerTest {
               }
               if (value / 3.0 < 50) { outbox.clear(); }
             }
-            case "entries" -> { entries.add(Map.entry(value, "n1")); outbox.clear(); }
+            case "entries" -> { entries.add(Map.entry(value, "n1")); recent.putIfAbsent("a", 1); outbox.clear(); }
             case "differs" -> {
               node.send("n1", new Broadcast(new Throwable().getStackTrace().length));
               outbox.clear();
@@ -219,6 +219,26 @@ class TracerTest {
   }
 
   @Test
+  void a_put_that_keeps_the_old_value_says_so() throws Exception {
+    assertThat(rows(trace("entries", "cut 0.4").orElseThrow()))
+        .contains("recent.putIfAbsent(a, …) keeps the old value");
+  }
+
+  @Test
+  void a_deciding_test_in_a_helper_names_its_caller_even_without_a_mark(@TempDir Path other)
+      throws Exception {
+    String helper = "void keep(long value) { if (value < 0) { looks++; } } private void make(";
+    String forgets =
+        PROGRAM
+            .replace("node.peers().forEach(peer -> outbox.values.add(value));", "keep(value);")
+            .replace("private void make(", helper);
+    Trace trace = trace(compiled(other, forgets), "none", "cut 0.4").orElseThrow();
+    assertThat(trace.mark()).isEmpty();
+    assertThat(trace.lines(80))
+        .anyMatch(line -> line.endsWith("false: value < 0 (100 and 0) (called at 41)"));
+  }
+
+  @Test
   void an_exception_that_a_stage_swallows_is_shown_on_the_node_that_got_the_value(
       @TempDir Path other) throws Exception {
     String swallows =
@@ -251,7 +271,7 @@ class TracerTest {
     String ignores =
         """
         if (node.id().equals("n1")) {
-          for (int i = 0; i < %d; i++) large.put(-i, 0);
+          for (int i = 0; i < %d; i++) large.put(5000 + i, 0);
           node.reply(request, new BroadcastOk());
           return;
         }
