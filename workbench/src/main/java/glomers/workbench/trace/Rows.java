@@ -101,6 +101,10 @@ final class Rows {
     String text = words.of(best);
     if (best.is(Action.Send.class)) {
       text += words.destinations(alike);
+    } else if (best.is(Action.Test.class)) {
+      // The rows below it may belong to a round with the other outcome.
+      long same = alike.stream().filter(test -> outcome(test).equals(outcome(best))).count();
+      text += same < alike.size() ? ", " + same + " of " + alike.size() + " times" : "";
     } else if (alike.get(0).action() instanceof Action.Change first
         && alike.get(alike.size() - 1).action() instanceof Action.Change last
         && !first.before().equals(last.after())) {
@@ -108,6 +112,10 @@ final class Rows {
     }
     text = Printable.text(text.replace('\n', ' '), MOST_CHARS);
     return new Row(best.place(), text, callersOf(best), rank(best));
+  }
+
+  private String outcome(Effect test) {
+    return words.of(test).split(":", 2)[0];
   }
 
   /** The mark names its callers. Keys, and rows beside the mark, name those that are news. */
