@@ -4,8 +4,6 @@ import glomers.common.node.Environment;
 import glomers.workbench.lines.LineProcess;
 import glomers.workbench.lines.LineProgram;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -20,9 +18,6 @@ import java.util.stream.Collectors;
 public final class FaultyNode implements LineProgram {
   /** The least latency of a slow node's replies, in nanoseconds. */
   public static final long SLOW_NANOS = 50_000_000;
-
-  /** Longer than the timeouts of a test, and shorter than they and the examination after them. */
-  private static final Duration SLOW_START = Duration.ofMillis(5_250);
 
   private final String fault;
   private final List<String> values = new ArrayList<>();
@@ -80,12 +75,6 @@ public final class FaultyNode implements LineProgram {
     peers = names.results().map(name -> name.group(1)).filter(name -> !name.equals(id)).toList();
     switch (fault) {
       case "silent-at-init" -> {}
-      case "slow-at-init" -> {
-        // A busy machine may need seconds to start this program.
-        Instant started = ProcessHandle.current().info().startInstant().orElseThrow();
-        LockSupport.parkUntil(started.plus(SLOW_START).toEpochMilli());
-        reply(src, msgId, "init_ok", "");
-      }
       case "stray-print" -> environment.write("hello from " + id + "\n");
       case "init-refused" -> reply(src, msgId, "error", ",\"code\":13,\"text\":\"not today\"");
       case "init-echoed" -> reply(src, msgId, "init", "");

@@ -38,7 +38,7 @@ class FaultyProgramsTest {
 
   /** The programs that don't answer init. */
   private static final Set<String> SILENT =
-      Set.of("silent-at-init", "slow-at-init", "no-newline", "flushes-at-its-end", "never-flushes");
+      Set.of("silent-at-init", "no-newline", "flushes-at-its-end", "never-flushes");
 
   @TempDir Path directory;
 
@@ -49,7 +49,6 @@ class FaultyProgramsTest {
       textBlock =
           """
           silent-at-init         | no-init-ok     | n0, n1, n2 did not answer init within 4 s (3 of 3 nodes). When the STDIN of n0 was closed, it ended and wrote nothing
-          slow-at-init           | no-init-ok     | It answered later: it is slow
           no-newline             | no-init-ok     | Every message ends with a newline
           never-flushes          | no-init-ok     | a buffer that it did not flush
           flushes-at-its-end     | held-back      | print(..., flush=True)
@@ -198,12 +197,21 @@ class FaultyProgramsTest {
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
   }
 
+  /** It must reply just after the timeout, and a JVM on a busy machine starts too unevenly. */
   @Tag("slow")
   @Test
-  void a_slow_program_gets_no_advice_to_flush() throws Exception {
-    assertThat(run(javaCommand("slow-at-init"), PATIENCE).findings())
-        .extracting(Finding::kind)
-        .containsExactly("no-init-ok");
+  void a_slow_program_is_called_slow_and_gets_no_advice_to_flush() throws Exception {
+    String late =
+        """
+        read -r line
+        src=${line#*'"src":"'}; dest=${line#*'"dest":"'}
+        sleep 4.2
+        printf '{"src":"%s","dest":"%s","body":{"type":"init_ok","in_reply_to":1}}\\n' "${dest%%'"'*}" "${src%%'"'*}"
+        read -r line
+        """;
+    Outcome outcome = run(List.of("sh", "-c", late), PATIENCE);
+    assertThat(outcome.findings()).hasSize(1);
+    assertNamed(outcome, "no-init-ok", "It answered later: it is slow");
   }
 
   @Test
