@@ -80,8 +80,7 @@ class PackageIT {
     }
     assertThat(run("glomers", "test", "3c", "--program", "my 3c", "--time-limit", "1"))
         .contains("Everything looks good!");
-    assertThat(run("glomers", "compare", "--program", "my 3c", "--challenge", "3c"))
-        .contains("my 3c");
+    assertThat(run("glomers", "compare", "--program", "my 3c")).contains("my 3c");
     assertThatAnEditedPartIsTheOneThatRuns();
   }
 

@@ -80,7 +80,7 @@ class SmallHeapTest {
             """
             answer_read() { :; }
             after_topology() {
-              yes 'a line of log that a chatty node writes' | head -c 100000000 >&2
+              yes 'a line of log that a chatty node writes' | head -c 300000000 >&2
               printf '\\nthe \\033[31mreason\\n' >&2
               exit 3
             }

@@ -31,9 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RealRunTest {
-  /** Other tests may keep the machine busy. The silence is shorter than Maelstrom's ten seconds. */
+  /** A busy machine starts nodes slowly. The silence is shorter than Maelstrom's ten seconds. */
   private static final Timeouts PATIENT =
-      new Timeouts(Scenario.seconds(60), Scenario.seconds(60), Scenario.seconds(5));
+      new Timeouts(Scenario.seconds(60), Scenario.seconds(5), Scenario.seconds(5));
 
   private static final StepJudge JUDGE = new StepJudge(Set.of(), Map.of());
 
