@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -91,46 +92,55 @@ public final class Reasons {
             new Finding(FindingKind.MALFORMED_REPLY, "nodes replied with " + times(replies)));
   }
 
-  /** A remark on a stored history in whose last part no node answered, as after a crash. */
-  public static Optional<Finding> silentEnd(Collection<Operation> history) {
+  /** A remark on a stored history in which nodes stopped answering, as after a crash. */
+  public static Optional<Finding> silentEnd(Collection<Operation> history, Failures failures) {
+    Map<String, Operation> lastReply = new LinkedHashMap<>(); // by node
     Map<Integer, Operation> pending = new LinkedHashMap<>(); // by process
-    List<Operation> unanswered = new ArrayList<>(); // the invocations since the last answer
-    for (Operation operation : history) {
-      if (operation.byClient() && operation.type() == Type.INVOKE) {
+    Map<String, Integer> unanswered = new TreeMap<>(BY_NUMBER); // by node, since its last reply
+    for (Operation operation : history.stream().filter(Operation::byClient).toList()) {
+      String node = failures.nodeOf().apply(operation.process());
+      if (operation.type() == Type.INVOKE) {
         pending.put(operation.process(), operation);
-      } else if (operation.byClient()) {
-        Operation begin = pending.remove(operation.process());
-        if (!operation.error().equals(Optional.of(Operation.NO_ANSWER))) {
-          unanswered.clear();
-        } else if (begin != null) {
-          unanswered.add(begin);
-        }
+      } else if (!operation.timedOut()) {
+        lastReply.put(node, operation);
+        unanswered.remove(node);
+      } else if (!lastReply.containsKey(node)
+          || pending.getOrDefault(operation.process(), operation).time()
+              >= lastReply.get(node).time()) {
+        unanswered.merge(node, 1, Integer::sum);
       }
     }
-    String text =
-        "no node replied after %s s: %s began later, and all timed out"
-            .formatted(
-                unanswered.isEmpty() ? "" : unanswered.get(0).seconds(),
-                Phrases.count(unanswered.size(), "operation"));
-    return unanswered.size() > 1
-        ? Optional.of(new Finding(FindingKind.NO_ANSWER, text))
+    List<String> nodes = new ArrayList<>();
+    unanswered.forEach(
+        (node, count) -> {
+          String last =
+              lastReply.containsKey(node)
+                  ? "last replied in time at " + lastReply.get(node).seconds() + " s, and then"
+                  : "replied to no operation in time, and";
+          nodes.add(
+              "%s %s let %s time out".formatted(node, last, Phrases.count(count, "operation")));
+        });
+    return unanswered.values().stream().mapToInt(Integer::intValue).sum() > 1
+        ? Optional.of(new Finding(FindingKind.NO_ANSWER, String.join("\n", nodes)))
         : Optional.empty();
   }
 
   /**
    * The reason for a history that misses the requested availability.
    *
-   * @param wanted the share of operations that must succeed, from 0 to 1
+   * @param wanted the share of operations that must succeed, from 0 to 1; empty if it is not known
    */
   public static Finding unavailable(
-      Collection<Operation> history, Stats stats, double wanted, Failures failures) {
+      Collection<Operation> history, Stats stats, OptionalDouble wanted, Failures failures) {
     String share =
-        wanted == 1
-            ? "all of them"
-            : BigDecimal.valueOf(wanted).stripTrailingZeros().toPlainString() + " of them";
+        wanted.stream()
+            .mapToObj(
+                it -> it == 1 ? "all" : BigDecimal.valueOf(it).stripTrailingZeros().toPlainString())
+            .findFirst()
+            .orElse("more");
     return new Finding(
         FindingKind.UNAVAILABLE,
-        "%d of %d operations succeeded, but --availability asks for %s: %s"
+        "%d of %d operations succeeded, but --availability asks for %s of them: %s"
             .formatted(
                 stats.all().ok(),
                 stats.invoked(),

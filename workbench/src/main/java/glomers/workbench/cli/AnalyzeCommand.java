@@ -9,13 +9,14 @@ import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.HistoryReader;
-import glomers.workbench.history.JepsenLog;
 import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
 import glomers.workbench.maelstrom.Conversion;
+import glomers.workbench.maelstrom.MaelstromStore;
 import glomers.workbench.page.HistoryPage;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.program.RepeatCommand;
@@ -27,6 +28,7 @@ import glomers.workbench.report.Store;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.text.FileError;
+import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,7 +56,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Judges a stored history again, and explains it.",
       "If the real Maelstrom's net-journal is beside the history, its messages show why values were"
-          + " lost or stale. For a run of ours, it shows the stored explanations and names its page."
+          + " lost or stale. Maelstrom's logs show refused lines and exceptions. For a run of ours,"
+          + " it shows the stored explanations and names its page."
     },
     customSynopsis = "glomers analyze HISTORY [--strict] [--json] [--open]",
     footerHeading = "%nExamples:%n",
@@ -65,6 +68,11 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     mixinStandardHelpOptions = true)
 final class AnalyzeCommand implements Callable<Integer> {
+  private static final String WATCH =
+      "This command watches the processes, and finds causes such as a missing flush:";
+  private static final String LUCK =
+      "By Maelstrom's rules this run is valid, but %s test would call it invalid because of %s.";
+
   @Spec private CommandSpec command;
   @ParentCommand private Glomers glomers;
 
@@ -85,15 +93,41 @@ final class AnalyzeCommand implements Callable<Integer> {
   private long finalReads = Long.MAX_VALUE;
   private Optional<Recording> run = Optional.empty();
   private Optional<Path> page = Optional.empty();
+  private MaelstromStore beside;
+  private boolean hasCause; // whether logs or messages show a mistake
+  private String test = RepeatCommand.launcher() + " test --bin FILE";
 
   @Override
   public Integer call() throws UserException {
     if (!glomers.nodeArgs().isEmpty()) {
       throw bad("the words after -- are for a node, but analyze runs none");
     }
+    return VerdictText.exitStatus(analyze());
+  }
+
+  /**
+   * Analyzes a run that Maelstrom has just ended.
+   *
+   * @param test the command that runs the same test in the workbench
+   * @param status Maelstrom's exit status
+   */
+  void summarize(String test, int status) throws UserException {
+    this.test = test;
+    boolean agrees = VerdictText.exitStatus(analyze()) == status;
+    boolean crashed = status == Glomers.INTERNAL_ERROR && has(FindingKind.UNFINISHED);
+    if (!agrees && !crashed) {
+      boolean isPlot = beside.lacksGnuplot() && status == VerdictText.exitStatus(Verdict.UNKNOWN);
+      String why = isPlot ? ", because it could not run gnuplot." : ": see its output above.";
+      System.out.println("But Maelstrom's exit status is " + status + why);
+    }
+  }
+
+  private Verdict analyze() throws UserException {
     readHistory();
+    beside = new MaelstromStore(file, !history.isEmpty());
+    findings.addAll(beside.causes());
     try {
-      return VerdictText.exitStatus(analyze(CheckResult.of(history)));
+      return analyze(CheckResult.of(history));
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e.getMessage() + " --no-report writes nothing.");
     }
@@ -110,13 +144,15 @@ final class AnalyzeCommand implements Callable<Integer> {
       Path messages = directory.map(Store::messages).orElseGet(Comparison::temporaryFile);
       readMessages(source, checked, messages);
     }
-    check(checked, source.endsWith("history.jsonl"));
+    run.ifPresent(it -> findings.addAll(it.outcome().findings()));
+    hasCause = findings.stream().anyMatch(Finding::isAgainstProgram);
+    check(checked, !isMaelstroms());
     Verdict verdict = verdict(checked);
     List<Explanation> explanations =
         run.isPresent()
             ? run.get().explanations()
             : stored.orElseGet(() -> Explainer.explain(history, checked.workload()));
-    String again = RepeatCommand.launcher() + " analyze " + RepeatCommand.quoted(file.toString());
+    String again = RepeatCommand.launcher() + " analyze " + RepeatCommand.quoted(lastingName());
     Map<String, Object> results = Results.of(checked, findings, explanations, again);
     results.put("valid?", verdict.toJson());
     run.ifPresent(it -> Results.addNetwork(it.outcome(), results));
@@ -134,7 +170,8 @@ final class AnalyzeCommand implements Callable<Integer> {
 
   private void readMessages(Path source, CheckResult checked, Path messages) throws IOException {
     try {
-      run = Optional.of(new Conversion(source, history, finalReads).record(checked, messages));
+      Conversion conversion = new Conversion(source, history, finalReads);
+      run = Optional.of(conversion.record(checked, beside, messages));
     } catch (IOException | IllegalArgumentException e) {
       Files.deleteIfExists(messages);
       String why =
@@ -155,7 +192,10 @@ final class AnalyzeCommand implements Callable<Integer> {
     }
     Reasons.malformedReplies(history, checked.stats()).ifPresent(findings::add);
     Reasons.unfinished(history).ifPresent(findings::add);
-    Reasons.silentEnd(history).ifPresent(findings::add);
+    Reasons.silentEnd(history, failures).ifPresent(findings::add);
+    if (beside.isUnavailable()) {
+      findings.add(Reasons.unavailable(history, checked.stats(), beside.availability(), failures));
+    }
     IntFunction<String> nodeOf =
         run.isPresent() ? failures.nodeOf() : process -> "the node of process " + process;
     Findings found = new Findings();
@@ -167,25 +207,40 @@ final class AnalyzeCommand implements Callable<Integer> {
   }
 
   private Verdict verdict(CheckResult checked) {
-    Optional<JepsenLog.Failure> failure = JepsenLog.failure(file, !history.isEmpty());
+    Optional<MaelstromStore.Failure> failure = beside.failure(!history.isEmpty());
     failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text())));
-    if (failure.filter(JepsenLog.Failure::isInvalid).isPresent()
+    if (failure.filter(MaelstromStore.Failure::isInvalid).isPresent()
+        || beside.isUnavailable()
         || (strict && findings.stream().anyMatch(Finding::isAgainstProgram))) {
       return Verdict.INVALID;
     }
-    boolean unfinished = findings.stream().anyMatch(finding -> finding.is(FindingKind.UNFINISHED));
-    return checked.verdict().and(unfinished ? Verdict.UNKNOWN : Verdict.VALID);
+    return checked.verdict().and(has(FindingKind.UNFINISHED) ? Verdict.UNKNOWN : Verdict.VALID);
+  }
+
+  private boolean has(FindingKind kind) {
+    return findings.stream().anyMatch(finding -> finding.is(kind));
+  }
+
+  /** The path that was given, but without links such as store/latest, which move. */
+  private String lastingName() throws IOException {
+    Path real = file.toRealPath();
+    Path here = Path.of("").toRealPath();
+    if (real.equals(file.toAbsolutePath().normalize())) {
+      return file.toString();
+    }
+    return (real.getParent().startsWith(here) ? here.relativize(real) : real).toString();
   }
 
   private void write(Store directory, CheckResult checked, Map<String, Object> results)
       throws IOException {
     directory.writeResults(results);
     if (run.isPresent()) {
-      String title = "under Maelstrom: " + file;
+      String title = "under Maelstrom: " + lastingName();
       Pictures.write(run.get(), Optional.empty(), title, directory.picture());
       RunPage.write(directory.report(), RunPage.data(title, run.get(), results, List.of()));
     } else {
-      HistoryPage.write(directory.report(), "the history " + file, history, checked, results);
+      HistoryPage.write(
+          directory.report(), "the history " + lastingName(), history, checked, results);
     }
     page = Optional.of(directory.report());
   }
@@ -196,14 +251,34 @@ final class AnalyzeCommand implements Callable<Integer> {
     String block = VerdictText.block(rows, findings, verdict, explanations);
     Paint paint = Paint.stdout();
     System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
+    if (!hasCause && isMaelstroms() && lacksReplies(checked)) {
+      System.out.println(new Row("", "The store does not show why replies are missing. " + WATCH));
+      System.out.println(Row.exact("", test));
+    }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
+    findings.stream()
+        .filter(it -> verdict == Verdict.VALID && (it.has(Trait.INVALID) || it.has(Trait.ENDS)))
+        .findFirst()
+        .map(it -> Lines.wrapped(LUCK.formatted(RepeatCommand.launcher(), it.kind())))
+        .ifPresent(System.out::println);
     System.out.println(paint.lastLine(verdict));
+  }
+
+  private boolean lacksReplies(CheckResult checked) {
+    boolean timedOut = history.stream().anyMatch(Operation::timedOut);
+    return beside.endedInTimeout()
+        || has(FindingKind.NO_ANSWER)
+        || (timedOut && checked.stats().verdict() == Verdict.INVALID);
+  }
+
+  private boolean isMaelstroms() {
+    return !HistoryReader.file(file).endsWith("history.jsonl");
   }
 
   /** A test of the real Maelstrom that came to no operation has only a log. */
   private void readHistory() {
     try {
-      if (!JepsenLog.isAlone(file)) {
+      if (!MaelstromStore.hasOnlyLog(file)) {
         finalReads = HistoryReader.read(file, history::add);
       }
     } catch (MalformedHistoryException e) {

@@ -4,8 +4,7 @@ import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import glomers.workbench.text.Printable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,11 +88,12 @@ final class MaelstromCommand implements Callable<Integer> {
     List<String> words = Maelstrom.command(executable, system, scenario, flagsOfItsOwn());
     System.out.println(words.stream().map(RepeatCommand::quoted).collect(Collectors.joining(" ")));
     System.out.flush();
-    return dryRun ? 0 : runAndSummarize(words);
+    return dryRun ? 0 : runAndSummarize(words, RepeatCommand.of("test", system, scenario));
   }
 
   /** A release has its store in the working directory, and a checkout beside its executable. */
-  private int runAndSummarize(List<String> words) throws UserException, InterruptedException {
+  private int runAndSummarize(List<String> words, String test)
+      throws UserException, InterruptedException {
     Path here = Path.of("store", "latest");
     List<Path> links = List.of(here, Path.of(words.get(0)).resolveSibling(here));
     List<String> older = links.stream().map(Maelstrom::identity).toList();
@@ -101,21 +102,20 @@ final class MaelstromCommand implements Callable<Integer> {
         .filter(link -> Files.exists(link) && !older.contains(Maelstrom.identity(link)))
         .findFirst()
         .ifPresentOrElse(
-            link -> summarize(link, status),
+            link -> summarize(link, test, status),
             () -> System.out.println("No summary: Maelstrom stored no new run in " + here));
     return status;
   }
 
-  private void summarize(Path run, int status) {
+  private void summarize(Path run, String test, int status) {
     System.out.println("\nOur summary of " + run + ":");
-    StringWriter error = new StringWriter();
-    String[] words = {"analyze", run.toString()};
-    int ours = Glomers.runToTheEnd(words, glomers.stop(), new PrintWriter(error));
-    if (ours >= Glomers.BAD_ARGUMENTS) {
-      System.out.println(
-          error.toString().replaceFirst("(?s)glomers: ([^\n]*).*", "No summary: $1"));
-    } else if (ours != status) { // it also depends on --availability, and on its plots
-      System.out.println("But Maelstrom's exit status is " + status + ": see its output above.");
+    try {
+      CommandLine line = Glomers.commandLine(Path.of(""), List.of(), glomers.stop());
+      line.parseArgs("analyze", run.toString());
+      line.getSubcommands().get("analyze").<AnalyzeCommand>getCommand().summarize(test, status);
+    } catch (UserException | RuntimeException | OutOfMemoryError e) { // the status must survive
+      String why = Printable.text(String.valueOf(e.getMessage()), Integer.MAX_VALUE);
+      System.out.println("No summary: " + why);
     }
   }
 

@@ -43,11 +43,17 @@ public final class LastWords {
   /** Sentences that are safe to print. Nothing may follow them on the same line. */
   public static String of(Path program, Stderr stderr) {
     Optional<Language> language = Language.of(program);
-    List<String> quoted = quoted(stderr);
     return Phrases.sentences(
         ProgramFile.namesNoInterpreter(program)
             ? runByShell(language.orElse(Languages.PYTHON))
             : "",
+        of(stderr, language));
+  }
+
+  /** The same if the program's file is not known. */
+  public static String of(Stderr stderr, Optional<Language> language) {
+    List<String> quoted = quoted(stderr);
+    return Phrases.sentences(
         relativePath(stderr, language),
         stderr.first(Line.UNHANDLED).map(LastWords::unhandled).orElse(""),
         quoted.isEmpty()

@@ -12,9 +12,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Why nodes did not have one value in time. It lists the messages that carried the value to them.
@@ -35,6 +38,7 @@ final class Diagnosis {
   private final Dissemination dissemination;
   private final StoredValues stored;
   private final boolean unseen;
+  private final List<String> unread; // had it, and what they wrote is not known
   private final Outcome outcome;
   private final Crashes crashes;
   private final CrashLosses crashLosses;
@@ -57,7 +61,12 @@ final class Diagnosis {
     this.calls = calls;
     this.dissemination = dissemination;
     this.stored = stored;
-    this.unseen = unseen;
+    unread =
+        outcome.net().unread().entrySet().stream()
+            .filter(last -> dissemination.had(last.getKey()) && last.getValue() < question.before())
+            .map(Map.Entry::getKey)
+            .toList();
+    this.unseen = unseen || !unread.isEmpty();
     this.outcome = outcome;
     crashes = new Crashes(outcome.injectedFaults());
     crashLosses = new CrashLosses(question, calls, dissemination, crashes);
@@ -68,19 +77,30 @@ final class Diagnosis {
     List<String> crashed =
         lacking.stream().filter(node -> dissemination.takenBy(node).isPresent()).toList();
     facts.addAll(crashLosses.facts(crashed, outcome.scenario().nodeIds(), unseen));
-    lacking.stream()
-        .filter(node -> dissemination.had(node) && !crashed.contains(node))
-        .limit(NODES_REPORTED)
-        .forEach(this::reportHolder);
+    List<String> holders =
+        lacking.stream()
+            .filter(node -> dissemination.had(node) && !crashed.contains(node))
+            .toList();
+    holders.stream().limit(NODES_REPORTED).forEach(this::reportHolder);
+    sayOfRest("%s also got it%s, but did not show it.", holders.stream().skip(NODES_REPORTED));
     List<String> tried =
         lacking.stream().filter(node -> !dissemination.attemptsTo(node).isEmpty()).toList();
-    tried.stream().limit(NODES_REPORTED).forEach(this::reportAttempts);
+    List<List<String>> alike = AlikeLosses.groups(tried, dissemination);
+    alike.stream().limit(NODES_REPORTED).forEach(this::reportAttempts);
+    sayOfRest(
+        "It was also sent to %s, but did not arrive%s.",
+        alike.stream().skip(NODES_REPORTED).flatMap(List::stream));
     List<String> untried =
         lacking.stream().filter(node -> !dissemination.had(node) && !tried.contains(node)).toList();
     List<String> inStore = stored.sentences(question, lacking);
     boolean storeLostIt = inStore.size() > 1; // the first sentence says only who stored it
     if (!untried.isEmpty() && !storeLostIt) {
       reportNotSent(untried, new LinkedHashSet<>(tried));
+    }
+    if (!unread.isEmpty() && tried.size() + untried.size() > 0) {
+      say(
+          "Maelstrom stopped reading %s, which had it. The store does not show what %s sent afterwards."
+              .formatted(names(unread), unread.size() == 1 ? "that node" : "these nodes"));
     }
     inStore.forEach(this::say);
     if (!inStore.isEmpty()) {
@@ -141,10 +161,12 @@ final class Diagnosis {
   }
 
   /**
-   * Reports the messages with the value that were sent to the node, none of which arrived in time.
+   * Reports the messages with the value that were sent to a node, or to {@linkplain AlikeLosses
+   * alike nodes}. None of them arrived in time.
    */
-  private void reportAttempts(String node) {
-    List<Attempts> all = dissemination.attemptsTo(node);
+  private void reportAttempts(List<String> nodes) {
+    List<Attempts> all =
+        nodes.stream().flatMap(node -> dissemination.attemptsTo(node).stream()).toList();
     if (all.stream().allMatch(Attempts::allStopped)) {
       all.forEach(attempts -> suspects.add(attempts.last().src()));
     }
@@ -152,9 +174,13 @@ final class Diagnosis {
         all.stream()
             .flatMap(some -> some.first().stream())
             .sorted(Comparator.comparingLong(Transmission::id))
-            .limit(MESSAGES_REPORTED)
+            .limit(Math.max(MESSAGES_REPORTED, nodes.size()))
             .toList();
-    first.forEach(message -> facts.add(new Fact.Sent(message)));
+    if (nodes.size() > 1) {
+      facts.add(messages -> messages.of(first));
+    } else {
+      first.forEach(message -> facts.add(new Fact.Sent(message)));
+    }
     int more = all.stream().mapToInt(Attempts::count).sum() - first.size();
     if (more > 0) {
       Transmission last =
@@ -170,11 +196,12 @@ final class Diagnosis {
                   "There were %d more%s. The last one: %s"
                       .formatted(more, until, messages.of(last)));
     } else if (all.stream().allMatch(Attempts::allStopped) && !unseen) {
-      facts.add(new Fact.NotSentAgain(List.of(node), question.byThen()));
+      facts.add(new Fact.NotSentAgain(nodes, question.byThen()));
     }
     if (all.stream().allMatch(Attempts::allStopped) && !unseen) {
       all.stream()
           .map(Attempts::last)
+          .limit(nodes.size() > 1 ? 1 : all.size()) // alike messages have one sender
           .flatMap(last -> crashLosses.since(last.src(), last.sent()).stream())
           .forEach(facts::add);
     }
@@ -182,6 +209,10 @@ final class Diagnosis {
 
   /** Reports nodes to which no message with the value was sent, and where the value was stuck. */
   private void reportNotSent(List<String> untried, Set<String> reported) {
+    if (!unread.isEmpty()) {
+      say("No message is known to have brought it to " + names(untried) + question.byThen() + ".");
+      return;
+    }
     if (unseen) {
       Collection<String> services = outcome.net().services();
       String others =
@@ -247,6 +278,14 @@ final class Diagnosis {
         .forEach(
             pause -> say("%s was paused %s (%s).".formatted(node, times(pause), pause.name())));
     crashLosses.since(node, dissemination.hadAt(node)).ifPresent(facts::add);
+  }
+
+  /** Names the nodes that are not reported one by one, if there are any. */
+  private void sayOfRest(String format, Stream<String> nodes) {
+    List<String> rest = nodes.toList();
+    if (!rest.isEmpty()) {
+      say(String.format(Locale.ROOT, format, names(rest), question.byThen()));
+    }
   }
 
   private void say(String sentence) {

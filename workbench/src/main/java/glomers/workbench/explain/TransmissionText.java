@@ -7,7 +7,6 @@ import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.scenario.FaultKind;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -42,22 +41,9 @@ final class TransmissionText {
     return Phrases.some(nodes, MOST_NAMED);
   }
 
-  /** The sentences of some facts. One sentence tells of all losses that are alike. */
+  /** The sentences of some facts. */
   List<String> sentences(List<Fact> facts) {
-    List<String> sentences = new ArrayList<>();
-    for (int i = 0; i < facts.size(); i++) {
-      List<Transmission> alike = AlikeLosses.first(facts.subList(i, facts.size()));
-      if (alike.size() < 2) {
-        sentences.add(facts.get(i).sentence(this));
-      } else {
-        sentences.add(of(alike));
-        i += 2 * alike.size() - 1;
-        String byThen = ((Fact.NotSentAgain) facts.get(i)).byThen();
-        List<String> nodes = alike.stream().map(Transmission::dest).toList();
-        sentences.add(new Fact.NotSentAgain(nodes, byThen).sentence(this));
-      }
-    }
-    return sentences;
+    return facts.stream().map(fact -> fact.sentence(this)).toList();
   }
 
   /** The sentence about a message and its fate. */
@@ -90,7 +76,9 @@ final class TransmissionText {
             lost(last, last.lostBy().orElseThrow(), "it"));
   }
 
-  /** The sentence about {@linkplain AlikeLosses alike messages} that one fault stopped. */
+  /**
+   * The sentence about {@linkplain AlikeLosses alike messages} that one fault stopped, in order.
+   */
   String of(List<Transmission> stopped) {
     Transmission first = stopped.get(0);
     return sent(stopped) + ", but " + lost(first, first.lostBy().orElseThrow(), "them") + ".";
@@ -101,11 +89,13 @@ final class TransmissionText {
     String ids =
         (alike.size() == 1 ? "message " : "messages ")
             + Phrases.some(alike.stream().map(Transmission::id).toList(), MOST_NAMED);
-    return "%s sent it to %s at %s (%s)"
+    String begin = seconds(first.sent());
+    String end = seconds(alike.get(alike.size() - 1).sent());
+    return "%s sent it to %s %s (%s)"
         .formatted(
             first.src(),
             names(alike.stream().map(Transmission::dest).toList()),
-            seconds(first.sent()),
+            begin.equals(end) ? "at " + begin : "between " + begin + " and " + end,
             first.type().isEmpty() ? ids : ids + ", type " + first.type());
   }
 
@@ -131,7 +121,7 @@ final class TransmissionText {
       return "it was lost: " + name;
     }
     if (by.get().fault().crashed().contains(message.dest())) {
-      String down = message.dest() + " was down";
+      String down = what.equals("it") ? message.dest() + " was down" : "these nodes were down";
       return described.add(name) ? down + " " + times(by.get()) + " (" + name + ")" : down;
     }
     String about = by.get().detail() + ", " + times(by.get());

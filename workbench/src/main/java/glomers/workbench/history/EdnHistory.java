@@ -7,8 +7,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.databind.json.JsonMapper;
 import us.bpsm.edn.EdnException;
 import us.bpsm.edn.EdnIOException;
 import us.bpsm.edn.Keyword;
@@ -21,7 +24,7 @@ import us.bpsm.edn.parser.Parsers;
  * Reads a history in EDN, Clojure's data notation: a sequence of maps, or a vector or list of them.
  * Any of them may be tagged. Not thread-safe.
  */
-final class EdnHistory {
+public final class EdnHistory {
   private final Parser edn = Parsers.newParser(Parsers.defaultConfiguration());
   private final CountedText text;
   private final OperationParser parser;
@@ -70,6 +73,17 @@ final class EdnHistory {
       throw parser.malformed(line, "not EDN: " + e.getMessage());
     } catch (StackOverflowError e) {
       throw parser.malformed(line, "nested too deeply");
+    }
+  }
+
+  /** The first value in a text, as JSON; empty if it is not EDN. */
+  public static Optional<byte[]> asJson(String text) {
+    try {
+      Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
+      Object value = plain(parser.nextValue(Parsers.newParseable(text)), 1);
+      return Optional.of(JsonMapper.shared().writeValueAsBytes(value));
+    } catch (EdnException | JacksonException | NumberFormatException | StackOverflowError e) {
+      return Optional.empty();
     }
   }
 

@@ -3,7 +3,6 @@ package glomers.workbench.history;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
@@ -20,7 +19,7 @@ public record Failures(IntFunction<String> nodeOf, Crashes crashes) {
 
   /** What the node did instead of a successful reply: a predicate, such as "was down". */
   public String of(Operation invocation, Operation end) {
-    if (!end.error().equals(Optional.of(Operation.NO_ANSWER))) {
+    if (!end.timedOut()) {
       return end.failure();
     }
     long asked = invocation.time();

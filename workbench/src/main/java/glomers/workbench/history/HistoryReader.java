@@ -84,7 +84,7 @@ public final class HistoryReader {
   }
 
   /** Whether a store has a history in which there is something. */
-  static boolean isBeside(Path log) throws IOException {
+  public static boolean isBeside(Path log) throws IOException {
     for (String name : NAMES) {
       Path history = log.resolveSibling(name);
       if (Files.exists(history) && Files.size(history) > 0) {

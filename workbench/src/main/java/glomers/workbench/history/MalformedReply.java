@@ -1,7 +1,6 @@
 package glomers.workbench.history;
 
 import glomers.workbench.text.Printable;
-import java.io.BufferedReader;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -13,7 +12,7 @@ import java.util.stream.Stream;
  * Says in a few words what the real Maelstrom says of a malformed reply in many lines: what it
  * sent, the schema of the reply, the reply, and the errors by key.
  */
-final class MalformedReply {
+public final class MalformedReply {
   private static final Pattern TEXT =
       Pattern.compile(
           "Malformed RPC response.*but instead received(.*)This is malformed because:(.*)",
@@ -28,11 +27,10 @@ final class MalformedReply {
 
   private MalformedReply() {}
 
-  /** The request's type, the reply and the reason, from the first line and the rest of a log. */
-  static String describe(String first, BufferedReader log) {
-    Stream<String> rest =
-        log.lines().limit(10_000).takeWhile(it -> !it.matches("(See doc|\tat ).*"));
-    String error = first + " " + rest.map(String::strip).collect(Collectors.joining(" "));
+  /** The request's type, the reply and the reason, from an exception in the log. */
+  public static String describe(String trace) {
+    Stream<String> lines = trace.lines().takeWhile(it -> !it.matches("(See doc|\tat ).*"));
+    String error = lines.map(String::strip).collect(Collectors.joining(" "));
     Matcher request = REQUEST.matcher(error);
     Matcher text = TEXT.matcher(error);
     if (!request.find() || !text.find()) {

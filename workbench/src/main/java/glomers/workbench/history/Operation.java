@@ -52,6 +52,11 @@ public record Operation(
     }
   }
 
+  /** Whether its client got no reply in time. */
+  public boolean timedOut() {
+    return error.equals(Optional.of(NO_ANSWER));
+  }
+
   /** Its time in seconds, as text. */
   public String seconds() {
     return seconds(time);

@@ -2,7 +2,9 @@ package glomers.workbench.maelstrom;
 
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Findings;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
@@ -48,6 +50,9 @@ public final class Conversion {
   private final Scenario scenario;
   private final List<Operation> early; // the invocations before the final reads
   private final List<InjectedFault> partitions;
+  private final Findings findings = new Findings();
+  private final Replies replies = new Replies(this::hadFault, findings);
+  private final MessageChecks checks;
   private long now = Long.MIN_VALUE;
 
   /**
@@ -72,6 +77,8 @@ public final class Conversion {
             .build();
     origin = survey.origin(operations, scenario::nodeOf);
     partitions = Partitions.of(history, scenario.nodeIds());
+    long end = finalReads == Long.MAX_VALUE ? finalReads : finalReads + origin;
+    checks = new MessageChecks(scenario, end, net.clients()::sent, findings);
   }
 
   /** Whether a history has other files of Maelstrom beside it, and so should have messages. */
@@ -81,14 +88,17 @@ public final class Conversion {
     return file.endsWith("history.edn") && others.anyMatch(Files::exists);
   }
 
-  /** The run, without findings. The seed, rate and latency of its scenario mean nothing. */
-  public Recording record(CheckResult checked, Path messages) throws IOException {
+  /** The run, with the findings of its messages. Its seed, rate and latency mean nothing. */
+  public Recording record(CheckResult checked, MaelstromStore store, Path messages)
+      throws IOException {
+    store.unread().forEach(node -> net.unreadAfter(node, Math.max(0, lastSent(node))));
     return Recording.of(
         messages,
         journal -> {
           NetJournal.read(directory, event -> add(event, journal));
           toLose.forEach(journal::add);
-          return outcome(checked);
+          checks.end();
+          return outcome(checked, store.exceptions());
         });
   }
 
@@ -106,6 +116,7 @@ public final class Conversion {
       if (NodeNames.isService(message.dest())) {
         net.asked(message.src(), message.dest());
       }
+      check(packet);
       if (now >= 0) { // as in our own runs, the charts begin with the operations
         journal.sent(id, packet, now);
       }
@@ -117,8 +128,31 @@ public final class Conversion {
     } else if (inFlight.containsKey(id)) {
       Journal.Entry sent = inFlight.remove(id);
       net.received(Traffic.of(sent.packet(), Traffic.SERVERS));
+      if (isNode(message.dest())) {
+        checks.received(sent.packet(), now + origin);
+      }
       journal.add(new Journal.Entry(id, sent.packet(), sent.sent(), now, Optional.empty()));
     }
+  }
+
+  /** It is right to keep sending to a node that is never heard again, whatever silenced it. */
+  private void check(Packet packet) {
+    replies.sent(packet);
+    if (isNode(packet.src()) && isNode(packet.dest()) && now <= lastSent(packet.dest())) {
+      checks.sent(packet, now + origin);
+    }
+  }
+
+  private static boolean isNode(String address) {
+    return !NodeNames.isClient(address) && !NodeNames.isService(address);
+  }
+
+  private long lastSent(String node) {
+    return survey.lastSent.getOrDefault(node, 0L) - origin;
+  }
+
+  private boolean hadFault() {
+    return !partitions.isEmpty() && partitions.get(0).begin() <= now;
   }
 
   /** Maelstrom looks for a cut when it takes a message from the queue, and records no loss. */
@@ -140,7 +174,7 @@ public final class Conversion {
   }
 
   /** In our histories, the reads of a node share their values, whichever process made them. */
-  private Outcome outcome(CheckResult checked) {
+  private Outcome outcome(CheckResult checked, List<LoggedException> exceptions) {
     History ours = new History(() -> now, operation -> {});
     for (Operation it : history) {
       now = it.time();
@@ -160,8 +194,8 @@ public final class Conversion {
         new Lateness(),
         partitions,
         Optional.empty(),
-        List.of(),
-        List.of(),
+        findings.list(),
+        exceptions,
         true,
         Optional.empty(),
         RecordedSchedule.of(early, scenario::nodeOf, List.of()));

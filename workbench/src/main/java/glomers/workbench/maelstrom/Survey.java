@@ -21,6 +21,9 @@ final class Survey {
   /** When messages were sent, by id. At the end, only those without a receipt remain. */
   final Map<Long, Long> unreceived = new HashMap<>();
 
+  /** When each address last sent a message. */
+  final Map<String, Long> lastSent = new HashMap<>();
+
   /** The longest time from sending to receipt, in nanoseconds. */
   long longestDelay;
 
@@ -41,6 +44,7 @@ final class Survey {
       return;
     }
     unreceived.put(message.id(), event.time());
+    lastSent.merge(message.src(), event.time(), Math::max);
     Object type = NodeNames.isClient(message.src()) ? body.get("type") : "";
     if ("init".equals(type) && body.get("node_ids") instanceof List<?> names) {
       nodes = names.stream().map(String::valueOf).toList();

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * it keeps no object, since it is asked about every message of a run. Not thread-safe.
  */
 public final class SentMessages {
+  /** How many different messages of a run are remembered: what a processor's cache holds. */
+  public static final int OF_A_RUN = 20_000;
+
   private static final int INITIAL_SLOTS = 64;
 
   private final int most;

@@ -11,6 +11,7 @@ public final class NetworkStats {
   private final Count servers = new Count();
   private final Set<String> services = new TreeSet<>();
   private final Map<String, Long> serviceRequests = new TreeMap<>(); // by node
+  private final Map<String, Long> unread = new TreeMap<>();
 
   /** Counts a message. */
   public void sent(Traffic traffic, boolean isReply) {
@@ -57,6 +58,16 @@ public final class NetworkStats {
   /** The services that nodes asked. */
   public Set<String> services() {
     return services;
+  }
+
+  /** Records that it is not known what a node sent after a time of the history. */
+  public void unreadAfter(String node, long time) {
+    unread.put(node, time);
+  }
+
+  /** The nodes that the real Maelstrom stopped reading, with the time of their last message. */
+  public Map<String, Long> unread() {
+    return unread;
   }
 
   /** The counts of one class of messages. Confined to the event-loop thread. */

@@ -4,6 +4,7 @@ import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Lateness;
 import glomers.workbench.run.Outcome;
@@ -85,7 +86,9 @@ public final class Results {
       String command) {
     Map<String, Object> results = new LinkedHashMap<>();
     results.put("stats", MaelstromResults.stats(checkResult.stats()));
-    results.put("availability", MaelstromResults.availability(Verdict.VALID, checkResult.stats()));
+    boolean isUnavailable = reasons.stream().anyMatch(it -> it.is(FindingKind.UNAVAILABLE));
+    Verdict availability = isUnavailable ? Verdict.INVALID : Verdict.VALID;
+    results.put("availability", MaelstromResults.availability(availability, checkResult.stats()));
     results.put("workload", MaelstromResults.workload(checkResult.workload()));
     results.put("valid?", checkResult.verdict().toJson());
     results.put("command", command);

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -26,14 +27,14 @@ import java.util.stream.Collectors;
  * Analyses a completed run, and adds the findings that explain its verdict. Confined to the
  * event-loop thread.
  */
-record Analysis(Scenario scenario, Findings findings) {
+public record Analysis(Scenario scenario, Findings findings) {
 
   /**
    * Reports nodes that retransmit messages until the end of the recovery.
    *
    * @param silenced whether nobody reads what a node answers: to send to it again is right
    */
-  void reportRetransmissions(Recovery.Quiescence quiescence, Predicate<String> silenced) {
+  public void reportRetransmissions(Recovery.Quiescence quiescence, Predicate<String> silenced) {
     quiescence
         .repeated()
         .filter(pair -> !silenced.test(pair.messages().get(0).dest()))
@@ -88,7 +89,7 @@ record Analysis(Scenario scenario, Findings findings) {
   }
 
   /** Reports exceptions that the program threw: all may look good without what they ended. */
-  void reportExceptions(List<LoggedException> exceptions) {
+  public static void reportExceptions(List<LoggedException> exceptions, Findings findings) {
     Map<String, List<LoggedException>> byNode =
         exceptions.stream()
             .collect(
@@ -131,7 +132,10 @@ record Analysis(Scenario scenario, Findings findings) {
     if (availability(checkResult.stats()) == Verdict.INVALID) {
       findings.add(
           Reasons.unavailable(
-              operations, checkResult.stats(), scenario.availability().orElseThrow(), failures));
+              operations,
+              checkResult.stats(),
+              OptionalDouble.of(scenario.availability().orElseThrow()),
+              failures));
     }
   }
 

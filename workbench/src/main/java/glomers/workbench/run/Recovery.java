@@ -68,8 +68,13 @@ public final class Recovery implements Watcher {
     this.whenDone = whenDone;
     begin = loop.now();
     sentAtBegin = network.stats().servers().sent();
-    retransmissions = new Retransmissions((long) (nanos * NEEDLESS_AFTER));
+    retransmissions = retransmissions(nanos);
     end = loop.after(nanos, this::end);
+  }
+
+  /** The check for a recovery of this duration, in nanoseconds. */
+  public static Retransmissions retransmissions(long nanos) {
+    return new Retransmissions((long) (nanos * NEEDLESS_AFTER));
   }
 
   /**
@@ -138,13 +143,30 @@ public final class Recovery implements Watcher {
   private Quiescence decide() {
     long elapsed = Math.max(1, loop.now() - begin);
     long sent = network.stats().servers().sent() - sentAtBegin;
-    boolean silent = silence() >= QUIET_NANOS;
-    boolean undecided = silent && silence() < nanos && silence() <= intervals.longestNanos();
+    return decide(nanos, elapsed, silence(), sent, intervals, retransmissions);
+  }
+
+  /**
+   * Judges a recovery. Times are in nanoseconds.
+   *
+   * @param nanos its full duration
+   * @param silence the time since its last message between nodes
+   * @param sent the number of those messages
+   */
+  public static Quiescence decide(
+      long nanos,
+      long elapsed,
+      long silence,
+      long sent,
+      RepeatIntervals intervals,
+      Retransmissions retransmissions) {
+    boolean silent = silence >= QUIET_NANOS;
+    boolean undecided = silent && silence < nanos && silence <= intervals.longestNanos();
     boolean quiet = silent && !undecided;
     return new Quiescence(
         quiet,
         undecided,
-        TimeUnit.NANOSECONDS.toMillis(quiet ? elapsed - silence() : elapsed),
+        TimeUnit.NANOSECONDS.toMillis(quiet ? elapsed - silence : elapsed),
         sent * 1e9 / elapsed,
         quiet ? Optional.empty() : retransmissions.found());
   }

@@ -300,7 +300,7 @@ public final class TestRun {
     completed = true;
     network.end();
     exceptions = exceptions(); // before silent nodes are examined, which may cause others
-    analysis.reportExceptions(exceptions);
+    Analysis.reportExceptions(exceptions, findings);
     quiescence.ifPresent(
         decided -> analysis.reportRetransmissions(decided, watchers.silenced()::contains));
     nemeses.stream()

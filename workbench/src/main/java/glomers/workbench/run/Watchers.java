@@ -45,16 +45,12 @@ import java.util.function.LongSupplier;
  * in which a run can end.
  */
 final class Watchers implements Cluster.Listener {
-
-  /** How many different messages between nodes are remembered: what a processor's cache holds. */
-  private static final int MAX_MESSAGES = 20_000;
-
   private final EventLoop loop;
   private final Cluster cluster;
   private final Findings findings;
   private final Network network;
   private final Set<String> nodes;
-  private final SentMessages messages = new SentMessages(MAX_MESSAGES);
+  private final SentMessages messages = new SentMessages(SentMessages.OF_A_RUN);
   private final SilencedNodes silenced;
   private final AnswerMonitor answers;
   private final MessageStormDetector storms;
@@ -338,11 +334,8 @@ final class Watchers implements Cluster.Listener {
   }
 
   private void misdirected(Packet packet) {
-    String text = "%s sent a message to %s, which doesn't exist: %s";
-    abort(
-        packet.src(),
-        FindingKind.INVALID_DEST,
-        text.formatted(packet.src(), packet.dest(), packet.text()));
+    String text = ProtocolMonitor.ofUnknown(packet.src(), packet.dest(), packet.text());
+    abort(packet.src(), FindingKind.INVALID_DEST, text);
   }
 
   void abort(String node, FindingKind kind, String message) {

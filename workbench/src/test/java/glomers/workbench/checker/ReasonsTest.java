@@ -11,6 +11,7 @@ import glomers.workbench.history.Operation.Type;
 import glomers.workbench.history.ReadSnapshot;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 /** Reasons name the node, what was expected, and what happened. */
@@ -91,7 +92,10 @@ class ReasonsTest {
     List<Operation> operations = history.operations();
     assertThat(
             Reasons.unavailable(
-                operations, Stats.of(operations), 1, Failures.withoutCrashes(node -> "n" + node)))
+                operations,
+                Stats.of(operations),
+                OptionalDouble.of(1),
+                Failures.withoutCrashes(node -> "n" + node)))
         .isEqualTo(
             new Finding(
                 FindingKind.UNAVAILABLE,
@@ -99,7 +103,10 @@ class ReasonsTest {
                     + " reply in time (once)"));
     assertThat(
             Reasons.unavailable(
-                operations, Stats.of(operations), 0.9, Failures.withoutCrashes(node -> "n" + node)))
+                operations,
+                Stats.of(operations),
+                OptionalDouble.of(0.9),
+                Failures.withoutCrashes(node -> "n" + node)))
         .extracting(Finding::message)
         .asString()
         .contains("asks for 0.9 of them");

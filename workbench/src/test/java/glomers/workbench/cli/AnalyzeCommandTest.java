@@ -86,7 +86,7 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(GOOD + silent.formatted(0) + silent.formatted(1));
     assertThat(run.out())
         .contains(
-            "  no-answer     no node replied after 0.200 s: 2 operations began later, and all timed"
+            "  no-answer     nodes last replied in time at 0.000 s, and then let 2 operations time"
                 + " out\n");
     assertThat(run.status()).isZero();
     assertThat(analyze(GOOD + silent.formatted(0) + GOOD).out()).doesNotContain("no-answer");
@@ -167,11 +167,17 @@ class AnalyzeCommandTest {
   void a_test_that_crashed_before_its_first_operation_is_invalid_and_its_log_says_why(
       String log, String reason) throws Exception {
     Files.writeString(directory.resolve("jepsen.log"), CRASH + log.replace('~', '\n'));
+    String advice =
+        reason.matches(".*did not (respond|answer).*")
+            ? " The store does not show why replies are missing. This command watches the processes,"
+                + " and finds causes such as a missing flush: ./glomers test --bin FILE"
+            : "";
     for (String path : List.of(".", "jepsen.log")) {
       CommandLineRun run = CommandLineRun.of(directory, "analyze", path);
       assertThat(run.err()).isEmpty();
       assertThat(run.out().replaceAll("\\s+", " "))
-          .contains("There is no history. jepsen.log says: " + reason + " Analysis invalid!")
+          .contains(
+              "There is no history. jepsen.log says: " + reason + advice + " Analysis invalid!")
           .doesNotContain("operations");
       assertThat(run.status()).isEqualTo(1);
     }

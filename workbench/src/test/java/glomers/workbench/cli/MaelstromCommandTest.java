@@ -3,11 +3,13 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,8 +73,37 @@ class MaelstromCommandTest {
 
     String fromItsHome = "cd \"$(dirname \"$0\")\"; " + copies + 2;
     CommandLineRun other = maelstrom(CommandLineRun.script(home.resolve("b/m"), fromItsHome), "3c");
-    assertThat(other.out()).contains("b/store/latest:").contains("Maelstrom's exit status is 2");
+    assertThat(other.out())
+        .contains("b/store/latest:")
+        .contains("Maelstrom's exit status is 2: see");
     assertThat(other.status()).isEqualTo(2);
+  }
+
+  @Tag("slow")
+  @Test
+  void a_crash_without_a_cause_ends_with_the_command_that_can_find_it() throws Exception {
+    MaelstromStoreTest.store("no-flush", home.resolve("made"));
+    Path script =
+        CommandLineRun.script(home.resolve("a"), "mkdir store; mv made store/latest; exit 255");
+    CommandLineRun run = maelstrom(script, "3b", "--bin", "part-3c/node", "--", "a b");
+    assertThat(run.out())
+        .containsPattern("glomers test --bin .*part-3c/node --node-count 5 .* -- 'a b'\n")
+        .doesNotContain("exit status");
+    assertThat(run.status()).isEqualTo(255);
+  }
+
+  @Tag("slow")
+  @Test
+  void gnuplot_is_named_if_it_is_why_the_verdicts_differ() throws Exception {
+    Path made = MaelstromStoreTest.store("3c-partition", home.resolve("made"));
+    try (InputStream results =
+        new GZIPInputStream(getClass().getResourceAsStream("/stores/nogp/results.edn.gz"))) {
+      Files.write(made.resolve("results.edn"), results.readAllBytes());
+    }
+    Path script =
+        CommandLineRun.script(home.resolve("a"), "mkdir store; mv made store/latest; exit 2");
+    assertThat(maelstrom(script, "3c").out())
+        .endsWith("But Maelstrom's exit status is 2, because it could not run gnuplot.\n");
   }
 
   @Tag("slow")

@@ -181,7 +181,7 @@ class MaelstromStoreTest {
     return CommandLineRun.of(directory, words.toArray(String[]::new));
   }
 
-  private static Path store(String name, Path to) throws IOException {
+  static Path store(String name, Path to) throws IOException {
     if (Files.isDirectory(STORES.resolve(name))) {
       return copy(STORES.resolve(name), to);
     }
@@ -190,7 +190,7 @@ class MaelstromStoreTest {
     }
   }
 
-  private static Path copy(Path from, Path to) throws IOException {
+  static Path copy(Path from, Path to) throws IOException {
     try (Stream<Path> walk = Files.walk(from)) {
       List<Path> files = walk.toList();
       for (Path file : files) {

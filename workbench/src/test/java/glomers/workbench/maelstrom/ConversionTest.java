@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Tee;
@@ -18,10 +20,14 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Topology;
+import glomers.workbench.text.Directories;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +40,8 @@ class ConversionTest {
   private Recording converted;
 
   record Ts() implements Body {}
+
+  record Gossip(long value) implements Body {}
 
   @ParameterizedTest
   @CsvSource({"1, 5, 5, 0", "2, 5, 2, 0", "3, 3, 7, 100", "4, 7, 14, 300", "5, 5, 5, 1000"})
@@ -65,6 +73,87 @@ class ConversionTest {
     assertThat(converted.explanations().toString())
         .contains("), but it did not arrive.")
         .doesNotContain("partition", "stopped", "in flight", "because");
+  }
+
+  @Test
+  void messages_that_go_round_without_end_are_a_storm() throws Exception {
+    convert(small().latency(1), answering(1, ConversionTest::relayForEver), false);
+    assertThat(kinds(converted)).containsExactly("message-storm");
+  }
+
+  @Test
+  void a_second_reply_is_reported_unless_a_partition_may_have_caused_it() throws Exception {
+    convert(small(), answering(2, (node, request) -> {}), false);
+    assertThat(kinds(converted)).containsExactly("answered-again").isEqualTo(kinds(ours));
+    Directories.delete(directory.resolve("net-journal"));
+    convert(partitioned(1), answering(2, (node, request) -> {}), true);
+    assertThat(kinds(converted)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, not-quiet", "false, ''"})
+  void endless_retries_count_only_if_their_receiver_is_still_heard(boolean isHeard, String found)
+      throws Exception {
+    Supplier<NodeProgram> program =
+        SampleProgram.stateless(
+            (node, args) -> {
+              node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
+              node.on(Gossip.class, request -> {});
+              node.on(
+                  Body.Read.class,
+                  request -> {
+                    if (isHeard || node.id().equals("n0")) {
+                      node.reply(request, new Body.ReadOk(List.of()));
+                    }
+                  });
+              node.on(
+                  Body.Broadcast.class,
+                  request -> {
+                    if (node.id().equals("n0")) {
+                      node.reply(request, new Body.BroadcastOk());
+                      sendForEver(node, new Gossip(request.body().message()));
+                    }
+                  });
+            });
+    convert(small(), program, false);
+    assertThat(String.join(" ", kinds(converted))).isEqualTo(found);
+  }
+
+  private static void sendForEver(Node node, Gossip gossip) {
+    node.send("n1", gossip);
+    node.runLater(Duration.ofMillis(500), () -> sendForEver(node, gossip));
+  }
+
+  private static void relayForEver(Node node, Request<Body.Broadcast> request) {
+    node.peers().forEach(peer -> node.send(peer, new Gossip(request.body().message())));
+  }
+
+  private static Supplier<NodeProgram> answering(
+      int times, BiConsumer<Node, Request<Body.Broadcast>> more) {
+    return SampleProgram.stateless(
+        (node, args) -> {
+          node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
+          node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(List.of())));
+          node.on(Gossip.class, request -> node.send(request.src(), request.body()));
+          node.on(
+              Body.Broadcast.class,
+              request -> {
+                IntStream.range(0, times).forEach(i -> node.reply(request, new Body.BroadcastOk()));
+                more.accept(node, request);
+              });
+        });
+  }
+
+  private static ScenarioBuilder small() {
+    return ScenarioBuilder.of(Challenge.C3B).nodes(2).seconds(3).seed(1);
+  }
+
+  private static List<String> kinds(Recording run) {
+    return run.outcome().findings().stream()
+        .map(Finding::kind)
+        .filter(kind -> !kind.equals("not-everywhere"))
+        .distinct()
+        .toList();
   }
 
   private static void sometimesSilent(Node node, List<String> args) {
@@ -105,6 +194,9 @@ class ConversionTest {
     long finalReads = HistoryReader.read(file, history::add);
     converted =
         new Conversion(file, history, finalReads)
-            .record(CheckResult.of(history), directory.resolve("converted.jsonl"));
+            .record(
+                CheckResult.of(history),
+                new MaelstromStore(file, true),
+                directory.resolve("converted.jsonl"));
   }
 }

@@ -8,11 +8,11 @@ import java.util.Optional;
  * code that wrote it, so it is described with the next one. Confined to the thread that reads the
  * lines.
  */
-final class MalformedLines {
+public final class MalformedLines {
   /** How many bytes of a line are quoted. */
   private static final int QUOTED_BYTES = 160;
 
-  private static final String HINT =
+  public static final String HINT =
       "\n  If that is a stray print, send it to STDERR: STDOUT is only for messages.";
 
   private static final String TWO_MESSAGES =
@@ -29,13 +29,13 @@ final class MalformedLines {
 
   /** Describes a line that can't be parsed. */
   String text(long number, byte[] line, String problem) {
+    return place(number) + problem(line, problem);
+  }
+
+  /** The same without its subject, which says where the line is. */
+  public static String problem(byte[] line, String problem) {
     String text = quoted(line);
-    return place(number)
-        + " is not a message ("
-        + problem
-        + "): "
-        + text
-        + (hasTwo(text) ? TWO_MESSAGES : HINT);
+    return " is not a message (" + problem + "): " + text + (hasTwo(text) ? TWO_MESSAGES : HINT);
   }
 
   /** A line was taken, although there is more on it than a message. */

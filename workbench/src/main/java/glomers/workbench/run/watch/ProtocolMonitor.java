@@ -51,6 +51,11 @@ public final class ProtocolMonitor implements Watcher {
     }
   }
 
+  /** Describes a message to an address that nobody has. */
+  public static String ofUnknown(String node, String dest, String message) {
+    return "%s sent a message to %s, which doesn't exist: %s".formatted(node, dest, message);
+  }
+
   private void sentAsAnother(String node, Packet packet) {
     String src = packet.src();
     String inTheNameOf = node + " sent a message in the name of ";

@@ -85,10 +85,12 @@ public final class SilencedNodes implements Watcher {
 
   /** A node sent a client that was closed a message that is not the first answer to a request. */
   void wroteTo(Packet message) {
-    silence(
-        message.src(),
-        "%s wrote to %s, which was gone: %s"
-            .formatted(message.src(), message.dest(), message.text()));
+    silence(message.src(), ofGoneClient(message.src(), message.dest(), message.text()));
+  }
+
+  /** Describes a message to a client that was closed. */
+  public static String ofGoneClient(String node, String client, String message) {
+    return "%s wrote to %s, which was gone: %s".formatted(node, client, message);
   }
 
   private void silence(String node, String why) {

@@ -1,0 +1,229 @@
+package glomers.workbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.text.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code analyze} names the mistake in a store of the real Maelstrom as {@code test} would. */
+class MaelstromCausesTest {
+  private static final Path DEBUG_PRINT = MaelstromStoreTest.LOST.resolveSibling("debug-print");
+  private static final String HEAD = "2026-01-02 10:00:01,000{GMT}\tWARN\t[%s] maelstrom.process: ";
+  private static final String POINTER = "glomers test --bin FILE\n";
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          debug-print       | 0 | malformed-line | n2's STDOUT is not a message (not a JSON object: it begins with got, at column 1): got 4
+          prints-a-number   | 0 | malformed-line | n2's STDOUT is JSON, but it or its body is not an object. The log does not have the line
+          greeting          | 1 | malformed-line | : starting up
+          null-id           | 0 | malformed-line | (id must be a whole number, or left out)
+          unknown-dest      | 0 | invalid-dest   | n1 sent a message to n3, which doesn't exist: n1 -> n3 {
+          late-reply        | 0 | silenced       | n1 wrote to c7, which was gone: n1 -> c7 {
+          silenced-one-node | 0 | silenced       | n1 wrote to c16, which was gone
+          no-in-reply-to    | 1 | reply-without-in-reply-to | n0 -> c6 {"type":"broadcast_ok"}
+          endless-retry     | 0 | not-quiet      | 853 messages a second until the end
+          java-exception    | 1 | exception      | n0's callback of an RPC threw NullPointerException at BroadcastNode.java:85
+          go-crash          | 1 | node-died      | fatal error: concurrent map writes
+          logging-json      | 1 | unfinished     | a node did not answer topology within 5 s
+          availability      | 1 | unavailable    | 68 of 69 operations succeeded, but --availability asks for all of them
+          """)
+  void the_cause_comes_first_and_the_verdict_is_maelstroms(
+      String store, int status, String kind, String text) throws Exception {
+    unpack(store);
+    CommandLineRun run = analyze("--json");
+    JsonNode first = JsonMapper.shared().readTree(run.out()).at("/findings/0");
+    assertThat(first.path("kind").asString()).isEqualTo(kind);
+    assertThat(first.path("message").asString()).contains(text);
+    assertThat(run.status()).isEqualTo(status);
+  }
+
+  @Test
+  void a_run_that_test_would_fail_says_so_above_the_last_line() throws Exception {
+    unpack("debug-print");
+    assertThat(analyze().out())
+        .containsPattern("test would call it invalid because of malformed-line.\nEverything looks")
+        .doesNotContain(POINTER);
+    assertThat(analyze("--strict").out()).doesNotContain("would").contains("Analysis invalid!");
+    unpack("endless-retry");
+    assertThat(analyze().out()).contains("not-quiet").doesNotContain("would call it invalid");
+  }
+
+  @Test
+  void only_the_nodes_that_stopped_replying_are_named() throws Exception {
+    unpack("silenced-one-node");
+    assertThat(analyze().out().lines().filter(line -> line.contains("replied")))
+        .containsExactly(
+            "  no-answer     n1 last replied in time at 2.505 s, and then let 7 operations time out");
+  }
+
+  @Test
+  void silence_without_a_cause_leads_to_test() throws Exception {
+    unpack("no-flush");
+    assertThat(analyze().out()).contains("missing flush", POINTER);
+    unpack("greeting");
+    assertThat(analyze().out()).doesNotContain(POINTER);
+  }
+
+  @Test
+  void a_wrong_reply_is_found_without_a_history() throws Exception {
+    unpack("no-in-reply-to");
+    Files.delete(run().resolve("history.edn"));
+    assertThat(analyze().out()).contains("reply-without-in-reply-to");
+  }
+
+  @Test
+  void what_is_refused_while_the_nodes_are_removed_is_no_finding() throws Exception {
+    unpack("teardown");
+    assertThat(results("--strict").path("findings")).isEmpty();
+  }
+
+  @Test
+  void one_sentence_tells_of_all_losses_of_a_fan_out() throws Exception {
+    unpack("eleven-nodes");
+    assertThat(analyze().out())
+        .contains("n2 sent it to n1, n3, n4, n5, n6, n8, n9, n10 between 0.276 s and 0.288 s")
+        .contains("Nobody sent it to n1, n3, n4, n5, n6, n8, n9, n10 again.");
+  }
+
+  @Test
+  void an_exception_is_part_of_the_explanation() throws Exception {
+    unpack("java-exception");
+    assertThat(results().at("/explanations/0/text").toString())
+        .contains("n0's timer task threw NullPointerException at BroadcastNode.java:72");
+  }
+
+  @Test
+  void a_race_in_the_log_of_a_node_is_reported() throws Exception {
+    unpack("teardown");
+    Files.writeString(run().resolve("node-logs/n3.log"), "WARNING: DATA RACE\n");
+    assertThat(analyze().out()).contains("data-race     n3's own race detector reports a race");
+  }
+
+  @Test
+  void nothing_is_claimed_about_what_a_node_sent_after_maelstrom_stopped_reading_it()
+      throws Exception {
+    unpack("java-exception");
+    assertThat(results().at("/explanations/0/text").toString()).contains("n0 sent it to no other");
+    writeLog(HEAD.formatted("n0 stdout") + "Error!\njava.lang.Error: odd\n");
+    assertThat(results().at("/explanations/0/text").toString())
+        .contains("Maelstrom stopped reading n0, which had it.")
+        .doesNotContain("no other node", "Nobody sent");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:src "n1",~ :dest "n0",~ :body {:type "a"},~ :hops 1}~~This is malformed because:~~{:hops disallowed-key} | unknown-key | n1 sent a message with the key "hops"
+          Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:dest "c1", :body {}}~~This is malformed because: | malformed-line | it has no src
+          Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:body {}}~~This is malformed because: | malformed-line | n1's STDOUT is empty
+          Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:a b c}~~This is malformed | malformed-line | {:a b c}
+          Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 3, :src "", :dest "c1", :body {}} | wrong-src | in the name of , which doesn't exist
+          Assert failed: Invalid dest for message {:id 3, :src "n1", :dest "kv", :body {:a b c}} | invalid-dest | n1 sent a message to kv
+          No such node in network: "c12" | silenced | n1 wrote to c12, which was gone
+          Node n1 printed a line to STDOUT which was not well-formed JSON:~No such node in network: "c1"~Did you mean | malformed-line | column 1): No such node
+          nth not supported on this type: Character | malformed-line | this error: a.Error: nth not supported on this type: Character
+          """)
+  void each_error_gets_its_finding_in_a_log_of_text_and_of_json(
+      String error, String kind, String text) throws Exception {
+    unpack("error-text");
+    String trace = "a.Error: " + error.replace('~', '\n') + "\n\tat a.b(c.clj:1)\n";
+    Map<String, String> entry =
+        Map.of("message", "Error!", "thread_name", "n1 stdout", "stack_trace", trace);
+    String asText = HEAD.formatted("n1 stdout") + "Error!\n" + trace;
+    String asJson = "{\"cut off\n" + JsonMapper.shared().writeValueAsString(entry);
+    for (String log : List.of(asText, asText.replace("\n", "\r\n"), asJson)) {
+      writeLog(log);
+      JsonNode first = results().at("/findings/0");
+      assertThat(first.path("kind").asString()).isEqualTo(kind);
+      assertThat(first.path("node").asString()).isEqualTo("n1");
+      assertThat(first.path("message").asString()).contains(text).doesNotContain("c.clj");
+    }
+  }
+
+  @Test
+  void what_a_node_wrote_on_stderr_is_not_taken_for_maelstroms_words() throws Exception {
+    unpack("teardown");
+    String own = HEAD.formatted("n1 stderr");
+    writeLog(own + "Error!\n" + own + "Node n2 crashed with exit status 1\n");
+    assertThat(results().path("findings")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bytes", "one huge line", "directory"})
+  void a_damaged_log_costs_only_what_it_would_have_shown(String damage) throws Exception {
+    unpack("availability");
+    Path log = run().resolve("jepsen.log");
+    Files.delete(log);
+    switch (damage) {
+      case "bytes" -> Files.copy(run().resolve("net-journal/0.fressian"), log);
+      case "directory" -> Files.createDirectory(log);
+      default -> Files.writeString(log, "{\"".repeat(1 << 20));
+    }
+    JsonNode results = results();
+    assertThat(results.at("/findings/0/message").asString()).contains("asks for more of them");
+    assertThat(results.at("/availability/valid?").asBoolean(true)).isFalse();
+    assertThat(results.at("/net/all/send-count").asInt()).isEqualTo(290);
+  }
+
+  @Test
+  void the_page_names_the_run_and_not_a_link_that_moves() throws Exception {
+    unpack("debug-print");
+    Files.createSymbolicLink(directory.resolve("latest"), run());
+    String out = CommandLineRun.of(directory, "analyze", "latest").out();
+    assertThat(directory.resolve(out.replaceFirst("(?s).*report +(\\S+).*", "$1")))
+        .content()
+        .contains("20260102T100001")
+        .doesNotContain("latest");
+  }
+
+  private Path run() {
+    return directory.resolve("20260102T100001");
+  }
+
+  private void unpack(String name) throws IOException {
+    if (Files.exists(run())) {
+      Directories.delete(run());
+    }
+    if (name.equals("debug-print")) {
+      MaelstromStoreTest.copy(DEBUG_PRINT, run());
+    } else {
+      MaelstromStoreTest.store(name, run());
+    }
+  }
+
+  private void writeLog(String text) throws IOException {
+    Files.writeString(run().resolve("jepsen.log"), text);
+  }
+
+  private JsonNode results(String... flags) throws Exception {
+    String[] all = Stream.concat(Stream.of("--json"), Stream.of(flags)).toArray(String[]::new);
+    return JsonMapper.shared().readTree(analyze(all).out());
+  }
+
+  private CommandLineRun analyze(String... flags) throws Exception {
+    Stream<String> words = Stream.of("analyze", run().toString(), "--no-report");
+    return CommandLineRun.of(
+        directory, Stream.concat(words, Stream.of(flags)).toArray(String[]::new));
+  }
+}
