@@ -145,7 +145,7 @@ final class AnalyzeCommand implements Callable<Integer> {
       readMessages(source, checked, messages);
     }
     run.ifPresent(it -> findings.addAll(it.outcome().findings()));
-    hasCause = findings.stream().anyMatch(Finding::isAgainstProgram);
+    hasCause = beside.hasCrash() || findings.stream().anyMatch(Finding::isAgainstProgram);
     check(checked, !isMaelstroms());
     Verdict verdict = verdict(checked);
     List<Explanation> explanations =

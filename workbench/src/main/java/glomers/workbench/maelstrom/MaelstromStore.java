@@ -137,7 +137,12 @@ public final class MaelstromStore {
 
   /** Whether the test ended because a node did not answer init or topology. */
   public boolean endedInTimeout() {
-    return log.isTimeout && log.crash.isEmpty();
+    return log.isTimeout;
+  }
+
+  /** Whether a node's process ended before the test did. */
+  public boolean hasCrash() {
+    return log.crash.isPresent();
   }
 
   /** Whether Maelstrom found that fewer operations succeeded than it was told to require. */

@@ -78,6 +78,9 @@ class MaelstromCausesTest {
   void silence_without_a_cause_leads_to_test() throws Exception {
     unpack("no-flush");
     assertThat(analyze().out()).contains("missing flush", POINTER);
+    String crash = HEAD.formatted("main") + "Node n1 crashed with exit status 1\n";
+    writeLog(Files.readString(run().resolve("jepsen.log")) + crash);
+    assertThat(analyze().out()).contains("n1 crashed").doesNotContain(POINTER);
     unpack("greeting");
     assertThat(analyze().out()).doesNotContain(POINTER);
   }
