@@ -5,6 +5,7 @@ lock = threading.Lock()
 node_id, peers = None, []
 unacked = set()  # pairs of a peer and a value that it may lack
 
+# On macOS, fsync does not empty the drive's own cache, so a power failure can take even synced values.
 directory = os.environ.get("GLOMERS_DISK")
 disk = open(os.path.join(directory, "values"), "a+") if directory else tempfile.TemporaryFile("a+")
 disk.seek(0)

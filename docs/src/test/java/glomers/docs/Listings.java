@@ -26,6 +26,7 @@ final class Listings {
       List.of(
           "common/src",
           "docs/nodes",
+          "docs/practice",
           "docs/src",
           "part-3a/src",
           "part-3b/src",
