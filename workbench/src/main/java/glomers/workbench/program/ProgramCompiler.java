@@ -160,8 +160,8 @@ public final class ProgramCompiler {
         for (CompilationUnitTree unit : units) {
           SourceFile source = bySource.get(unit.getSourceFile().toUri());
           notSimulated.addAll(SimulationRules.check(unit, source, Trees.instance(task), task));
-          warnings.addAll(UnseededOrders.check(unit, source, task));
         }
+        warnings.addAll(UnseededOrders.check(units, task));
         task.generate();
       }
     } catch (IOException e) {

@@ -1,11 +1,15 @@
 package glomers.workbench.program;
 
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import java.util.ArrayList;
@@ -27,8 +31,8 @@ import javax.lang.model.util.ElementFilter;
 
 /**
  * Finds the hash tables whose order no seed decides, because the JVM chooses the hashes of their
- * keys: enums, arrays, lambdas, and the JDK's objects without {@code hashCode}. It goes by the
- * declared type of the keys. Used for one file.
+ * keys: enums, arrays, lambdas, and the JDK's objects without {@code hashCode}. It names only those
+ * that the program loops over, and goes by the declared type of the keys. Used once.
  */
 final class UnseededOrders extends TreePathScanner<Void, Void> {
   private static final Pattern TABLE =
@@ -37,28 +41,50 @@ final class UnseededOrders extends TreePathScanner<Void, Void> {
               + "\\.(<init>|new\\w+)"
               + "|java\\.util\\.stream\\.Collectors\\.(toSet|to(Concurrent)?Map|groupingBy\\w*)");
 
+  /** The methods that go through the table that they are called on, or that they are given. */
+  private static final Pattern LOOP =
+      Pattern.compile(
+          "forEach|iterator|stream|toArray|keySet|values|entrySet|copyOf|addAll|putAll|<init>");
+
   /** Their subtypes have hashes of their own. */
   private static final Pattern GENERAL =
       Pattern.compile("java\\.lang\\.(Object|Number|Comparable|CharSequence|Record)");
 
-  private final CompilationUnitTree unit;
-  private final SourceFile source;
   private final Trees trees;
   private final JavacTask task;
-  private final List<String> found = new ArrayList<>();
+  private final List<Table> found = new ArrayList<>();
+  private final Set<Object> looped = new LinkedHashSet<>(); // tables, or else the types of keys
 
-  private UnseededOrders(CompilationUnitTree unit, SourceFile source, JavacTask task) {
-    this.unit = unit;
-    this.source = source;
+  private record Table(Tree made, String key, String warning) {}
+
+  private UnseededOrders(JavacTask task) {
     this.task = task;
     trees = Trees.instance(task);
   }
 
-  /** A warning for each such table in a file, which must have been analyzed. */
-  static List<String> check(CompilationUnitTree unit, SourceFile source, JavacTask task) {
-    UnseededOrders orders = new UnseededOrders(unit, source, task);
-    orders.scan(unit, null);
-    return orders.found.stream().distinct().toList();
+  /** A warning for each such table in a program's files, which must have been analyzed. */
+  static List<String> check(List<CompilationUnitTree> units, JavacTask task) {
+    UnseededOrders orders = new UnseededOrders(task);
+    units.forEach(unit -> orders.scan(new TreePath(unit), null));
+    return orders.found.stream()
+        .filter(table -> orders.looped.contains(table.made) || orders.looped.contains(table.key))
+        .map(Table::warning)
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public Void visitEnhancedForLoop(EnhancedForLoopTree tree, Void unused) {
+    loopsOver(tree.getExpression());
+    return super.visitEnhancedForLoop(tree, null);
+  }
+
+  @Override
+  public Void visitMemberSelect(MemberSelectTree tree, Void unused) {
+    if (LOOP.matcher(tree.getIdentifier()).matches()) {
+      loopsOver(tree.getExpression());
+    }
+    return super.visitMemberSelect(tree, null);
   }
 
   @Override
@@ -69,7 +95,7 @@ final class UnseededOrders extends TreePathScanner<Void, Void> {
 
   @Override
   public Void visitNewClass(NewClassTree tree, Void unused) {
-    check(tree, List.of());
+    check(tree, tree.getArguments());
     return super.visitNewClass(tree, null);
   }
 
@@ -79,9 +105,28 @@ final class UnseededOrders extends TreePathScanner<Void, Void> {
     return super.visitMemberReference(tree, null);
   }
 
+  /** Unless a variable was declared with a table of its own, it may be any with such keys. */
+  private void loopsOver(Tree expression) {
+    TreePath path = new TreePath(getCurrentPath(), expression);
+    Element variable = trees.getElement(path);
+    TypeMirror type = trees.getTypeMirror(path);
+    if (variable != null
+        && trees.getTree(variable) instanceof VariableTree declared
+        && declared.getInitializer() instanceof NewClassTree made) {
+      looped.add(made);
+    } else if (String.valueOf(type)
+        .matches("[\\w.]*(Set|Map|Hashtable|KeySetView|Collection)<.*")) {
+      key(type).ifPresent(key -> looped.add(key.toString()));
+    }
+  }
+
   private void check(Tree tree, List<? extends Tree> arguments) {
     Element called = trees.getElement(getCurrentPath());
     String name = called == null ? "" : called.getEnclosingElement() + "." + called.getSimpleName();
+    if (called != null && LOOP.matcher(called.getSimpleName()).matches()) {
+      arguments.forEach(this::loopsOver);
+    }
+    CompilationUnitTree unit = getCurrentPath().getCompilationUnit();
     boolean choosesTable = // as in toMap(key, value, merge, TreeMap::new)
         arguments.size() == 4 || (arguments.size() == 3 && name.contains("groupingBy"));
     long position = trees.getSourcePositions().getStartPosition(unit, tree);
@@ -89,18 +134,18 @@ final class UnseededOrders extends TreePathScanner<Void, Void> {
       return;
     }
     boolean byIdentity = name.contains("IdentityHashMap");
-    key(trees.getTypeMirror(getCurrentPath()))
-        .filter(key -> byIdentity || isUnseeded(key, new LinkedHashSet<>()))
-        .ifPresent(
-            key ->
-                found.add(
-                    ("%s:%d makes a hash table whose order can change with each start of Java,"
-                            + " because of its keys (%s). If the program loops over it, a seed may"
-                            + " not repeat a run. A LinkedHashSet or LinkedHashMap keeps its order.")
-                        .formatted(
-                            source.path().getFileName(),
-                            unit.getLineMap().getLineNumber(position),
-                            key.toString().replaceAll("\\w+\\.", ""))));
+    Optional<TypeMirror> key = key(trees.getTypeMirror(getCurrentPath()));
+    if (key.isPresent() && (byIdentity || isUnseeded(key.get(), new LinkedHashSet<>()))) {
+      String warning =
+          ("%s:%d makes a hash table whose order can change with each start of Java, because of its"
+                  + " keys (%s). So a seed may not repeat a run that loops over it. A LinkedHashSet"
+                  + " or LinkedHashMap keeps its order.")
+              .formatted(
+                  unit.getSourceFile().getName().replaceFirst(".*[/\\\\]", ""),
+                  unit.getLineMap().getLineNumber(position),
+                  key.get().toString().replaceAll("\\w+\\.", ""));
+      found.add(new Table(tree, key.get().toString(), warning));
+    }
   }
 
   /** The keys of a table, or of the table that a collector or a function makes. */

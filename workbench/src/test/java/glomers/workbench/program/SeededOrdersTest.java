@@ -101,7 +101,35 @@ class SeededOrdersTest {
         Set<Request<Broadcast>> k = new HashSet<>();
         Map<Object, Long> l = new HashMap<>();
         """;
-    String text = Source.program("", members);
+    String loops =
+        """
+        b.keySet(); new ArrayList<>(c); List.copyOf(d); e.iterator();
+        f.forEach((x, y) -> {}); g.stream(); h.values(); i.stream(); j.stream(); k.stream(); l.values();
+        """;
+    assertWarnings(Source.program(loops, members));
+  }
+
+  @Test
+  void a_table_that_nothing_loops_over_gets_no_warning() throws Exception {
+    String members =
+        """
+        enum Lane { A } record Key(Lane lane) {} record Job(Lane lane) {}
+        Set<Lane> asked = new HashSet<>();
+        Set<Lane> looped = new HashSet<>(); // warns
+        Set<Key> open = ConcurrentHashMap.newKeySet();
+        List<Key> keys = List.of();
+        Map<String, Set<Job>> jobs = new HashMap<>();
+        Set<Job> of(String peer) { return jobs.computeIfAbsent(peer, p -> new HashSet<>()); } // warns
+        """;
+    String uses =
+        """
+        asked.add(Lane.A); open.remove(null); keys.forEach(open::contains);
+        for (Lane lane : looped) { of("n1").forEach(job -> {}); }
+        """;
+    assertWarnings(Source.program(uses, members));
+  }
+
+  private void assertWarnings(String text) throws Exception {
     List<String> lines = text.lines().toList();
     assertThat(((Compilation.Compiled) Source.compile(directory, text)).warnings())
         .map(warning -> lines.get(Integer.parseInt(warning.split("[: ]", 3)[1]) - 1))
