@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param message the body of the message that a handler failed on; otherwise empty
  * @param exception the simple name of its class
  * @param place the innermost line of the program's source, such as {@code Node.java:12}
- * @param ended whether it ended a thread, or a timer task before this had set the next timer
+ * @param ended whether it ended a thread, a task, or a timer task that had not set the next timer
  */
 public record LoggedException(
     String node,
@@ -34,6 +34,7 @@ public record LoggedException(
     TIMER("timer task"),
     CALLBACK("callback of an RPC"),
     HANDLER("handler"),
+    TASK("task"),
     THREAD("thread");
 
     private final String words;

@@ -113,7 +113,8 @@ public final class Languages {
           Line.CODE_BELOW.is("  File \".+\", line \\d+, in .+"),
           Line.FRAME.is("  File \"(?<file>.+)\", line (?<line>\\d+), in (?<function>.+)"),
           Line.LIBRARY.is("  File \"(.*([/\\\\]lib[/\\\\]python|-packages[/\\\\])|<).*"),
-          Line.THREAD_END.is("Exception in thread (?!\").+:"),
+          Line.THREAD_END.is(
+              "Exception in thread (?!\").+:|future: <(?<task>Task) finished .* exception=.+>"),
           Line.THREAD_ERROR.is("(?<name>[A-Za-z_][\\w.]*)(?:: (?<text>.*))?"));
 
   private static final Language JAVASCRIPT =

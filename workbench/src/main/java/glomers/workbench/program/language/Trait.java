@@ -92,7 +92,8 @@ public sealed interface Trait {
     INPUT,
     /**
      * Says that an exception ended a thread, perhaps with {@code name}, {@code text} and {@code
-     * place}. In a language without it, the process ends then.
+     * place}; with {@code task} if it ended a task instead. In a language without it, the process
+     * ends then.
      */
     THREAD_END,
     /** A later line with the groups that {@link #THREAD_END} lacks. */
