@@ -154,8 +154,8 @@ public record Stderr(List<String> lines, List<Language> languages) {
   }
 
   /**
-   * The exceptions that ended a thread, and those that our library caught. The process lives on,
-   * and without the thread that sends again, say, it looks well until a message is lost.
+   * The exceptions that ended a thread or a task, and those that our library caught. The process
+   * lives on, and without the thread that sends again, say, it looks well until a message is lost.
    */
   public List<LoggedException> exceptions(String node) {
     return Stream.concat(
@@ -174,12 +174,11 @@ public record Stderr(List<String> lines, List<Language> languages) {
             .map(Stderr::withoutDirectory)
             .or(() -> end.places().stream().findFirst());
     String text = group.apply("text").map(words -> " (" + words + ")").orElse("");
+    Source source = end.group("task").isPresent() ? Source.TASK : Source.THREAD;
     return (end.language.has(Quirk.PANICS) ? Optional.of("a panic") : group.apply("name"))
         .map(name -> Printable.text(name + text, MOST_QUOTED))
         .map(
-            what ->
-                new LoggedException(
-                    node, OptionalLong.empty(), Source.THREAD, "", what, place, true));
+            what -> new LoggedException(node, OptionalLong.empty(), source, "", what, place, true));
   }
 
   /** The first race that the program's own detector reported, such as that of Go. */

@@ -33,6 +33,22 @@ class StderrTest {
   }
 
   @Test
+  void an_exception_that_ended_a_task_of_asyncio_is_reported_with_its_line() {
+    assertThat(
+            words(
+                """
+                ERROR:asyncio:Task exception was never retrieved
+                future: <Task finished name='Task-2' coro=<spread() done, defined at /home/me/node.py:5> exception=KeyError('n0')>
+                Traceback (most recent call last):
+                  File "/home/me/node.py", line 7, in spread
+                    for peer in near[me]:
+                                ~~~~^^^^
+                KeyError: 'n0'
+                """))
+        .containsExactly("n0's task threw KeyError ('n0') at node.py:7, and never ran again");
+  }
+
+  @Test
   void in_java_it_needs_no_runtime_of_ours() {
     assertThat(
             words(
