@@ -29,9 +29,7 @@ import java.util.function.IntFunction;
  */
 public final class Anomalies {
   private static final String WHY_FORGOTTEN =
-      "; usual causes: code that starts over with a new list, or removes values from a list that it"
-          + " meant to copy; in processes, also concurrent handlers that change values without a"
-          + " lock";
+      "; a usual cause: code that starts over, or empties a list that it meant to copy";
 
   private static final String AS_MANY_ZEROS =
       "showed %s after %s: as many zeros as values. Perhaps the values were appended to a list that"
@@ -120,7 +118,8 @@ public final class Anomalies {
                     "showed " + value + ", which nobody had broadcast: values are whole numbers",
                     read));
     RegressionTracker shown = shownBy.computeIfAbsent(node, first -> new RegressionTracker());
-    for (Long value : shown.add(read)) {
+    List<Long> fresh = shown.add(read);
+    for (Long value : fresh) {
       if (!broadcast.contains(value)) {
         report(
             node,
@@ -136,7 +135,7 @@ public final class Anomalies {
             .lastBefore(node, read.invocation().time())
             .map(InjectedFault::begin)
             .orElse(Long.MIN_VALUE);
-    shown.lackedBy(read, life).ifPresent(missing -> reportRegression(missing, node, read));
+    shown.lackedBy(read, life).ifPresent(missing -> reportRegression(missing, node, read, fresh));
   }
 
   /**
@@ -155,7 +154,9 @@ public final class Anomalies {
         : Optional.empty();
   }
 
-  private void reportRegression(RegressionTracker.Lacking missing, String node, Read read) {
+  private void reportRegression(
+      RegressionTracker.Lacking missing, String node, Read read, List<Long> fresh) {
+    boolean startsOver = fresh.size() == read.completion().reading().values().size();
     String others =
         missing.more() == 0
             ? ""
@@ -170,7 +171,7 @@ public final class Anomalies {
                 at(missing.shownBy()),
                 at(read),
                 others,
-                usesService ? "" : WHY_FORGOTTEN));
+                startsOver && !usesService ? WHY_FORGOTTEN : ""));
   }
 
   private void compareLastReads(long finalReads) {

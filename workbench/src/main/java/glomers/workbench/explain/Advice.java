@@ -9,23 +9,20 @@ record Advice(Kind kind, String text) {
     HANDLER,
     FORGOTTEN,
     OLD_COPY,
-    NOT_STORED
+    UNLOCKED
   }
 
-  static final Advice UNLOCKED_OR_STARTED_OVER =
-      new Advice(
-          Kind.FORGOTTEN,
-          "Usual causes: code that starts over with an empty list, or, in processes, handlers that run"
-              + " at the same time and change the values without a lock.");
+  static final Advice STARTED_OVER =
+      new Advice(Kind.FORGOTTEN, "A usual cause: code that starts over, or empties its own list.");
   static final Advice OLD_COPY =
       new Advice(
           Kind.OLD_COPY,
           "Usual causes: it acknowledges before it stores, or answers reads from an old copy.");
-  static final Advice NOT_STORED =
+  static final Advice UNLOCKED =
       new Advice(
-          Kind.NOT_STORED,
-          "Usual causes: it acknowledges before it stores, or, in processes, handlers that run at the"
-              + " same time overwrite each other's values because there is no lock.");
+          Kind.UNLOCKED,
+          "Another broadcast was in progress at the same time. In processes, a usual cause is that"
+              + " handlers overwrite each other's values because there is no lock.");
 
   /** The handler of a message. */
   static Advice lookAt(Transmission message) {

@@ -2,6 +2,7 @@ package glomers.workbench.explain;
 
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,19 @@ public record ClientCall(String node, Operation begin, Optional<Operation> end) 
   /** Whether it is a successful read that does not contain a value. */
   public boolean lacks(long value) {
     return isReadThatWorked() && !end.orElseThrow().reading().contains(value);
+  }
+
+  /** What a successful read showed. */
+  List<Long> shown() {
+    return end.orElseThrow().reading().values();
+  }
+
+  boolean overlaps(ClientCall other) {
+    return !endsBefore(other) && !other.endsBefore(this);
+  }
+
+  boolean endsBefore(ClientCall other) {
+    return end.isPresent() && end.get().index() < other.begin.index();
   }
 
   /** When it began, for people. */

@@ -195,10 +195,9 @@ final class Diagnosis {
               : messages ->
                   "There were %d more%s. The last one: %s"
                       .formatted(more, until, messages.of(last)));
-    } else if (all.stream().allMatch(Attempts::allStopped) && !unseen) {
-      facts.add(new Fact.NotSentAgain(nodes, question.byThen()));
     }
     if (all.stream().allMatch(Attempts::allStopped) && !unseen) {
+      facts.add(new Fact.NotSentAgain(nodes, question.byThen()));
       all.stream()
           .map(Attempts::last)
           .limit(nodes.size() > 1 ? 1 : all.size()) // alike messages have one sender

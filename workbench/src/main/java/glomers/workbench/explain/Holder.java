@@ -68,15 +68,16 @@ final class Holder {
     List<ClientCall> lacking = reads.stream().filter(read -> read.lacks(question.value())).toList();
     for (int i = shown.size() - 1; i >= 0; i--) {
       ClientCall with = shown.get(i);
-      Optional<ClientCall> without =
-          lacking.stream()
-              .filter(read -> read.begin().index() > with.end().orElseThrow().index())
-              .findFirst();
+      Optional<ClientCall> without = lacking.stream().filter(with::endsBefore).findFirst();
       if (without.isPresent()) {
         say(
             "%s showed it in the read at %s, but no longer in the read at %s."
                 .formatted(node, with.began(), without.get().began()));
-        advice.add(Advice.UNLOCKED_OR_STARTED_OVER);
+        if (with.shown().stream().noneMatch(without.get()::shows)) {
+          advice.add(Advice.STARTED_OVER);
+        } else if (calls.isConcurrent(question.value())) {
+          advice.add(Advice.UNLOCKED);
+        }
         return;
       }
     }
@@ -92,9 +93,7 @@ final class Holder {
   }
 
   private void neverShown() {
-    boolean acknowledged =
-        calls.broadcastsOf(question.value()).stream()
-            .anyMatch(call -> call.node().equals(node) && call.worked());
+    boolean acknowledged = isAcknowledged();
     if (acknowledged) {
       String whose = calls.lastWith(question.value()).isPresent() ? "of " + node + " " : "";
       say(node + " acknowledged it, but no read " + whose + "ever showed it.");
@@ -104,11 +103,20 @@ final class Holder {
     Optional<ClientCall> odd = calls.lastOddRead(node);
     if (odd.isPresent()) {
       facts.add(Fact.of(Seen.instead(odd.get())));
-    } else if (acknowledged) {
-      advice.add(Advice.NOT_STORED);
-    } else {
+    } else if (!acknowledged) {
       first.ifPresent(message -> advice.add(Advice.lookAt(message)));
+    } else if (reads.stream().filter(ClientCall::worked).allMatch(read -> read.shown().isEmpty())) {
+      say("Every read of " + node + " was empty.");
+    } else if (calls.isConcurrent(question.value())) {
+      advice.add(Advice.UNLOCKED);
     }
+  }
+
+  /** Whether the node had acknowledged a broadcast of the value by the time in question. */
+  private boolean isAcknowledged() {
+    return calls.broadcastsOf(question.value()).stream()
+        .filter(call -> call.node().equals(node) && call.worked())
+        .anyMatch(call -> call.end().orElseThrow().time() <= question.before());
   }
 
   private void shownLater() {
@@ -118,9 +126,9 @@ final class Holder {
         .ifPresentOrElse(
             read -> say("The first read of " + node + " to show it began at " + read.began() + "."),
             () -> say("No read of " + node + " ever showed it."));
-    if (first.isEmpty()) {
+    if (first.isEmpty() && isAcknowledged()) {
       advice.add(Advice.OLD_COPY);
-    } else if (question.before() - first.get().arrived() > HANDLING_NANOS) {
+    } else if (first.isPresent() && question.before() - first.get().arrived() > HANDLING_NANOS) {
       advice.add(Advice.lookAt(first.get()));
     }
   }

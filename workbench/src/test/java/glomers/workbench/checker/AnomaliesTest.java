@@ -51,7 +51,7 @@ class AnomaliesTest {
     assertThat(find())
         .containsExactly(
             "forgotten-value: n0 showed 2 in the read at 4.000 s, but no longer in the read at"
-                + " 6.000 s");
+                + " 6.000 s; a usual cause: code that starts over, or empties a list that it meant to copy");
   }
 
   @Test
@@ -111,7 +111,7 @@ class AnomaliesTest {
             "unexpected-value: n0 showed 16777215, which nobody had broadcast, in the read at"
                 + " 1.000 s",
             "forgotten-value: n0 showed 16777215 in the read at 1.000 s, but no longer in the read"
-                + " at 3.000 s",
+                + " at 3.000 s; a usual cause: code that starts over, or empties a list that it meant to copy",
             "forgotten-value: n0 showed 1 in the read at 3.000 s, but no longer in the read at"
                 + " 5.000 s");
   }
@@ -162,8 +162,7 @@ class AnomaliesTest {
         finalReads,
         new Crashes(crashes),
         /* usesService= */ false,
-        (node, kind, message) ->
-            listener.add(kind + ": " + message.replaceFirst("; usual causes.*", "")));
+        (node, kind, message) -> listener.add(kind + ": " + message));
     return listener;
   }
 

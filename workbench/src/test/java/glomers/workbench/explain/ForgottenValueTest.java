@@ -2,7 +2,9 @@ package glomers.workbench.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.history.Operation;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +24,40 @@ class ForgottenValueTest {
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "At the end, no node showed it.",
             "n0 acknowledged it, but no read ever showed it.",
-            "Usual causes: it acknowledges before it stores, or, in processes, handlers that run at"
-                + " the same time overwrite each other's values because there is no lock.");
+            "Every read of n0 was empty.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void a_missing_lock_is_suspected_only_if_broadcasts_overlapped(boolean overlap, boolean wasShown)
+      throws Exception {
+    HandMade test = HandMade.nodes(2);
+    if (overlap) {
+      test.overlappingBroadcasts(7, 8, 1000, 1002);
+    } else {
+      test.broadcast(7, "n0", 1000, 1001).broadcast(8, "n1", 1002, 1003);
+    }
+    if (wasShown) {
+      test.read("n0", 2000, 7L, 8L);
+    }
+    List<String> why = test.end().read("n0", 9000, 8L).why(7, directory);
+    assertThat(why).hasSize(overlap ? 2 : 1);
+    assertThat(why.get(why.size() - 1).endsWith("because there is no lock.")).isEqualTo(overlap);
+  }
+
+  @Test
+  void a_node_that_never_acknowledged_it_is_not_said_to_acknowledge_too_early() throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .unacknowledged(7, "n0", 1000, Operation.NO_ANSWER)
+            .delivered("n0", "n1", 1001, 1002, BROADCAST)
+            .read("n1", 1500, 7L)
+            .read("n0", 2000)
+            .end()
+            .read("n0", 9000, 7L)
+            .read("n1", 9000, 7L);
+    assertThat(test.why(7, directory))
+        .containsExactly("The first read of n0 to show it began at 9.000 s.");
   }
 
   @Test
@@ -53,8 +87,7 @@ class ForgottenValueTest {
     assertThat(test.why(7, directory))
         .containsExactly(
             "n0 showed it in the read at 3.000 s, but no longer in the read at 4.000 s.",
-            "Usual causes: code that starts over with an empty list, or, in processes, handlers"
-                + " that run at the same time and change the values without a lock.");
+            "A usual cause: code that starts over, or empties its own list.");
   }
 
   @Test

@@ -47,6 +47,20 @@ class StuckValueTest {
                 + " 5.002 s.");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {4, 48})
+  void nobody_sent_it_again_however_many_messages_were_lost(int messages) throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .broadcast(7, "n0", 1000, 1001)
+            .fault(FaultKind.PARTITION, "n0 | n1", 500, 5000);
+    for (int i = 0; i < messages; i++) {
+      test.lost("n0", "n1", 1001 + i, "partition 1", PASS);
+    }
+    assertThat(test.end().read("n0", 9000, 7L).read("n1", 9000).why(7, directory))
+        .endsWith("Nobody sent it to n1 again.");
+  }
+
   @Test
   void a_message_without_a_value_may_stand_for_0_and_for_no_other_value() throws Exception {
     for (long value : new long[] {0, 7}) {

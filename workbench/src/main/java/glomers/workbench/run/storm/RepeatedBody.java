@@ -1,14 +1,19 @@
 package glomers.workbench.run.storm;
 
+import glomers.workbench.message.BodyNumbers;
 import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessage;
 import glomers.workbench.message.SentMessages;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
 
 /** The links that carry one body often. Confined to the event-loop thread. */
 final class RepeatedBody {
@@ -19,12 +24,22 @@ final class RepeatedBody {
 
   final String text;
   final boolean isAcknowledgement;
+  final boolean isOfOneValue;
   private final Map<SentMessages.Link, OnLink> links = new LinkedHashMap<>();
   private final Map<String, Integer> received = new LinkedHashMap<>(); // by node
 
   RepeatedBody(Packet packet) {
     text = packet.bodyText();
     isAcknowledgement = isAcknowledgement(packet);
+    isOfOneValue = isOfOneValue(packet);
+  }
+
+  /** Whether it may have a value, but has no list: a timer may send all that a node knows. */
+  private static boolean isOfOneValue(Packet packet) {
+    List<String> paths = new ArrayList<>();
+    JsonParser body = packet.tree().traverse(ObjectReadContext.empty());
+    new BodyNumbers(body, Set.of(), (path, value) -> paths.add(path)).read("", body.nextToken());
+    return !paths.isEmpty() && paths.stream().noneMatch(path -> path.contains("[]"));
   }
 
   /** Whether a message without ids is meant as a reply: its type says so, or a null for the id. */

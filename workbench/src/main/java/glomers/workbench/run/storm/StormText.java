@@ -72,8 +72,11 @@ record StormText(boolean realTime) {
             body.isAcknowledgement
                 ? "nodes reply to replies: the links %s carried the same one at least %d times each"
                     + " in %.1f s: %s. A reply needs no reply"
-                : "the same message goes round and round: the links %s carried it at least %d times"
-                    + " each in %.1f s: %s. A node must not pass on a value that it already had",
+                : body.isOfOneValue
+                    ? "the same message goes round and round: the links %s carried it at least %d times"
+                        + " each in %.1f s: %s. A node must not pass on a value that it already had"
+                    : "nodes send the same message again and again: the links %s carried it at least %d"
+                        + " times each in %.1f s: %s",
             links(loop),
             body.leastSent(loop),
             seconds,

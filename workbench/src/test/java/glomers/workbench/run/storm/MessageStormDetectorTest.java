@@ -6,11 +6,13 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessages;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageStormDetectorTest {
@@ -47,6 +49,22 @@ class MessageStormDetectorTest {
         .containsPattern(
             "the links n0 -> n1, n1 -> n0 carried it at least \\d+ times each in 0\\.1 s: ")
         .contains("{\"type\":\"broadcast\",\"message\":3}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"values, [], false", "values, [3], false", "count, 3, false", "value, 3, true"})
+  void only_a_message_of_one_value_is_said_to_be_passed_on(
+      String field, String json, boolean isSaid) throws Exception {
+    String line = "{'src':'n%d','dest':'n%d','body':{'type':'all','msg_id':1,'%s':%s}}";
+    for (int i = 0; i < 6000 && storm.isEmpty(); i++) {
+      String text = line.formatted(i % 2, 1 - i % 2, field, json).replace('\'', '"');
+      Packet packet = Packet.parse(text.getBytes(StandardCharsets.UTF_8));
+      sent(packet);
+      watch.delivering(packet, now);
+    }
+    assertThat(storm.orElseThrow()).contains("the links n0 -> n1, n1 -> n0 carried it");
+    assertThat(storm.orElseThrow().contains("round and round")).isEqualTo(isSaid);
+    assertThat(storm.orElseThrow().contains("must not pass on")).isEqualTo(isSaid);
   }
 
   @Test
