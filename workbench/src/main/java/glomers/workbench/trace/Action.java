@@ -22,7 +22,7 @@ sealed interface Action {
 
     /** Whether a field keeps a timer, such as the next tick. */
     boolean onlyTimers() {
-      return after.name().startsWith("timer#");
+      return after.form() == Snapshot.Form.TIMER;
     }
   }
 

@@ -129,7 +129,7 @@ final class Copier {
       return Snapshot.leaf(object == null ? "null" : ((Enum<?>) object).name());
     }
     if (object instanceof Replay.NumberedTimer timer) {
-      return Snapshot.leaf("timer#" + timer.number());
+      return Snapshot.timer(timer.number());
     }
     if (open.stream().anyMatch(outer -> outer == object)) {
       return Snapshot.leaf("^" + paths.get(object));

@@ -63,6 +63,15 @@ record Loss(long value, List<String> nodes, SortedSet<Long> expected) {
         && isIn(send.packet());
   }
 
+  /** Whether an effect sends another node any of the values. */
+  boolean isSpreadBy(Effect effect) {
+    if (effect.action() instanceof Action.Send send && !Words.isClient(send.packet().dest())) {
+      String fields = Words.fields(send.packet());
+      return expected.stream().anyMatch(any -> Snapshot.mentions(fields, any));
+    }
+    return false;
+  }
+
   /** How many more places of a field have the value after an effect. */
   int gainBy(Effect effect) {
     return effect.action() instanceof Action.Change change

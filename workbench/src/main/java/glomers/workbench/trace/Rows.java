@@ -7,6 +7,7 @@ import glomers.workbench.trace.Story.Scene;
 import glomers.workbench.trace.Trace.Rank;
 import glomers.workbench.trace.Trace.Row;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -79,14 +80,15 @@ final class Rows {
     return !effect.is(Action.ReadDisk.class) || handling.event.kind() != Kind.START;
   }
 
-  /** Effects of the same kind share a row. */
+  /** Effects of the same kind share a row. A marked test has its own, to show its outcome. */
   private List<Object> kindOf(Effect effect) {
     Action action = effect.action();
     Object detail =
         action instanceof Action.Change change
             ? change.name()
             : action instanceof Action.Send || action instanceof Action.Log ? words.of(effect) : "";
-    return List.of(effect.place(), action.getClass(), detail, effect.id() == marked);
+    boolean isApart = effect.id() == marked && !effect.is(Action.Change.class);
+    return List.of(effect.place(), action.getClass(), detail, isApart);
   }
 
   private Row row(List<Effect> alike) {
@@ -101,10 +103,8 @@ final class Rows {
     String text = words.of(best);
     if (best.is(Action.Send.class)) {
       text += words.destinations(alike);
-    } else if (best.is(Action.Test.class)) {
-      // The rows below it may belong to a round with the other outcome.
-      long same = alike.stream().filter(test -> outcome(test).equals(outcome(best))).count();
-      text += same < alike.size() ? ", " + same + " of " + alike.size() + " times" : "";
+    } else if (best.action() instanceof Action.Test test && best.id() != marked) {
+      text += share(test);
     } else if (alike.get(0).action() instanceof Action.Change first
         && alike.get(alike.size() - 1).action() instanceof Action.Change last
         && !first.before().equals(last.after())) {
@@ -114,8 +114,16 @@ final class Rows {
     return new Row(best.place(), text, callersOf(best), rank(best));
   }
 
-  private String outcome(Effect test) {
-    return words.of(test).split(":", 2)[0];
+  /** How often a test had this outcome, if not always: the rows below may belong to the other. */
+  private String share(Action.Test test) {
+    List<Boolean> outcomes = new ArrayList<>();
+    for (Effect effect : handling.effects) {
+      if (effect.action() instanceof Action.Test other && other.point().equals(test.point())) {
+        outcomes.add(words.isTrue(other));
+      }
+    }
+    int same = Collections.frequency(outcomes, words.isTrue(test));
+    return same < outcomes.size() ? ", " + same + " of " + outcomes.size() + " times" : "";
   }
 
   /** The mark names its callers. Keys, and rows beside the mark, name those that are news. */

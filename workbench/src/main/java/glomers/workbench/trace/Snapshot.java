@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,10 +25,11 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
   /** A longer change is told by what differs, in characters. */
   private static final int SHORT = 32;
 
-  private static final Pattern COUNT = Pattern.compile("(timer#|-)?\\d+");
+  private static final Pattern COUNT = Pattern.compile("-?\\d+");
 
   enum Form {
     LEAF,
+    TIMER,
     LIST,
     MAP,
     OBJECT
@@ -37,9 +39,21 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
     return new Snapshot(Form.LEAF, text, List.of(), List.of(), 0);
   }
 
+  static Snapshot timer(int number) {
+    return new Snapshot(Form.TIMER, "timer#" + number, List.of(), List.of(), 0);
+  }
+
+  /** The same with words for its timers, which are known only after the run. */
+  Snapshot withTimers(Function<Snapshot, String> words) {
+    List<Snapshot> named = parts.stream().map(part -> part.withTimers(words)).toList();
+    return form == Form.TIMER
+        ? leaf(words.apply(this))
+        : new Snapshot(form, name, labels, named, omitted);
+  }
+
   String text() {
     return switch (form) {
-      case LEAF -> name;
+      case LEAF, TIMER -> name;
       case LIST -> "[" + listed(items(), omitted) + "]";
       case MAP -> "{" + listed(items(), omitted) + "}";
       case OBJECT -> name + "(" + listed(items(), omitted) + ")";
@@ -52,8 +66,8 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
 
   /** The same without its counters and timers, which some programs change at each tick. */
   Snapshot withoutCounts() {
-    if (form == Form.LEAF || form == Form.LIST) {
-      return COUNT.matcher(name).matches() ? UNKNOWN : this;
+    if (form != Form.MAP && form != Form.OBJECT) {
+      return form == Form.TIMER || COUNT.matcher(name).matches() ? UNKNOWN : this;
     }
     return new Snapshot(
         form, name, labels, parts.stream().map(Snapshot::withoutCounts).toList(), omitted);

@@ -120,16 +120,33 @@ final class Story {
             .orElseThrow()
             .event
             .id();
-    String remark = "; does not send " + lost.value() + " to " + String.join(", ", lost.nodes());
     Optional<Handling> timer = timer(node, after);
-    timer.ifPresent(one -> add(one, true, remark));
+    timer.ifPresent(one -> add(one, true, omission(one, lost)));
     Predicate<Handling> asks =
         one -> one.event.packet().isPresent() && lost.nodes().contains(one.event.peer());
     first(after, asks.and(one -> is(one, node) && one.method != null))
         .filter(one -> timer.isEmpty() || !isMarked)
-        .ifPresent(one -> add(one, true, remark));
+        .ifPresent(one -> add(one, true, omission(one, lost)));
     last(run.handlings(), one -> timer.isEmpty() && is(one, node, Kind.TIMER))
-        .ifPresent(one -> add(one, true, "; its last timer"));
+        .ifPresent(one -> add(one, true, isFollowedByTimer(one) ? "" : "; its last timer"));
+  }
+
+  /** Blames an event for not sending the value only if its method sends values at other times. */
+  private String omission(Handling handling, Loss lost) {
+    boolean sendsValues =
+        run.effects().stream()
+            .anyMatch(effect -> of(effect).method == handling.method && lost.isSpreadBy(effect));
+    String nodes = String.join(", ", lost.nodes());
+    return sendsValues ? "; does not send " + lost.value() + " to " + nodes : "";
+  }
+
+  /**
+   * Whether its node sets a timer then or later, which only the end of the run keeps from firing.
+   */
+  private boolean isFollowedByTimer(Handling handling) {
+    Event event = handling.event;
+    return first(event.id() - 1, one -> is(one, event.node()) && one.has(Action.SetTimer.class))
+        .isPresent();
   }
 
   /** The last change that takes the value out of a field, or else a last read that omits it. */

@@ -6,18 +6,16 @@ import glomers.workbench.message.Packet;
 import glomers.workbench.program.SourceWords;
 import glomers.workbench.program.SourceWords.Operand;
 import glomers.workbench.text.Printable;
+import glomers.workbench.trace.FlowProbes.Method;
 import glomers.workbench.trace.FlowProbes.Point;
 import glomers.workbench.trace.Recorder.Handling;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The words for the events and actions of a recorded run. */
@@ -27,13 +25,12 @@ final class Words {
   private static final int MOST_IN_ROW = 48;
 
   private static final int MOST_CHARS = 300;
-  private static final Pattern TIMER = Pattern.compile("timer#(\\d+)");
 
   private final Recorder run;
   private final List<Point> points;
   private final Map<Path, SourceWords> sources;
-  private final Map<Integer, Effect> timers = new LinkedHashMap<>(); // where each was set
-  private final Map<Integer, String> tasks = new LinkedHashMap<>(); // of the timers that fired
+  private final Map<Snapshot, Effect> timers = new LinkedHashMap<>(); // where each was set
+  private final Map<Snapshot, String> tasks = new LinkedHashMap<>(); // of the timers that fired
   private final Map<Point, Optional<Operand>> operands = new LinkedHashMap<>();
 
   Words(Recorder run, List<Point> points, Map<Path, SourceWords> sources) {
@@ -42,14 +39,13 @@ final class Words {
     this.sources = sources;
     for (Effect effect : run.effects()) {
       if (effect.action() instanceof Action.SetTimer set) {
-        timers.put(set.timer(), effect);
+        timers.put(Snapshot.timer(set.timer()), effect);
       }
     }
     for (Handling handling : run.handlings()) {
-      if (handling.event.kind() == Event.Kind.TIMER && handling.method != null) {
-        tasks.put(
-            (int) handling.event.cause(),
-            handling.method.name().replaceAll("lambda\\$(.*)\\$\\d+", "in $1"));
+      Method task = handling.event.kind() == Event.Kind.TIMER ? handling.method : null;
+      if (task != null && !task.isLambda()) {
+        tasks.put(fired(handling.event), "timer " + task.name());
       }
     }
   }
@@ -79,28 +75,22 @@ final class Words {
           case RESTART -> "starts again";
           case CRASH -> "crashes";
           case TIMEOUT -> "no reply from " + event.peer();
-          case TIMER -> timer((int) event.cause());
+          case TIMER -> tasks.getOrDefault(fired(event), "timer");
           case MESSAGE, REPLY ->
               message(event.packet().orElseThrow(), MOST_IN_TITLE) + " from " + name(event.peer());
         };
     return Printable.text(title, MOST_CHARS);
   }
 
-  /** A timer has the name of its method: as the line that sets it says, or else as it ran. */
-  private String timer(int number) {
-    Place set = timers.get(number).place();
-    return sourceOf(set)
-        .map(source -> source.tasks().get(set.line()))
-        .or(() -> Optional.ofNullable(tasks.get(number)))
-        .map(task -> "timer " + task)
-        .orElse("timer");
+  private static Snapshot fired(Event event) {
+    return Snapshot.timer((int) event.cause());
   }
 
-  /** Several timers may run one method, so a field's timer also has its time. */
-  private String withTime(int number) {
-    Effect set = timers.get(number);
+  /** A timer has a name only if it ran a method. Several may run the same, so it has its time. */
+  private String withTime(Snapshot timer) {
+    Effect set = timers.get(timer);
     long due = set.event().time() + ((Action.SetTimer) set.action()).delayNanos();
-    return timer(number) + " due at " + seconds(due) + " s";
+    return tasks.getOrDefault(timer, "timer") + " due at " + seconds(due) + " s";
   }
 
   /** Whether a timer sets its successor, with its own delay. */
@@ -108,19 +98,20 @@ final class Words {
     return effect.event().kind() == Event.Kind.TIMER
         && effect.action() instanceof Action.SetTimer next
         && next.delayNanos()
-            == ((Action.SetTimer) timers.get((int) effect.event().cause()).action()).delayNanos();
+            == ((Action.SetTimer) timers.get(fired(effect.event())).action()).delayNanos();
   }
 
   /** A test as the learner wrote it, with its outcome; empty if its text is not known. */
   Optional<String> of(Action.Test test) {
     return operands
         .computeIfAbsent(test.point(), this::operand)
-        .map(
-            it ->
-                it.isTrue().test(test.order())
-                    + ": "
-                    + it.text()
-                    + (it.compares() ? test.sides() : ""));
+        .map(it -> isTrue(test) + ": " + it.text() + (it.compares() ? test.sides() : ""));
+  }
+
+  /** Whether a test was true as the learner wrote it; false if its text is not known. */
+  boolean isTrue(Action.Test test) {
+    Optional<Operand> operand = operands.computeIfAbsent(test.point(), this::operand);
+    return operand.isPresent() && operand.get().isTrue().test(test.order());
   }
 
   private Optional<Operand> operand(Point jump) {
@@ -140,23 +131,24 @@ final class Words {
 
   /** Where equal messages went. */
   String destinations(List<Effect> sends) {
-    List<String> all = new ArrayList<>();
-    for (Effect effect : sends) {
-      Action.Send send = (Action.Send) effect.action();
-      all.add(name(send.packet().dest()) + (run.isLost(send) ? " (lost)" : ""));
-    }
-    return " to " + String.join(all.toString().contains("(") ? ", to " : ", ", all);
+    List<Action.Send> all = sends.stream().map(send -> (Action.Send) send.action()).toList();
+    return all.stream()
+        .map(send -> name(send.packet().dest()) + (run.isLost(send) ? " (lost)" : ""))
+        .collect(
+            Collectors.joining(all.stream().anyMatch(run::isLost) ? ", to " : ", ", " to ", ""));
   }
 
   /** What a replay proved. */
   static String saved(Effect changed, boolean isLasting, Loss loss) {
     String kind = changed.event().kind().name().toLowerCase(Locale.ROOT);
+    int last = loss.nodes().size() - 1;
+    String others = last == 0 ? "" : String.join(", ", loss.nodes().subList(0, last)) + " and ";
     return "In a replay where this %s, %s, %s %s %s."
         .formatted(
             changed.action() instanceof Action.Test ? "test goes the other way" : "line is skipped",
             isLasting ? "here and at each later " + kind : "just once",
-            String.join(", ", loss.nodes()).replaceFirst(", ([^,]*)$", " and $1"),
-            loss.nodes().size() == 1 ? "gets" : "get",
+            others + loss.nodes().get(last),
+            last == 0 ? "gets" : "get",
             loss.value());
   }
 
@@ -164,10 +156,8 @@ final class Words {
   String of(Effect effect) {
     Action action = effect.action();
     if (action instanceof Action.Change change) {
-      return TIMER
-          .matcher(change.before().change(change.name(), change.after()))
-          .replaceAll(
-              found -> Matcher.quoteReplacement(withTime(Integer.parseInt(found.group(1)))));
+      Snapshot after = change.after().withTimers(this::withTime);
+      return change.before().withTimers(this::withTime).change(change.name(), after);
     } else if (action instanceof Action.Share share) {
       return share.first() + " and " + share.second() + " are the same object";
     } else if (action instanceof Action.Test test) {
@@ -178,9 +168,9 @@ final class Words {
       return (send.packet().isReply() ? "replies " : "sends ")
           + message(send.packet(), MOST_IN_ROW);
     } else if (action instanceof Action.SetTimer set) {
-      return "sets " + withTime(set.timer());
+      return "sets " + withTime(Snapshot.timer(set.timer()));
     } else if (action instanceof Action.Cancel cancel) {
-      return "cancels " + withTime(cancel.timer());
+      return "cancels " + withTime(Snapshot.timer(cancel.timer()));
     } else if (action instanceof Action.Log log) {
       return "logs \"" + log.line() + "\"";
     } else if (action instanceof Action.Throw thrown) {

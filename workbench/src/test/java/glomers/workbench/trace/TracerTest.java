@@ -13,6 +13,9 @@ import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.scenario.Schedule;
+import glomers.workbench.scenario.ScheduledOperation;
 import glomers.workbench.scenario.file.ScenarioFile;
 import glomers.workbench.trace.Trace.Mark;
 import glomers.workbench.trace.Trace.Row;
@@ -209,8 +212,76 @@ class TracerTest {
   }
 
   @Test
-  void a_timer_that_never_fires_has_the_name_of_its_method() throws Exception {
-    assertThat(text("cancels")).contains("cancels timer tick due at 0.300 s").doesNotContain("#");
+  void a_timer_that_never_fires_has_only_its_time() throws Exception {
+    assertThat(text("cancels")).contains("cancels timer due at 0.300 s").doesNotContain("#");
+  }
+
+  @Test
+  void a_timer_in_a_field_has_the_name_of_the_method_that_it_ran() throws Exception {
+    assertThat(rows(trace("clears", "cut 0.4").orElseThrow()))
+        .contains("timer: timer tick due at 0.300 s -> timer tick due at 0.600 s");
+  }
+
+  @Test
+  void a_timer_that_runs_a_loop_has_no_name(@TempDir Path other) throws Exception {
+    String code =
+        """
+        node.runLater(Duration.ofMillis(100), () -> { for(String p : node.peers()) looks++; });
+        mistake = "timer#99";""";
+    assertThat(rows(instead(other, code)))
+        .contains("sets timer due at 0.100 s", "mistake: none -> timer#99");
+  }
+
+  @Test
+  void only_the_outcomes_of_one_comparison_are_counted(@TempDir Path other) throws Exception {
+    String code =
+        """
+        if (value > 0 && value == 3) looks++;
+        for (int i : List.of(1, 2, 3)) if (i > 1) node.peers();""";
+    assertThat(rows(instead(other, code)))
+        .contains("false: value == 3 (100 and 3)", "true: i > 1 (3 and 1), 2 of 3 times");
+  }
+
+  @Test
+  void a_marked_line_shows_all_that_it_changed(@TempDir Path other) throws Exception {
+    String code =
+        """
+        outbox.values.addAll(List.of(7L, value));
+        List.of(7L, value).forEach(outbox.values::remove);""";
+    assertThat(instead(other, code).lines(80))
+        .anyMatch(line -> line.matches(" *> 42  outbox.values: \\[7, 100] -> \\[].*"));
+  }
+
+  @Test
+  void a_timer_that_never_sends_values_is_not_blamed(@TempDir Path other) throws Exception {
+    assertThat(instead(other, "").lines(80)).contains("0.300 s  n0: timer tick (33 times)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true"})
+  void a_timer_is_called_the_last_only_if_it_sets_no_other(
+      boolean repeats, boolean isLast, @TempDir Path other) throws Exception {
+    String text =
+        PROGRAM
+            .replace("node.peers().forEach(peer -> outbox.values.add(value));", "")
+            .replace("}\n    timer = node", "}\n    if (" + repeats + ") timer = node")
+            .replace("ofMillis(300), this::tick);\n  }\n}", "ofSeconds(60), this::tick);\n  }\n}");
+    Scenario late =
+        ScenarioBuilder.of(scenario("cut 0.1"))
+            .seconds(1)
+            .schedule(
+                Schedule.of(
+                    List.of(ScheduledOperation.broadcast(Scenario.seconds(1), "n0", 100)),
+                    List.of()))
+            .build();
+    assertThat(trace(compiled(other, text), "none", late).orElseThrow().lines(80))
+        .contains("0.300 s  n0: timer tick" + (isLast ? "; its last timer" : ""));
+  }
+
+  /** The trace of the program with other code in line 41, which fills the outbox. */
+  private static Trace instead(Path other, String code) throws Exception {
+    String text = PROGRAM.replace("node.peers().forEach(peer -> outbox.values.add(value));", code);
+    return trace(compiled(other, text), "none", "cut 0.1").orElseThrow();
   }
 
   @Test
@@ -352,7 +423,12 @@ class TracerTest {
 
   private static Optional<Trace> trace(LoadedProgram program, String mistake, String fault)
       throws Exception {
-    Outcome outcome = Simulation.run(scenario(fault), program, mistake);
+    return trace(program, mistake, scenario(fault));
+  }
+
+  private static Optional<Trace> trace(LoadedProgram program, String mistake, Scenario scenario)
+      throws Exception {
+    Outcome outcome = Simulation.run(scenario, program, mistake);
     JavaProject project = JavaProject.of(directory);
     return Tracer.of(SystemUnderTest.simulated(project, program, List.of(mistake)), outcome);
   }
