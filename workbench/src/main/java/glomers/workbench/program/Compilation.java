@@ -32,7 +32,7 @@ public sealed interface Compilation {
    *     empty if it can be simulated
    * @param sources the files, as they were compiled
    * @param warnings a few sentences for each line that may keep a seed from repeating a run
-   * @param words the tests and timers of each file
+   * @param words the tests of each file
    */
   record Compiled(
       JavaProject project,

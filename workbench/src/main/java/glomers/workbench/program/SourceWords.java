@@ -5,11 +5,14 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.DoWhileLoopTree;
 import com.sun.source.tree.ForLoopTree;
+import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.UnaryTree;
 import com.sun.source.tree.WhileLoopTree;
@@ -24,16 +27,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The learner's own words for the tests and timers of one source file. Immutable once made.
+ * The learner's own words for the tests of one source file. Immutable once made.
  *
- * @param tasks the method that a timer runs, by the line that sets it, where that line names one
+ * @param results the calls and fields whose values lambda expressions return, by their names
  */
-public record SourceWords(List<Span> spans, Map<Integer, String> tasks) {
+public record SourceWords(List<Span> spans, Map<String, List<Span>> results) {
   /** When each comparison is true, by how its left operand compares with its right one. */
   private static final Map<Tree.Kind, IntPredicate> COMPARISONS =
       Map.of(
@@ -43,11 +44,6 @@ public record SourceWords(List<Span> spans, Map<Integer, String> tasks) {
           Tree.Kind.LESS_THAN_EQUAL, order -> order <= 0,
           Tree.Kind.GREATER_THAN, order -> order > 0,
           Tree.Kind.GREATER_THAN_EQUAL, order -> order >= 0);
-
-  /** A timer's task that is one method: a reference to it, or a call of it. */
-  private static final Pattern TASK =
-      Pattern.compile(
-          "runLater ?\\(.*?, ?(?:[\\w.]+::|\\(\\) ?-> ?(?:\\{ ?)?(?:this\\.)?)(\\w+)[()]");
 
   /**
    * A part of a condition that has no {@code &&} or {@code ||}.
@@ -62,12 +58,16 @@ public record SourceWords(List<Span> spans, Map<Integer, String> tasks) {
    *
    * @param lambda the position of the lambda expression that they are in, or else 0
    */
-  public record Span(int lambda, int first, int last, List<Operand> operands) {}
+  public record Span(int lambda, int first, int last, List<Operand> operands) {
+    boolean has(int line) {
+      return first <= line && line <= last;
+    }
+  }
 
   static SourceWords of(CompilationUnitTree unit, SourceFile file, SourcePositions positions) {
     Finder finder = new Finder(unit, file.text(), positions);
     finder.scan(unit, 0);
-    return new SourceWords(finder.spans, finder.tasks);
+    return new SourceWords(finder.spans, finder.results);
   }
 
   /**
@@ -81,10 +81,7 @@ public record SourceWords(List<Span> spans, Map<Integer, String> tasks) {
     List<Operand> found = new ArrayList<>();
     for (Span span : spans) {
       List<Integer> jumps =
-          IntStream.range(0, lines.size())
-              .filter(i -> span.first <= lines.get(i) && lines.get(i) <= span.last)
-              .boxed()
-              .toList();
+          IntStream.range(0, lines.size()).filter(i -> span.has(lines.get(i))).boxed().toList();
       if ((span.lambda > 0) == isOfLambda
           && jumps.size() == span.operands.size()
           && jumps.contains(jump)) {
@@ -94,12 +91,19 @@ public record SourceWords(List<Span> spans, Map<Integer, String> tasks) {
     return found.stream().findFirst().filter(only -> found.size() == 1);
   }
 
+  /** The call or field with a name that a lambda returns on a line; empty if there are several. */
+  public Optional<Operand> result(String name, int line) {
+    List<Span> found =
+        results.getOrDefault(name, List.of()).stream().filter(span -> span.has(line)).toList();
+    return found.size() == 1 ? Optional.of(found.get(0).operands.get(0)) : Optional.empty();
+  }
+
   private static final class Finder extends TreeScanner<Void, Integer> {
     private final CompilationUnitTree unit;
     private final String text;
     private final SourcePositions positions;
     private final List<Span> spans = new ArrayList<>();
-    private final Map<Integer, String> tasks = new LinkedHashMap<>();
+    private final Map<String, List<Span>> results = new LinkedHashMap<>();
     private final Set<Tree> collected = new LinkedHashSet<>();
 
     Finder(CompilationUnitTree unit, String text, SourcePositions positions) {
@@ -117,14 +121,23 @@ public record SourceWords(List<Span> spans, Map<Integer, String> tasks) {
             new Span(lambda, line(start(head)), line(end(condition)), new ArrayList<>()),
             condition);
       }
-      if (tree instanceof MethodInvocationTree call
-          && textOf(call.getMethodSelect()).endsWith("runLater")) {
-        Matcher task = TASK.matcher(textOf(call));
-        if (task.find()) {
-          tasks.put(line(end(call.getMethodSelect())), task.group(1));
-        }
+      if (tree instanceof LambdaExpressionTree function) {
+        addResult(function.getBody(), tree, start(tree));
+      } else if (tree instanceof ReturnTree statement && lambda > 0) {
+        addResult(statement.getExpression(), tree, lambda);
       }
       return super.scan(tree, tree instanceof LambdaExpressionTree ? start(tree) : lambda);
+    }
+
+    /** Types are not known yet, so this also adds results that are not booleans. */
+    private void addResult(Tree result, Tree around, int lambda) {
+      Tree named = result instanceof MethodInvocationTree call ? call.getMethodSelect() : result;
+      if (named instanceof MemberSelectTree || named instanceof IdentifierTree) {
+        Operand operand = new Operand(end(result), textOf(result), false, order -> order != 0);
+        results
+            .computeIfAbsent(textOf(named).replaceFirst(".*[.>] ?", ""), name -> new ArrayList<>())
+            .add(new Span(lambda, line(start(around)), line(end(around)), List.of(operand)));
+      }
     }
 
     /** What a tree tests; itself if it is a test, as in {@code return a < b}; or else null. */
