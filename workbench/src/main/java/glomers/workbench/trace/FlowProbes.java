@@ -36,11 +36,17 @@ final class FlowProbes {
   }
 
   /**
-   * A method's start, a line, a return, or a conditional jump.
+   * A method's start, a line, a return, or a test: a conditional jump, or a lambda's boolean
+   * result.
    *
-   * @param isOfLoop whether it asks an iterator for more
+   * @param tested the method or field whose value a test sees; may be empty
    */
-  record Point(int id, Method method, Place place, boolean isOfLoop) {
+  record Point(int id, Method method, Place place, String tested) {
+    /** Whether it asks an iterator for more. */
+    boolean isOfLoop() {
+      return tested.equals("hasNext");
+    }
+
     @Override
     public boolean equals(Object other) {
       return other instanceof Point point && point.id == id;
@@ -83,6 +89,7 @@ final class FlowProbes {
                     new ArrayList<>());
             Probed probed = new Probed(code, method, file);
             probed.owner = Type.getObjectType(reader.getClassName());
+            probed.isPredicate = method.isLambda() && descriptor.endsWith(")Z");
             probed.isStatic = (access & Opcodes.ACC_STATIC) != 0;
             if (!probed.isStatic) {
               probed.parameters.add(probed.owner);
@@ -103,10 +110,11 @@ final class FlowProbes {
     private final Label body = new Label();
     private Type owner;
     private boolean isStatic;
+    private boolean isPredicate;
     private Label last;
     private boolean isLineNew; // its probe must wait for the stack frame, if one follows
     private int line;
-    private boolean askedIterator;
+    private String tested = "";
 
     Probed(MethodVisitor code, Method method, String file) {
       super(Opcodes.ASM9, code);
@@ -196,6 +204,7 @@ final class FlowProbes {
     @Override
     public void visitFieldInsn(int opcode, String of, String name, String descriptor) {
       reportLine();
+      tested = name;
       super.visitFieldInsn(opcode, of, name, descriptor);
     }
 
@@ -216,6 +225,12 @@ final class FlowProbes {
     @Override
     public void visitInsn(int opcode) {
       reportLine();
+      if (opcode == Opcodes.IRETURN && isPredicate && !tested.isEmpty()) { // not just a constant
+        super.visitInsn(Opcodes.ICONST_0);
+        super.visitLdcInsn(Opcodes.IFNE);
+        report("jumps", "(IIII)Z");
+      }
+      tested = "";
       if (opcode == Opcodes.RETURN) {
         report("returns", "(I)V");
       } else if (opcode == Opcodes.LCMP) {
@@ -231,7 +246,7 @@ final class FlowProbes {
     public void visitMethodInsn(
         int opcode, String of, String name, String descriptor, boolean isInterface) {
       reportLine();
-      askedIterator = name.equals("hasNext");
+      tested = name.equals("booleanValue") ? tested : name;
       super.visitMethodInsn(opcode, of, name, descriptor, isInterface);
     }
 
@@ -247,18 +262,18 @@ final class FlowProbes {
       }
       String operands = opcode <= Opcodes.IF_ICMPLE ? "II" : "Ljava/lang/Object;".repeat(2);
       super.visitLdcInsn(opcode);
-      if (!askedIterator) {
+      if (!tested.equals("hasNext")) {
         method.jumps().add(points.size());
       }
       report("jumps", "(" + operands + "II)Z");
       super.visitJumpInsn(Opcodes.IFNE, label);
-      askedIterator = false;
+      tested = "";
     }
 
     private void report(String probe, String descriptor) {
       super.visitLdcInsn(points.size());
       super.visitMethodInsn(Opcodes.INVOKESTATIC, FLOW, probe, descriptor, false);
-      points.add(new Point(points.size(), method, new Place(file, line), askedIterator));
+      points.add(new Point(points.size(), method, new Place(file, line), tested));
     }
   }
 }

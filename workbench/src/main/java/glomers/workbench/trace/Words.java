@@ -119,7 +119,10 @@ final class Words {
     List<Integer> lines = jumps.stream().map(id -> points.get(id).place().line()).toList();
     return sourceOf(jump.place())
         .flatMap(
-            source -> source.operand(lines, jumps.indexOf(jump.id()), jump.method().isLambda()));
+            source ->
+                jumps.contains(jump.id())
+                    ? source.operand(lines, jumps.indexOf(jump.id()), jump.method().isLambda())
+                    : source.result(jump.tested(), jump.place().line()));
   }
 
   /** Empty if several files have the name that the classes know. */

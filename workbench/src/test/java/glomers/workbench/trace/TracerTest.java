@@ -232,6 +232,24 @@ class TracerTest {
         .contains("sets timer due at 0.100 s", "mistake: none -> timer#99");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          peer -> peer.equals(request.src())                        | peer.equals(request.src())
+          peer -> { String key = peer; return recent.containsKey(key); }     | recent.containsKey(key)
+          peer -> Map.of("n0", true).getOrDefault(peer, false)      | Map.of("n0", true).getOrDefault(peer, false)
+          peer -> isClosed                                          | isClosed
+          """)
+  void a_lambda_that_returns_a_boolean_is_a_test(String lambda, String test, @TempDir Path other)
+      throws Exception {
+    String code = "node.peers().stream().filter(%s).forEach(peer -> outbox.values.add(value));";
+    Trace trace = instead(other, code.formatted(lambda));
+    assertThat(trace.mark().orElseThrow().line()).isEqualTo(41);
+    assertThat(rows(trace)).contains("false: " + test);
+  }
+
   @Test
   void only_the_outcomes_of_one_comparison_are_counted(@TempDir Path other) throws Exception {
     String code =
