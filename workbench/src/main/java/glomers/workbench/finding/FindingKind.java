@@ -203,6 +203,7 @@ public enum FindingKind {
       OF_A_STEP,
       ENDS),
   ECHO("echo", "a value sent to other nodes, but not back to its sender", OF_A_STEP, HABIT),
+  ENDLESS_VALUES("endless-values", "no more values once every node has them", OF_A_STEP, HABIT),
   TARGETS_MISSED("targets-missed", "the targets of the challenge", OF_A_STEP),
   RACE("race", DATA_RACE.due, DATA_RACE.hints, OF_A_STEP),
   UNLOCKED(

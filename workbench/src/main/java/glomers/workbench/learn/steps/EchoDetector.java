@@ -2,7 +2,6 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.message.Packet;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -18,7 +17,7 @@ import java.util.regex.Pattern;
  * value by chance, in a digest. So it is an echo only if all values come back. How soon does not
  * matter: that depends on the machine. Confined to the event-loop thread.
  */
-final class EchoDetector implements Journal {
+final class EchoDetector implements HabitCheck.Detector {
   private static final String RECEIVER = "n1";
   private static final String SENDER = "n0";
 
@@ -54,7 +53,8 @@ final class EchoDetector implements Journal {
   }
 
   /** What was sent back; empty if it is not all values. */
-  Optional<Finding> finding() {
+  @Override
+  public Optional<Finding> finding() {
     if (echoes.size() < values.size()) {
       return Optional.empty();
     }

@@ -143,7 +143,7 @@ final class GlomersSteps {
                           Scenarios.twice(0),
                           Scenarios.twice(4),
                           Scenarios.twice(5)),
-                      new EchoCheck(),
+                      new HabitCheck(RealRun.of(Scenarios.echo()).with(Trait.FINDS_ECHOES)),
                       MistakeCheck.sameValues(),
                       MistakeCheck.order(Sharing.PEERS)))
               .about(FindingKind.DUPLICATE_IN_READ)
@@ -211,7 +211,10 @@ final class GlomersSteps {
                               "If a reply arrives later than you expect, does it still count?"))
                       .inJava(
                           "What timeout do you pass to node.rpc, and what does your callback do?"),
-                  check(20, Scenarios::quiet, Scenarios.quietOfThree(), Scenarios.quiet(6)))
+                  Check.All.of(
+                      new HabitCheck(
+                          RealRun.of(Scenarios.quietOfThree()).with(Trait.FINDS_ENDLESS_VALUES)),
+                      check(20, Scenarios::quiet, Scenarios.quiet(6))))
               .about(FindingKind.NOT_QUIET)
               .beyond("it counts messages, but does not limit them"),
           new Step(

@@ -25,6 +25,8 @@ public record RealRun(
   public enum Trait {
     /** It looks for values that go back to the node that they came from. */
     FINDS_ECHOES,
+    /** It looks for values that nodes never stop sending. */
+    FINDS_ENDLESS_VALUES,
     /** Other runs would disturb it, or it them. */
     ALONE,
     /**
@@ -66,6 +68,14 @@ public record RealRun(
     return traits.contains(trait);
   }
 
+  /** A new detector of the habit that the run looks for. */
+  HabitCheck.Detector detector() {
+    if (has(Trait.FINDS_ECHOES)) {
+      return new EchoDetector(Scenarios.ECHO_VALUES);
+    }
+    return has(Trait.FINDS_ENDLESS_VALUES) ? new EndlessValues(scenario.nodeIds()) : entry -> {};
+  }
+
   /**
    * Runs a program.
    *
@@ -74,14 +84,13 @@ public record RealRun(
   public Ended start(Subject subject, Path directory) throws IOException, InterruptedException {
     CounterexampleFiles files = new CounterexampleFiles(directory);
     long begin = System.nanoTime();
-    EchoDetector echoes = new EchoDetector(Scenarios.ECHO_VALUES);
+    HabitCheck.Detector habits = detector();
     PeerLoop peers = new PeerLoop();
-    CounterexampleFiles.Ran ran = files.run(subject, this, Tee.of(echoes, peers));
-    Optional<Finding> echo = has(Trait.FINDS_ECHOES) ? echoes.finding() : Optional.empty();
+    CounterexampleFiles.Ran ran = files.run(subject, this, Tee.of(habits, peers));
     return new Ended(
         this,
         ran,
-        echo,
+        habits.finding(),
         scenario.nodeCount() > 2 ? peers.words() : Optional.empty(),
         directory,
         System.nanoTime() - begin);
@@ -96,7 +105,7 @@ public record RealRun(
   public record Ended(
       RealRun run,
       CounterexampleFiles.Ran ran,
-      Optional<Finding> echo,
+      Optional<Finding> habit,
       Optional<String> cause,
       Path directory,
       long nanos) {
@@ -108,7 +117,7 @@ public record RealRun(
 
     /** Habits of the program that only cost messages. */
     public List<Finding> remarks(StepJudge judge) {
-      return Stream.concat(judge.remarks(ran.outcome()).stream(), echo.stream()).toList();
+      return Stream.concat(judge.remarks(ran.outcome()).stream(), habit.stream()).toList();
     }
 
     /** Whether it fails, but the delays that were seen could explain that. */

@@ -128,17 +128,19 @@ public final class Scenarios {
         : builder.build();
   }
 
-  /**
-   * Two nodes, and values that clients send to n0 only, at times that no timer is likely to have.
-   */
   static Scenario echo() {
+    return toFirstNode(2, ECHO_VALUES).build();
+  }
+
+  /** Values that clients send to n0 only, at times that no timer is likely to have. */
+  private static ScenarioBuilder toFirstNode(int nodes, List<Long> values) {
     List<ScheduledOperation> operations = new ArrayList<>();
     long at = Scenario.millis(37);
-    for (long value : ECHO_VALUES) {
+    for (long value : values) {
       operations.add(ScheduledOperation.broadcast(at, "n0", value));
       at += Scenario.millis(217);
     }
-    return written(2, operations, List.of()).build();
+    return written(nodes, operations, List.of());
   }
 
   /**
@@ -206,11 +208,11 @@ public final class Scenarios {
   }
 
   /**
-   * The first of them, with a third node: one can take the answer of a peer for that of another.
-   * And answers come soon, so that none is taken for late.
+   * Like the first of them, with large values and a third node: a node can take one peer's reply
+   * for another's. And replies arrive soon, so that none is taken for late.
    */
   static Scenario quietOfThree() {
-    return ScenarioBuilder.of(quiet(0)).nodes(3).build();
+    return toFirstNode(3, EndlessValues.VALUES).seconds(7).latency(50).build();
   }
 
   /** Now and then, an answer takes longer than a program may expect: more than a second. */

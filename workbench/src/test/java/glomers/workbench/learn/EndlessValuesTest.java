@@ -1,0 +1,172 @@
+package glomers.workbench.learn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.node.Node;
+import glomers.common.node.NodeProgram;
+import glomers.common.protocol.Body;
+import glomers.workbench.correct.CorrectProgram;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.journal.Journal;
+import glomers.workbench.learn.steps.Check;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Step;
+import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.loop.EventLoop;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The step about silence remarks on nodes that never stop sending values. */
+class EndlessValuesTest {
+  private static final Ladder LADDER = Ladder.to(Challenge.C3C);
+  private static final Step QUIET =
+      LADDER.steps().stream().filter(step -> step.id().equals("quiet")).findFirst().orElseThrow();
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource({
+    "all, true",
+    "first, true",
+    "last, true",
+    "all for five seconds, false",
+    "all when it is read, false",
+    "digest, false",
+    "nothing, false"
+  })
+  void only_values_that_never_stop_get_the_remark(String sends, boolean isRemarked)
+      throws Exception {
+    assertThat(remarks(Subjects.simulated("mine", () -> new Ticker(sends))))
+        .hasSize(isRemarked ? 1 : 0);
+  }
+
+  @Test
+  void the_remark_has_the_rate_and_both_meanings() throws Exception {
+    assertThat(remarks(Subjects.simulated("mine", () -> new Ticker("all"))).get(0).message())
+        .containsPattern("in 2[34]\\.\\d messages a second")
+        .contains("on purpose", "the acknowledgement has no effect");
+  }
+
+  @Test
+  void a_run_of_processes_has_the_remark_too() throws Exception {
+    Subject subject = new InVirtualTime(Subjects.simulated("mine", () -> new Ticker("all")));
+    assertThat(QUIET.check().real().get(0).start(subject, directory).remarks(LADDER.judge(QUIET)))
+        .extracting(Finding::kind)
+        .containsExactly("endless-values");
+  }
+
+  @Test
+  void of_the_correct_programs_only_those_that_gossip_all_their_values_get_it() throws Exception {
+    List<String> remarked = new ArrayList<>();
+    for (CorrectProgram one : CorrectProgram.all()) {
+      String[] args = one.args().toArray(String[]::new);
+      if (!remarks(Subjects.simulated("mine", one.program(), args)).isEmpty()) {
+        remarked.add(one.program().get().getClass().getSimpleName());
+      }
+    }
+    assertThat(remarked).containsExactly("PullsOnly", "PullsOnly", "PushesAll", "PushesAll");
+  }
+
+  /** Leaves out the step's seeds, which take longer. */
+  private List<Finding> remarks(Subject subject) throws Exception {
+    Check first = QUIET.check() instanceof Check.All all ? all.checks().get(0) : QUIET.check();
+    StepResult result = first.run(subject, LADDER.judge(QUIET), new CounterexampleFiles(directory));
+    return ((StepResult.Passed) result).remarks();
+  }
+
+  /** Simulates the runs that are meant for processes. */
+  private record InVirtualTime(Subject simulated) implements Subject {
+    @Override
+    public SystemUnderTest program() {
+      return simulated.program();
+    }
+
+    @Override
+    public EventLoop loop() {
+      return simulated.loop();
+    }
+
+    @Override
+    public Outcome run(Scenario scenario, Journal journal, EventLoop loop)
+        throws InterruptedException {
+      return simulated.run(scenario, journal, loop);
+    }
+  }
+
+  private record Numbers(List<Long> numbers) implements Body {}
+
+  /** Passes a client's value on once, and sends its peers some numbers four times a second. */
+  private static final class Ticker implements NodeProgram {
+    private final String sends;
+    private final List<Long> values = new ArrayList<>();
+    private Node node;
+
+    Ticker(String sends) {
+      this.sends = sends;
+    }
+
+    @Override
+    public String name() {
+      return "ticker";
+    }
+
+    @Override
+    public void start(Node started, List<String> args) {
+      node = started;
+      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
+      node.on(Numbers.class, request -> {});
+      node.on(
+          Body.Read.class,
+          request -> {
+            tell(new Numbers(sends.equals("all when it is read") ? values : List.of()));
+            node.reply(request, new Body.ReadOk(values));
+          });
+      node.on(
+          Body.Broadcast.class,
+          request -> {
+            values.add(request.body().message());
+            if (!node.peers().contains(request.src())) {
+              tell(request.body());
+              node.reply(request, new Body.BroadcastOk());
+            }
+          });
+      tick(0);
+    }
+
+    private void tick(int number) {
+      if (!values.isEmpty()) {
+        tell(new Numbers(numbers(number)));
+      }
+      node.runLater(Duration.ofMillis(250), () -> tick(number + 1));
+    }
+
+    private List<Long> numbers(int tick) {
+      return switch (sends) {
+        case "all" -> values;
+        case "first" -> values.subList(0, 1);
+        case "last" -> values.subList(values.size() - 1, values.size());
+        case "all for five seconds" -> tick < 20 ? values : List.of();
+        case "digest" ->
+            List.of((long) values.size(), Collections.min(values), Collections.max(values));
+        default -> List.of();
+      };
+    }
+
+    private void tell(Body body) {
+      node.peers().forEach(peer -> node.send(peer, body));
+    }
+  }
+}
