@@ -61,6 +61,8 @@ def broadcast_ok(request):
     src = peers[-1] if mistake == "notes another peer's answer" else request["src"]  # a closure's loop variable
     if src in lacking.get(value, []):
         lacking[value].remove(src)
+    elif mistake == "expects one reply":
+        raise KeyError(value)
 
 
 def again():

@@ -143,9 +143,9 @@ public final class LadderText {
               lines.add("");
               add(lines, Line.of(sentence));
             });
-    if (!failure.lines().isEmpty()) {
+    if (!failure.told().isEmpty()) {
       lines.add("");
-      failure.lines().forEach(line -> add(lines, line));
+      failure.told().forEach(line -> add(lines, line));
     }
     failure
         .trace()

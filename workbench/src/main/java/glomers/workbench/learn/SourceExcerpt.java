@@ -39,10 +39,11 @@ public record SourceExcerpt(String file, List<Line> lines) {
    */
   record Line(int number, String text, boolean isNamed) {}
 
-  /** The lines of these files that a failure names. */
+  /** The lines of these files that a failure names, except in its warnings, which blame no line. */
   public static List<SourceExcerpt> of(StepFailure failure, List<Path> files) throws IOException {
     List<String> texts = new ArrayList<>(List.of(failure.got()));
-    texts.addAll(failure.counterexample());
+    failure.lines().forEach(line -> texts.add(line.whole()));
+    failure.findings().forEach(finding -> texts.add(finding.message()));
     return of(texts, files);
   }
 

@@ -4,7 +4,6 @@ import static glomers.workbench.finding.Phrases.count;
 
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.FinalReads;
-import glomers.workbench.finding.Finding;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import glomers.workbench.network.InjectedFault;
@@ -19,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Describes the smallest failing scenario in a few lines: its events, and the violations at its
+ * Describes the smallest failing scenario in a few lines: its events, and what nodes lack at its
  * end.
  */
 public final class FailureNarrative {
@@ -44,9 +43,6 @@ public final class FailureNarrative {
     narrative.events();
     narrative.end();
     explanations.stream().filter(Explanation::isLost).forEach(narrative::why);
-    narrative.outcome.findings().stream()
-        .filter(finding -> shrunk.failure().kinds().contains(finding.kind()))
-        .forEach(narrative::finding);
     return narrative.lines;
   }
 
@@ -181,10 +177,6 @@ public final class FailureNarrative {
 
   private void sentence(String text) {
     lines.add(line("", text));
-  }
-
-  private void finding(Finding finding) {
-    lines.add(line(finding.kind(), finding.message()));
   }
 
   private static Line line(String name, String text) {

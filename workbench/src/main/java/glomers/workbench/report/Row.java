@@ -1,8 +1,13 @@
 package glomers.workbench.report;
 
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.text.Line;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -12,6 +17,7 @@ import java.util.stream.Collectors;
  */
 public record Row(String name, String text) {
   private static final int WIDTH = 13;
+  private static final int MOST_NODES = 25;
 
   /** The row with the command that repeats a run, as it can be pasted into a shell. */
   public static String repeating(String command) {
@@ -21,6 +27,26 @@ public record Row(String name, String text) {
   /** A row whose text stays on one line: a path, or a command. */
   public static String exact(String name, Object text) {
     return new Row(name, "") + text.toString();
+  }
+
+  public static Row of(Finding finding) {
+    return new Row(finding.kind(), finding.message());
+  }
+
+  /** The first finding of each kind, with the names of the other nodes that have one. */
+  public static List<Row> folded(List<Finding> findings) {
+    Map<Object, List<Finding>> alike = new LinkedHashMap<>();
+    for (Finding finding : findings) {
+      Object key = finding.node().isPresent() ? finding.what() : finding;
+      alike.computeIfAbsent(key, first -> new ArrayList<>()).add(finding);
+    }
+    return alike.values().stream().map(Row::ofAlike).toList();
+  }
+
+  private static Row ofAlike(List<Finding> alike) {
+    List<String> nodes = alike.stream().skip(1).flatMap(other -> other.node().stream()).toList();
+    String others = "\nOther nodes with this finding: " + Phrases.some(nodes, MOST_NODES);
+    return new Row(alike.get(0).kind(), alike.get(0).message() + (nodes.isEmpty() ? "" : others));
   }
 
   /** Rows, each with its newline. */
@@ -33,7 +59,7 @@ public record Row(String name, String text) {
     return line().wrapped();
   }
 
-  Line line() {
+  public Line line() {
     String column =
         name.length() > WIDTH + 1
             ? name + "\n" + " ".repeat(WIDTH + 2)

@@ -1,6 +1,7 @@
 package glomers.workbench.report;
 
 import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
@@ -14,13 +15,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The smallest run that was found to fail like another, and what it shows.
  *
- * @param narrative its events and its end, in a few lines
+ * @param story its events and its end, in a few lines
+ * @param findings those of the kinds that make it fail
  */
-public record SmallestFailure(Recording run, List<Line> narrative, Optional<Trace> trace) {
+public record SmallestFailure(
+    Recording run, List<Line> story, List<Finding> findings, Optional<Trace> trace) {
   /**
    * Shrinks a simulated failure, tells it, and traces it.
    *
@@ -43,8 +47,17 @@ public record SmallestFailure(Recording run, List<Line> narrative, Optional<Trac
       return Optional.empty();
     }
     Recording run = Recording.of(messages, journal -> budget.runFreely(shrunk.scenario(), journal));
-    List<Line> narrative = FailureNarrative.of(shrunk, run.explanations());
-    return Optional.of(new SmallestFailure(run, narrative, Tracer.of(system, run.outcome())));
+    List<Line> story = FailureNarrative.of(shrunk, run.explanations());
+    List<Finding> findings =
+        run.outcome().findings().stream()
+            .filter(finding -> shrunk.failure().kinds().contains(finding.kind()))
+            .toList();
+    return Optional.of(new SmallestFailure(run, story, findings, Tracer.of(system, run.outcome())));
+  }
+
+  /** Its story and its findings. */
+  public List<Line> narrative() {
+    return Stream.concat(story.stream(), Row.folded(findings).stream().map(Row::line)).toList();
   }
 
   public Scenario scenario() {

@@ -57,8 +57,7 @@ public final class VerdictText {
   }
 
   private static List<Row> rows(List<Finding> findings, Verdict verdict) {
-    List<Row> rows = new ArrayList<>();
-    findings.forEach(finding -> rows.add(new Row(finding.kind(), finding.message())));
+    List<Row> rows = new ArrayList<>(Row.folded(findings));
     if (verdict == Verdict.VALID && findings.stream().anyMatch(Finding::isAgainstProgram)) {
       rows.add(new Row("", ACCEPTED));
     }

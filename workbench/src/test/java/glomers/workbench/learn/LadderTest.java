@@ -116,14 +116,15 @@ class LadderTest {
             new StepFailure(
                 kind,
                 kind,
+                false,
                 "",
                 "",
                 List.of(),
                 0,
                 "",
                 Optional.empty(),
-                Optional.of(smallest),
-                Optional.empty()));
+                Optional.of(
+                    new StepFailure.Simulated(smallest, Optional.empty(), List.of(), List.of()))));
   }
 
   @Test
@@ -229,7 +230,9 @@ class LadderTest {
   }
 
   private static StepReport failed(Step step, FindingKind kind) {
-    StepFailure failure = new StepFailure(kind, kind, "", "", List.of(), 0, "", Optional.empty());
+    StepFailure failure =
+        new StepFailure(
+            kind, kind, false, "", "", List.of(), 0, "", Optional.empty(), Optional.empty());
     return new StepReport(step, new StepResult.Failed(failure), 0);
   }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +137,29 @@ class MistakesTest {
   void a_mistake_of_a_process_stops_the_ladder_at_its_step(
       String mistake, String step, String words) throws Exception {
     assertProcessStops(mistake, step, words, directory);
+  }
+
+  @Test
+  void a_process_that_ends_at_a_copied_reply_may_skip_the_step_about_copies() throws Exception {
+    Scripts.assumePython();
+    List<String> command = Scripts.python("mistakes", "mistaken.py");
+    Subject subject =
+        new ProgramSubject(
+            SystemUnderTest.executable(
+                "mistaken",
+                Path.of(command.get(0)),
+                List.of("-B", command.get(2), "expects one reply")),
+            directory,
+            Timeouts.MAELSTROM,
+            List.of());
+    List<Step> steps =
+        LADDER.steps().stream().filter(step -> step.id().equals("duplicates")).toList();
+    StepReport report =
+        new Climb(new Ladder(Challenge.C3B, steps), new CounterexampleFiles(directory))
+            .run(subject, Climb.Listener.NONE)
+            .get(0);
+    assertStopped(LADDER, report, "duplicates", "died");
+    assertThat(report.isWorthSkipping()).isTrue();
   }
 
   static void assertProcessStops(String mistake, String step, String words, Path directory)

@@ -71,6 +71,14 @@ class VerdictTextTest {
         .contains("1 stable", "; at the end, some nodes lacked 1 of the stable ones");
   }
 
+  @Test
+  void a_finding_of_several_nodes_is_shown_once_with_the_names_of_the_others() {
+    assertThat(ownList(4, 7))
+        .containsOnlyOnce("not-everywhere")
+        .containsPattern("not-everywhere n0 lacked .* s Other nodes with this finding: n1, n2 ");
+    assertThat(ownList(2, 7)).contains("not-everywhere").doesNotContain("Other nodes");
+  }
+
   /** The values go to the node that is read last. */
   private static String ownList(int nodes, long... values) {
     List<ScheduledOperation> operations =

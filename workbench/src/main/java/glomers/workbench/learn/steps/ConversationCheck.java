@@ -43,6 +43,6 @@ record ConversationCheck(String next) implements Check {
     }
     return new StepResult.Failed(
         StepFailure.withoutPage(against.get(), subject, outcome, transcript.lines())
-            .in(SCENARIO, Tracer.of(subject.program(), outcome), subject));
+            .in(SCENARIO, Tracer.of(subject.program(), outcome), List.of(), subject));
   }
 }

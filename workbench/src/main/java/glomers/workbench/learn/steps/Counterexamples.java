@@ -42,7 +42,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     if (outcome.isHandlerTimeout()) { // each run would take as long again
       return StepFailure.withoutPage(
               against, subject, outcome, List.of(settings(outcome.scenario())))
-          .in(outcome.scenario(), Optional.empty(), subject);
+          .in(outcome.scenario(), Optional.empty(), List.of(), subject);
     }
     Optional<SmallestFailure> shrunk =
         SmallestFailure.of(
@@ -62,7 +62,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
         isAlone
             ? Line.exact(small.transcript())
             : shrunk
-                .map(SmallestFailure::narrative)
+                .map(SmallestFailure::story)
                 .orElseGet(() -> List.of(Line.of(settings(smallest))));
     Finding found = judge.against(small.outcome()).orElse(against);
     String expected = StepFailure.expected(found.what(), subject);
@@ -71,18 +71,20 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
         shrunk
             .map(SmallestFailure::trace)
             .orElseGet(() -> Tracer.of(subject.program(), small.outcome()));
+    List<Finding> others =
+        shrunk.filter(any -> !isAlone).map(SmallestFailure::findings).orElse(List.of()).stream()
+            .filter(finding -> !finding.equals(found)) // said already
+            .toList();
     return new StepFailure(
             found.what(),
-            Got.cause(found.what(), small.outcome()),
+            small.outcome(),
             expected,
             got,
-            lines.stream()
-                .filter(line -> !line.text().contains(found.message()))
-                .toList(), // said already
+            lines,
             outcome.scenario().seed(),
             command,
             page(small, trace, command, expected, got))
-        .in(smallest, trace, subject);
+        .in(smallest, trace, others, subject);
   }
 
   /** The failure of a program whose nodes are processes. */
@@ -143,7 +145,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     String got = Got.of(against, outcome, subject) + figures(outcome);
     return new StepFailure(
         against.what(),
-        Got.cause(against.what(), outcome),
+        outcome,
         expected,
         got,
         lines,

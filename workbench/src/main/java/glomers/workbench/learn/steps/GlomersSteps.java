@@ -272,11 +272,11 @@ final class GlomersSteps {
 
   private GlomersSteps() {}
 
-  /** A value that arrives twice is shown twice, or gets no reply the second time. */
+  /** A value that arrives twice is shown twice, or breaks the program. */
   private static boolean isAboutCopies(StepFailure failure) {
     return failure.kind() == FindingKind.DUPLICATE_IN_READ
         || failure.kind() == FindingKind.ADDED_BY_TWO_HANDLERS
-        || failure.got().contains(Got.ONLY_REPEATS);
+        || (failure.followsCopy() && !failure.isLoss());
   }
 
   /** The shrinker replaces other faults with a partition if that is enough to fail. */

@@ -7,6 +7,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.history.Operation;
 import glomers.workbench.program.SourceLines;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.scenario.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ import java.util.Set;
  * first, since it often explains the rest. Lines of the source that the words name are quoted.
  */
 public final class Got {
-  static final String ONLY_REPEATS =
+  private static final String ONLY_REPEATS =
       "Each broadcast without a reply had a value that a client had broadcast before.";
 
   private static final int MOST_LINES = 3;
@@ -63,6 +64,17 @@ public final class Got {
     }
     boolean isExplained = kind == FindingKind.DATA_RACE || outcome.exceptions().isEmpty();
     return isExplained ? kind : FindingKind.EXCEPTION;
+  }
+
+  /** Whether a message or a value that arrived twice may have caused a failure of this kind. */
+  static boolean followsCopy(FindingKind kind, Outcome outcome) {
+    Set<Long> values = new HashSet<>();
+    return kind == FindingKind.NO_ANSWER
+        ? onlyRepeatsLackAnswers(outcome.history())
+        : outcome.injectedFaults().stream().anyMatch(it -> it.fault().kind() == FaultKind.DUPLICATE)
+            || outcome.history().stream()
+                .filter(it -> it.isBroadcast() && it.type() == Operation.Type.INVOKE)
+                .anyMatch(broadcast -> !values.add(broadcast.broadcastValue()));
   }
 
   /** Whether broadcasts got no answer, but only if their value was not new. */

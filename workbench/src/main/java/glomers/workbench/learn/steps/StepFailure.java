@@ -2,6 +2,7 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.report.Row;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Line;
@@ -16,26 +17,26 @@ import java.util.Set;
  * How a program fails at a step. Immutable.
  *
  * @param cause the kind of mistake that probably explains it: an exception, if there was one
+ * @param followsCopy whether a message or a value that arrived twice may have caused it
  * @param expected what was expected
  * @param got what happened instead
  * @param lines the smallest failing run that was found, in a few lines
  * @param seed the seed of the run that failed
  * @param command the command that repeats it
  * @param page a page that shows the counterexample, if there is one
- * @param replayed the simulated run that a debugger can stop in, if there is one
- * @param trace what the program's code did in that run, if that is known
+ * @param simulated its run, if the program was simulated
  */
 public record StepFailure(
     FindingKind kind,
     FindingKind cause,
+    boolean followsCopy,
     String expected,
     String got,
     List<Line> lines,
     long seed,
     String command,
     Optional<Path> page,
-    Optional<Scenario> replayed,
-    Optional<Trace> trace) {
+    Optional<Simulated> simulated) {
   private static final Set<FindingKind> LOSSES =
       Set.of(
           FindingKind.LOST,
@@ -43,14 +44,31 @@ public record StepFailure(
           FindingKind.NOT_EVERYWHERE,
           FindingKind.FORGOTTEN_VALUE);
 
+  /** The kinds whose expectation ends with a time limit. */
+  private static final Set<FindingKind> TIMED =
+      Set.of(
+          FindingKind.NO_INIT_OK,
+          FindingKind.NO_TOPOLOGY_OK,
+          FindingKind.NO_ANSWER,
+          FindingKind.LATE_ANSWER);
+
   public StepFailure {
     lines = List.copyOf(lines);
   }
 
-  /** A failure of which nothing inside the program is known. */
-  public StepFailure(
+  /**
+   * The simulated run of a failure.
+   *
+   * @param findings those besides the one that fails the step
+   * @param warnings what may keep the run from repeating
+   */
+  public record Simulated(
+      Scenario scenario, Optional<Trace> trace, List<Finding> findings, List<String> warnings) {}
+
+  /** A failure in a run, of which nothing inside the program is known. */
+  StepFailure(
       FindingKind kind,
-      FindingKind cause,
+      Outcome run,
       String expected,
       String got,
       List<Line> lines,
@@ -58,22 +76,45 @@ public record StepFailure(
       String command,
       Optional<Path> page) {
     this(
-        kind, cause, expected, got, lines, seed, command, page, Optional.empty(), Optional.empty());
+        kind,
+        Got.cause(kind, run),
+        Got.followsCopy(kind, run),
+        expected,
+        got,
+        lines,
+        seed,
+        command,
+        page,
+        Optional.empty());
   }
 
-  /** The same failure with its simulated run, and with what may keep that run from repeating. */
-  StepFailure in(Scenario scenario, Optional<Trace> inside, Subject subject) {
-    List<Line> all = new ArrayList<>(lines);
-    subject.program().warnings().forEach(warning -> all.add(Line.of(warning)));
+  /** The same failure with its simulated run. */
+  StepFailure in(Scenario scenario, Optional<Trace> inside, List<Finding> others, Subject subject) {
+    Simulated run = new Simulated(scenario, inside, others, subject.program().warnings());
     return new StepFailure(
-        kind, cause, expected, got, all, seed, command, page, Optional.of(scenario), inside);
+        kind, cause, followsCopy, expected, got, lines, seed, command, page, Optional.of(run));
   }
 
   /** The same failure, with what was unusual about the run in which it was found. */
   public StepFailure foundIn(String unusual) {
     List<Line> all = new ArrayList<>(lines);
     all.add(0, Line.of("It was found in a run with " + unusual + "."));
-    return new StepFailure(kind, cause, expected, got, all, seed, command, page, replayed, trace);
+    return new StepFailure(
+        kind, cause, followsCopy, expected, got, all, seed, command, page, simulated);
+  }
+
+  /** The simulated run that a debugger can stop in, if there is one. */
+  public Optional<Scenario> replayed() {
+    return simulated.map(Simulated::scenario);
+  }
+
+  /** What the program's code did in that run, if that is known. */
+  public Optional<Trace> trace() {
+    return simulated.flatMap(Simulated::trace);
+  }
+
+  public List<Finding> findings() {
+    return simulated.map(Simulated::findings).orElse(List.of());
   }
 
   boolean isLoss() {
@@ -82,62 +123,76 @@ public record StepFailure(
 
   /** The decisive line, if one was found. */
   public Optional<Trace.Mark> mark() {
-    return trace.flatMap(Trace::mark);
+    return trace().flatMap(Trace::mark);
   }
 
-  /** Its lines, each of them whole. */
+  /** Its lines, all of its findings and the warnings, each of them whole. */
   public List<String> counterexample() {
-    return lines.stream().map(Line::whole).toList();
+    return with(findings().stream().map(Row::of).toList()).stream().map(Line::whole).toList();
+  }
+
+  /** The same for the terminal. The lines already show what each node lacks at the end. */
+  public List<Line> told() {
+    return with(
+        Row.folded(findings().stream().filter(it -> !it.is(FindingKind.NOT_EVERYWHERE)).toList()));
+  }
+
+  private List<Line> with(List<Row> findings) {
+    List<Line> all = new ArrayList<>(lines);
+    findings.forEach(row -> all.add(row.line()));
+    simulated.ifPresent(run -> run.warnings.forEach(warning -> all.add(Line.of(warning))));
+    return all;
   }
 
   /** What was expected; for a program that is simulated, times are said to be virtual. */
   static String expected(FindingKind kind, Subject subject) {
-    return subject.inProcess().isPresent()
-        ? kind.due().replaceAll("within \\d+ s", "$0 of virtual time")
-        : kind.due();
+    boolean isVirtual = subject.inProcess().isPresent() && TIMED.contains(kind);
+    return kind.due() + (isVirtual ? " of virtual time" : "");
   }
 
   /** A failure on real threads or in the code, which no seed repeats and no page shows. */
   static StepFailure withoutSeed(
       FindingKind kind, String expected, String got, List<Line> lines, Subject subject) {
     return new StepFailure(
-        kind, kind, expected, got, lines, 0, subject.climbCommand(), Optional.empty());
+        kind,
+        kind,
+        false,
+        expected,
+        got,
+        lines,
+        0,
+        subject.climbCommand(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** A failure that needs no page. */
   public static StepFailure withoutPage(
       Finding against, Subject subject, Outcome outcome, List<String> lines) {
-    FindingKind kind = against.what();
-    return withoutPage(
-        kind,
-        Got.cause(kind, outcome),
+    return new StepFailure(
+        against.what(),
+        outcome,
+        expected(against.what(), subject),
         Got.of(against, outcome, subject),
-        subject,
-        outcome.scenario(),
-        lines);
+        Line.exact(lines),
+        outcome.scenario().seed(),
+        subject.command(outcome.scenario()),
+        Optional.empty());
   }
 
   /** A failure that needs no page, and whose kind explains it. */
   public static StepFailure withoutPage(
       FindingKind kind, String got, Subject subject, Scenario scenario, List<String> lines) {
-    return withoutPage(kind, kind, got, subject, scenario, lines);
-  }
-
-  private static StepFailure withoutPage(
-      FindingKind kind,
-      FindingKind cause,
-      String got,
-      Subject subject,
-      Scenario scenario,
-      List<String> lines) {
     return new StepFailure(
         kind,
-        cause,
+        kind,
+        false,
         expected(kind, subject),
         got,
         Line.exact(lines),
         scenario.seed(),
         subject.command(scenario),
+        Optional.empty(),
         Optional.empty());
   }
 }
