@@ -78,12 +78,14 @@ class MaelstromStoreTest {
     CommandLineRun run = analyze("first-peer-only");
     assertThat(run.out())
         .contains(
-            "not-everywhere n3 lacked values at the end that others had: [0, 1, 2, 3, 4] and 11 more")
+            "not-everywhere n1 lacked values at the end that others had: [1, 4, 5, 6, 7] and 6 more",
+            "Other nodes with this finding: n2, n3, n4")
         .contains("With --strict, the test would be invalid.");
     assertThat(run.status()).isZero();
     assertThat(again("--strict").status()).isEqualTo(1);
     Directories.delete(run().resolve("net-journal"));
-    assertThat(again().out()).contains("not-everywhere the node of process 3 lacked values");
+    assertThat(again().out())
+        .contains("not-everywhere the node of process 1 lacked values", "the node of process 3");
   }
 
   @ParameterizedTest
