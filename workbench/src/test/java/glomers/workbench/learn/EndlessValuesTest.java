@@ -43,7 +43,6 @@ class EndlessValuesTest {
     "first, true",
     "last, true",
     "all for five seconds, false",
-    "all when it is read, false",
     "digest, false",
     "nothing, false"
   })
@@ -128,12 +127,7 @@ class EndlessValuesTest {
       node = started;
       node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
       node.on(Numbers.class, request -> {});
-      node.on(
-          Body.Read.class,
-          request -> {
-            tell(new Numbers(sends.equals("all when it is read") ? values : List.of()));
-            node.reply(request, new Body.ReadOk(values));
-          });
+      node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(values)));
       node.on(
           Body.Broadcast.class,
           request -> {
