@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -135,7 +136,8 @@ final class Story {
   private String omission(Handling handling, Loss lost) {
     boolean sendsValues =
         run.effects().stream()
-            .anyMatch(effect -> of(effect).method == handling.method && lost.isSpreadBy(effect));
+            .filter(effect -> Objects.equals(of(effect).method, handling.method))
+            .anyMatch(lost::isSpreadBy);
     String nodes = String.join(", ", lost.nodes());
     return sendsValues ? "; does not send " + lost.value() + " to " + nodes : "";
   }

@@ -24,11 +24,6 @@ final class EndlessValues implements HabitCheck.Detector {
   private static final Pattern FIRST_OR_LAST =
       Pattern.compile("(?<!\\d)(" + VALUES.get(0) + "|" + VALUES.get(3) + ")(?!\\d)");
 
-  private static final String TEXT =
-      "%.0f s after every node had every value, nodes still sent each other values, in %.1f"
-          + " messages a second: %s\nIf they gossip their values on purpose, that is fine. If they"
-          + " retry until a value is acknowledged, the acknowledgement has no effect.";
-
   private final List<String> nodes;
   private final Coverage coverage;
   private boolean isOver; // a program may send values because it is read
@@ -63,7 +58,15 @@ final class EndlessValues implements HabitCheck.Detector {
       return Optional.empty();
     }
     double seconds = (last.sent() - complete) / 1e9;
-    String text = String.format(Locale.ROOT, TEXT, seconds, count / seconds, last.packet().text());
+    String text =
+        String.format(
+            Locale.ROOT,
+            "%.0f s after every node had every value, nodes still sent each other values, in %.1f"
+                + " messages a second: %s\nIf they gossip their values on purpose, that is fine. If they"
+                + " retry until a value is acknowledged, the acknowledgement has no effect.",
+            seconds,
+            count / seconds,
+            last.packet().text());
     return Optional.of(new Finding(FindingKind.ENDLESS_VALUES, text));
   }
 }
