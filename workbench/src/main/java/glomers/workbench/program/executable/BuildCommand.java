@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,11 @@ public record BuildCommand(String line, Path directory, Path store) {
   public Optional<Failure> run(Path program, Supplier<Optional<BuiltFile>> started)
       throws IOException {
     List<BuiltFile.Version> before = started.get().map(BuiltFile::versions).orElse(List.of());
+    Path stamp = Files.write(Files.createDirectories(store).resolve("build-began"), new byte[0]);
+    FileTime began = Files.getLastModifiedTime(stamp); // by the clock that files have
+    // Only ctime shows that an old copy was restored, but the chmod that a launcher needs sets it.
+    boolean needsChmod = Files.exists(program) && !Files.isExecutable(program);
+    String time = needsChmod ? "lastModifiedTime" : "unix:ctime";
     Process process =
         new ProcessBuilder("/bin/sh", "-c", line)
             .directory(directory.toFile())
@@ -63,9 +69,13 @@ public record BuildCommand(String line, Path directory, Path store) {
     try {
       int status = process.waitFor();
       String printed = output.get();
-      return status == 0
-          ? leftOld(program, started.get(), before)
-          : Optional.of(new Failure(false, failure(status, printed)));
+      if (status != 0) {
+        return Optional.of(new Failure(false, failure(status, printed)));
+      }
+      Optional<BuiltFile> built = started.get();
+      return built.isEmpty()
+          ? Optional.empty()
+          : leftOld(program, built.get(), built.get().hasChanged(before, began, time));
     } catch (ExecutionException e) {
       throw new IOException("the output of the build can't be read: " + line, e.getCause());
     } catch (InterruptedException e) {
@@ -80,17 +90,12 @@ public record BuildCommand(String line, Path directory, Path store) {
    * Whether the command built something else: it would be an old program that is tested. A command
    * that has once made the file may leave it old, as after an edit of a comment.
    */
-  private Optional<Failure> leftOld(
-      Path program, Optional<BuiltFile> started, List<BuiltFile.Version> before)
+  private Optional<Failure> leftOld(Path program, BuiltFile built, boolean hasChanged)
       throws IOException {
-    if (started.isEmpty()) {
-      return Optional.empty();
-    }
-    BuiltFile built = started.get();
     String fact = "In %s, this command made %s:\n%s\n".formatted(directory, built.file(), line);
     Path seen =
         store.resolve("built-" + UUID.nameUUIDFromBytes(fact.getBytes(StandardCharsets.UTF_8)));
-    if (!before.containsAll(built.versions())) {
+    if (hasChanged) {
       Files.createDirectories(store);
       Files.write(seen, fact.getBytes(StandardCharsets.UTF_8));
     }

@@ -79,6 +79,21 @@ public record BuiltFile(Path file, List<Path> classes, ProgramSources project) {
     return versions;
   }
 
+  /**
+   * Whether a build changed any of them. A file that was not seen before may have existed, so an
+   * attribute with a time must show that it changed after the build began.
+   */
+  boolean hasChanged(List<Version> before, FileTime began, String time) throws IOException {
+    for (Version now : versions()) {
+      if (before.stream().anyMatch(old -> old.file.equals(now.file))
+          ? !before.contains(now)
+          : began.compareTo((FileTime) Files.getAttribute(now.file, time)) <= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** When the build last wrote any of them. */
   private FileTime time() {
     return files().stream().map(ProgramSources::modified).max(Comparator.naturalOrder()).get();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.spi.ToolProvider;
@@ -56,6 +57,46 @@ class LaunchTest {
         .first()
         .asString()
         .startsWith("Main.class is older than src/main/java/a/Main.java, and this command did not");
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          forbidden | rw------- | true                 | chmod +x forbidden
+          recursive | rw------- | true                 | chmod -R u+x recursive recursive-classes
+          unready   | rwx------ | test -f unready.done | touch unready.done
+          """)
+  void classes_that_a_launcher_could_not_start_before_a_build_are_not_taken_for_made_by_it(
+      String name, String permissions, String isReady, String line) throws Exception {
+    Path classes = Files.createDirectories(project.directory().resolve(name + "-classes/a"));
+    Files.copy(
+        project.directory().resolve("build/classes/a/Main.class"), classes.resolve("Main.class"));
+    ProjectFiles.saved(classes.resolve("Main.class"), 2);
+    Path script =
+        script(
+            name, "cd \"${0%/*}\" && " + isReady + " && exec JAVA -cp " + name + "-classes a.Main");
+    Launch.of(script, List.of()); // which takes long enough for the clock of files to tick
+    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString(permissions));
+    assertThat(build(line, script)).isPresent();
+    assertThat(build(line, script)).as("nothing is remembered").isPresent();
+  }
+
+  @Tag("slow")
+  @Test
+  void a_build_is_trusted_for_classes_that_it_restores_with_their_old_time() throws Exception {
+    Path script = script("restored", "cd \"${0%/*}\" && exec JAVA -cp restored-classes a.Main");
+    String line = "test -d restored-classes || cp -pR build/classes restored-classes";
+    assertThat(build(line, script)).isEmpty();
+    assertThat(build(line, script)).as("that is remembered").isEmpty();
+  }
+
+  private static Optional<BuildCommand.Failure> build(String line, Path script) throws Exception {
+    return new BuildCommand(
+            line, project.directory(), shared.resolve("store-" + script.getFileName()))
+        .run(script, () -> Launch.of(script, List.of()).built());
   }
 
   @Tag("slow")
