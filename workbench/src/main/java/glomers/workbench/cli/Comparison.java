@@ -9,6 +9,7 @@ import glomers.workbench.page.ComparedRun;
 import glomers.workbench.page.ComparisonPage;
 import glomers.workbench.page.ComparisonPage.Heading;
 import glomers.workbench.page.ComparisonPage.Program;
+import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ComparisonTable;
@@ -81,6 +82,7 @@ record Comparison(List<Entry> entries, boolean real) {
 
   private static ComparedRun simulate(Entry entry, ScenarioFlags flags, StoreFlags store) {
     Supplier<NodeProgram> node = Programs.inProcess(entry.system, flags);
+    LoadedProgram.stopPooling(node); // one run gains little from it
     Recording.Run<RuntimeException> run =
         journal ->
             Simulation.run(entry.scenario, node, entry.system.args(), operation -> {}, journal);

@@ -1,11 +1,13 @@
 package glomers.workbench.cli;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.explore.Bound;
 import glomers.workbench.explore.Exploration;
 import glomers.workbench.explore.ExplorationResult;
 import glomers.workbench.page.CounterexamplePage;
+import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ExplorationText;
@@ -147,6 +149,9 @@ final class ExhaustiveFlags {
               system.name() + " exhaustively",
               bar -> bar.setUnit(" states", 1).setInitialMax(-1).showSpeed().hideEta())) {
         explored = exploration.onProgress(states -> line.show(states, "")).run();
+        if (explored.verdict() == Verdict.INVALID && LoadedProgram.stopPooling(node)) {
+          explored = exploration.run(); // pooled classes can be wrong
+        }
       }
     } catch (IllegalArgumentException e) {
       throw flags.bad(e.getMessage());

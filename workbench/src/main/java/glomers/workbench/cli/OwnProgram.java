@@ -1,7 +1,7 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.interleaving.Interleaving;
-import glomers.workbench.interleaving.Interleavings;
+import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.Compilation.Failed;
@@ -72,16 +72,18 @@ final class OwnProgram {
     try {
       Compiled compiled = compile(directory, true);
       load(compiled, args, true);
-      Races.Report report = Races.find(compiled, args);
-      if (report.problem().isPresent()) {
-        throw bad(directory + " can't be checked: " + report.problem().get());
-      }
-      Interleavings interleavings = Interleavings.of(compiled, args);
+      ThreadFindings threads = new ThreadFindings(compiled, args);
+      Races.Report races = threads.races();
       Optional<Interleaving> broken =
           Arrays.stream(Sharing.values())
-              .flatMap(sharing -> interleavings.find(sharing).stream())
+              .filter(any -> !races.isOverrun()) // each search would wait as long again
+              .flatMap(sharing -> threads.interleaving(sharing).stream())
               .findFirst();
-      return new ThreadReport(report.races(), broken);
+      ThreadReport report = new ThreadReport(races.races(), broken);
+      if (report.isEmpty() && threads.problem().isPresent()) {
+        throw bad(directory + " can't be checked: " + threads.problem().get());
+      }
+      return report;
     } catch (ProgramException e) {
       throw bad(e.getMessage());
     }

@@ -9,6 +9,7 @@ import glomers.workbench.explain.Recording;
 import glomers.workbench.history.HistoryWriter;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.page.RunPage;
+import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.ScenarioText;
@@ -62,6 +63,7 @@ record StoredRun(
       boolean showsLog,
       StopSignal stop)
       throws IOException {
+    LoadedProgram.stopPooling(node); // one run gains little from it
     EventLoop loop = EventLoop.virtual();
     StopSignal.Running running = stop.running(loop::stop);
     Recording recording;

@@ -77,7 +77,8 @@ public final class SmallCluster {
     /** A node sends a message to a client. */
     void reply(Message message);
 
-    default void log(String node, String text) {}
+    /** A handler, a callback or a timer's task throws an exception. */
+    default void threw(LoggedException thrown) {}
 
     /** Code sends a message or sets a timer. Returns what runs later in place of a task's code. */
     default Runnable later(Runnable code) {
@@ -239,7 +240,8 @@ public final class SmallCluster {
 
     @Override
     public void log(String text) {
-      surroundings.log(id, text);
+      LoggedException.in(text.lines().toList(), id, OptionalLong.empty())
+          .forEach(surroundings::threw);
     }
   }
 }

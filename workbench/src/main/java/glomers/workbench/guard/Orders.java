@@ -13,11 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
@@ -30,11 +28,8 @@ import java.util.stream.Collectors;
 public final class Orders {
   private static final long GOLDEN = 0x9e3779b97f4a7c15L;
 
-  /** Those of the static initializers that this thread runs for all simulations; otherwise null. */
-  private static final ThreadLocal<Orders> SHARED = new ThreadLocal<>();
-
   private final long seed;
-  private final Set<Object> constants = Collections.newSetFromMap(new IdentityHashMap<>());
+  final Set<Object> constants = Collections.newSetFromMap(new IdentityHashMap<>()); // of a trial
   private long hashes;
 
   public Orders(long seed) {
@@ -53,30 +48,6 @@ public final class Orders {
     @Override
     public int hashCode() {
       return hash;
-    }
-  }
-
-  /** Initializes a program's classes. */
-  public interface Initialization<T> {
-    /**
-     * Runs the static initializers.
-     *
-     * @param isImmutable whether an object is an immutable set or map that they made
-     */
-    T run(Predicate<Object> isImmutable) throws ReflectiveOperationException;
-  }
-
-  /**
-   * Makes what all simulations share, so it must not depend on the one that happens to be first.
-   */
-  public static <T> T withoutSeed(Initialization<T> initialization)
-      throws ReflectiveOperationException {
-    Orders shared = new Orders(-1);
-    SHARED.set(shared);
-    try {
-      return initialization.run(shared.constants::contains);
-    } finally {
-      SHARED.remove();
     }
   }
 
@@ -135,20 +106,22 @@ public final class Orders {
   }
 
   private static <T> T noted(T collection) {
-    Optional.ofNullable(SHARED.get()).ifPresent(shared -> shared.constants.add(collection));
+    ProgramGuard.running()
+        .filter(ProgramGuard::isTrial)
+        .ifPresent(trial -> trial.orders().constants.add(collection));
     return collection;
   }
 
   private static int nextHash() {
-    return Optional.ofNullable(SHARED.get())
-        .or(() -> ProgramGuard.running().map(ProgramGuard::orders))
+    return ProgramGuard.running()
+        .map(ProgramGuard::orders)
         .map(orders -> mixed(orders.seed * GOLDEN + ++orders.hashes))
         .orElse(0);
   }
 
   private static int salt() {
     return ProgramGuard.running()
-        .filter(guard -> SHARED.get() == null)
+        .filter(guard -> !guard.isTrial())
         .map(guard -> mixed(guard.orders().seed * GOLDEN + guard.nodeId().hashCode()))
         .orElse(0);
   }

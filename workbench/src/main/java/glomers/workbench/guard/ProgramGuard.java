@@ -2,10 +2,12 @@ package glomers.workbench.guard;
 
 import glomers.workbench.text.Printable;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -43,6 +45,7 @@ public final class ProgramGuard {
   /** Maximum length of the description of a call, in characters. */
   private static final int MAX_CHARS = 200;
 
+  private static final Watched TRIAL = () -> "an initializer";
   private static final VarHandle CALLS;
 
   static {
@@ -74,6 +77,7 @@ public final class ProgramGuard {
 
   private final Orders orders;
   private final Statics statics = new Statics();
+  private Optional<ProgramGuard> around = Optional.empty(); // of a trial, that of its simulation
 
   /** A guard for code that runs without a scenario. */
   public ProgramGuard() {
@@ -173,7 +177,7 @@ public final class ProgramGuard {
   }
 
   /** Whether this JVM was started for a debugger, which stops threads at breakpoints. */
-  private static boolean isDebugged() {
+  public static boolean isDebugged() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .anyMatch(argument -> argument.contains("jdwp"));
   }
@@ -257,6 +261,40 @@ public final class ProgramGuard {
     }
   }
 
+  /**
+   * Runs a static initializer for a {@linkplain RepeatableInitializers rewritten} class. If it
+   * throws, the run fails, whatever the program catches: only the JVM knows what follows.
+   */
+  public static void initialize(MethodHandle initializer) {
+    try {
+      initializer.invokeExact();
+    } catch (Throwable e) {
+      running().ifPresent(guard -> guard.refused = "a static initializer threw " + e);
+      throw new ExceptionInInitializerError(e);
+    }
+  }
+
+  /**
+   * Runs initializers for all simulations, unnoticed by the one that happens to be first, and
+   * without its seed. Returns the immutable sets and maps that they made; empty if they threw an
+   * error, printed or waited.
+   */
+  public static Optional<Set<Object>> onTrial(Runnable code) {
+    ProgramGuard trial = new ProgramGuard(-1);
+    trial.around = Optional.ofNullable(CURRENT.get());
+    CURRENT.set(trial);
+    try {
+      boolean isHarmless = trial.call(TRIAL, () -> "", code).isEmpty() && !trial.hasPrinted;
+      return Optional.of(trial.orders.constants).filter(any -> isHarmless);
+    } finally {
+      CURRENT.set(trial.around.orElse(null));
+    }
+  }
+
+  boolean isTrial() {
+    return node == TRIAL;
+  }
+
   /** Lets the simulation end with an error that the program only met. Returns the error. */
   UncheckedIOException unwritable(UncheckedIOException e) {
     unwritable = e;
@@ -272,7 +310,7 @@ public final class ProgramGuard {
   public static void endIfAbandoned() {
     if (anyAbandoned) {
       ProgramGuard guard = CURRENT.get();
-      if (guard != null && guard.abandoned) {
+      if (guard != null && guard.around.orElse(guard).abandoned) {
         throw new AbandonedError();
       }
     }

@@ -1,7 +1,7 @@
 package glomers.workbench.guard;
 
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +12,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -21,7 +22,8 @@ import org.objectweb.asm.Type;
  * Rewrites a program so that each node can initialize its classes again. A static initializer
  * becomes a method, which runs at the first use of its class, as in the JVM. A static field says
  * whether it has run, so {@link Statics} exchanges that with the other fields. Enums, interfaces
- * and javac's own classes stay initialized: nobody can make an enum's constants twice.
+ * and javac's own classes stay initialized: nobody can make an enum's constants twice. This only
+ * approximates the JVM, so a class loader for each node has the last word.
  */
 public final class RepeatableInitializers {
   private static final String INITIALIZER = "static"; // a keyword, so no method has this name
@@ -30,19 +32,25 @@ public final class RepeatableInitializers {
   private static final int ADDED = Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
   private static final int ONCE = Opcodes.ACC_ENUM | Opcodes.ACC_INTERFACE | Opcodes.ACC_SYNTHETIC;
 
-  /** Calls that can use a class without the check. */
+  /** Names in a class file whose code can use a class without the check, or see the rewriting. */
   private static final Pattern REFLECTION =
       Pattern.compile(
-          "java/lang/(reflect/Field\\..*|Class\\.forName|invoke/.*\\.(findStatic|unreflect|ensure).*)");
+          "java/lang/reflect/|java/io/Object(In|Out)put|findStatic|ensureInitialized"
+              + "|\\(Ljava/lang/(Module;Ljava/lang/)?String;[\\w/;]*\\)Ljava/lang/Class;"); // forName
 
   private final Map<String, ClassReader> classes = new LinkedHashMap<>();
   private final Map<String, Integer> fields = new LinkedHashMap<>(); // static ones, to their flags
   private final Set<String> initialized = new LinkedHashSet<>(); // the classes with an initializer
-  private boolean isFaithful = true; // otherwise no class is changed
+  private final Set<String> stateful = new LinkedHashSet<>(); // those, and any with a variable
+  private final boolean isFaithful; // otherwise no class is changed
 
   public RepeatableInitializers(Collection<byte[]> classFiles) {
     classFiles.stream().map(ClassReader::new).forEach(one -> classes.put(one.getClassName(), one));
-    classes.values().forEach(one -> one.accept(new Survey(one), ClassReader.SKIP_DEBUG));
+    classes.forEach((name, one) -> one.accept(new Survey(name), ClassReader.SKIP_CODE));
+    isFaithful =
+        classFiles.stream()
+            .noneMatch(
+                file -> REFLECTION.matcher(new String(file, StandardCharsets.ISO_8859_1)).find());
   }
 
   /** Whether a rewritten class is as new once its static fields are cleared. */
@@ -57,14 +65,14 @@ public final class RepeatableInitializers {
   }
 
   /** Initializes a class for the running node, unless that has happened. */
-  public void initialize(Class<?> type) throws ReflectiveOperationException {
-    Class.forName(type.getName(), true, type.getClassLoader());
-    if (isRepeated(Type.getInternalName(type))) {
-      try {
+  public void initialize(Class<?> type) {
+    try {
+      Class.forName(type.getName(), true, type.getClassLoader());
+      if (isRepeated(Type.getInternalName(type))) {
         type.getDeclaredMethod(CHECK).invoke(null);
-      } catch (InvocationTargetException e) {
-        throw new ExceptionInInitializerError(e.getCause());
       }
+    } catch (ReflectiveOperationException e) {
+      throw new ExceptionInInitializerError(e);
     }
   }
 
@@ -81,15 +89,14 @@ public final class RepeatableInitializers {
   }
 
   private boolean isRepeated(String type) {
-    return isFaithful && isOrdinary(type) && initialized.contains(type);
+    return isFaithful && isOrdinary(type) && stateful.contains(type);
   }
 
-  /** Finds the static fields and the initializer of a class, and what its code uses. */
+  /** Finds the static fields and the initializer of a class. */
   private final class Survey extends ClassVisitor {
-    private final ClassReader type;
-    private final Set<String> used = new LinkedHashSet<>();
+    private final String type;
 
-    Survey(ClassReader type) {
+    Survey(String type) {
       super(Opcodes.ASM9);
       this.type = type;
     }
@@ -97,7 +104,10 @@ public final class RepeatableInitializers {
     @Override
     public FieldVisitor visitField(int access, String name, String of, String generic, Object is) {
       if ((access & Opcodes.ACC_STATIC) != 0) {
-        fields.put(type.getClassName() + "." + name, access);
+        fields.put(type + "." + name, access);
+      }
+      if ((access & (Opcodes.ACC_STATIC | Opcodes.ACC_FINAL)) == Opcodes.ACC_STATIC) {
+        stateful.add(type);
       }
       return null;
     }
@@ -105,31 +115,10 @@ public final class RepeatableInitializers {
     @Override
     public MethodVisitor visitMethod(int access, String name, String of, String all, String[] ex) {
       if (name.equals("<clinit>")) {
-        initialized.add(type.getClassName());
+        initialized.add(type);
+        stateful.add(type);
       }
-      boolean mayInitialize = name.equals("<init>") || (access & Opcodes.ACC_STATIC) != 0;
-      Set<String> owners = mayInitialize ? used : new LinkedHashSet<>();
-      return new MethodVisitor(Opcodes.ASM9) {
-        @Override
-        public void visitFieldInsn(int opcode, String owner, String field, String descriptor) {
-          owners.add(owner);
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String method, String d, boolean i) {
-          owners.add(owner);
-          isFaithful &= !REFLECTION.matcher(owner + "." + method).matches();
-        }
-      };
-    }
-
-    @Override
-    public void visitEnd() {
-      boolean runsCode =
-          initialized.contains(type.getClassName()) || (type.getAccess() & Opcodes.ACC_ENUM) != 0;
-      if (runsCode && !isOrdinary(type.getClassName())) { // it would do that for only one node
-        isFaithful &= used.stream().noneMatch(RepeatableInitializers.this::isOrdinary);
-      }
+      return null;
     }
   }
 
@@ -199,7 +188,15 @@ public final class RepeatableInitializers {
       code.visitInsn(Opcodes.ICONST_1);
       code.visitFieldInsn(Opcodes.PUTSTATIC, type, HAS_RUN, "Z");
       check(code, classes.get(type).getSuperName());
-      code.visitMethodInsn(Opcodes.INVOKESTATIC, type, INITIALIZER, "()V", false);
+      if (initialized.contains(type)) {
+        code.visitLdcInsn(new Handle(Opcodes.H_INVOKESTATIC, type, INITIALIZER, "()V", false));
+        code.visitMethodInsn(
+            Opcodes.INVOKESTATIC,
+            Type.getInternalName(ProgramGuard.class),
+            "initialize",
+            "(Ljava/lang/invoke/MethodHandle;)V",
+            false);
+      }
       code.visitLabel(end);
       code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
       code.visitInsn(Opcodes.RETURN);
@@ -207,7 +204,7 @@ public final class RepeatableInitializers {
       code.visitEnd();
     }
 
-    /** Adds the check of a class; if it has no initializer, that of the class above it. */
+    /** Adds the check of a class; if it has none, that of the class above it. */
     private void check(MethodVisitor code, String used) {
       if (isRepeated(used)) {
         code.visitMethodInsn(Opcodes.INVOKESTATIC, used, CHECK, "()V", false);

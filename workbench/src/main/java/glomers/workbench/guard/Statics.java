@@ -47,9 +47,11 @@ public final class Statics {
       Arrays.setAll(blank, i -> Array.get(Array.newInstance(fields[i].getType(), 1), 0));
     }
 
-    /** Makes the fields those of a process that has just started. */
-    public void reset() {
-      exchange(blank.clone(), blank);
+    /** Makes the fields those of a process that has just started. Returns whether they were. */
+    public boolean reset() {
+      Object[] old = blank.clone();
+      exchange(old, blank);
+      return Arrays.equals(blank, old);
     }
 
     private void exchange(Object[] saved, Object[] next) {

@@ -10,18 +10,7 @@ import java.util.function.Supplier;
 
 /** Starts a program on trial, outside of a test, to find out whether it starts at all. */
 public final class TrialStart {
-  private static final ProgramGuard.Watched TRIAL =
-      new ProgramGuard.Watched() {
-        @Override
-        public String id() {
-          return "the program";
-        }
-
-        @Override
-        public void printed(String line, boolean toStdout) {
-          // A simulation reports it.
-        }
-      };
+  private static final ProgramGuard.Watched TRIAL = () -> "the program";
 
   private TrialStart() {}
 

@@ -119,8 +119,8 @@ final class Clients implements SmallCluster.Surroundings {
   }
 
   @Override
-  public void log(String node, String text) {
-    exceptions.addAll(LoggedException.in(text.lines().toList(), node, OptionalLong.empty()));
+  public void threw(LoggedException thrown) {
+    exceptions.add(thrown);
   }
 
   @Override

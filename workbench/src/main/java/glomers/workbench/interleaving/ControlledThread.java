@@ -184,7 +184,8 @@ final class ControlledThread implements Observer {
     if (arguments.length > 0 && arguments[0] != null && call.isOwn(arguments[0])) {
       return false;
     }
-    return uses.before(this, call, arguments, site);
+    return uses.before(
+        this, call, call.isOfMonitor() ? new Object[] {ofNode(arguments[0])} : arguments, site);
   }
 
   @Override

@@ -4,7 +4,7 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.Probe;
-import glomers.workbench.instrumentation.Site;
+import glomers.workbench.instrumentation.RewrittenProgram;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -18,16 +18,19 @@ import java.util.function.Supplier;
  * than one. Only what does not go wrong if the same calls come one after another counts. Used once.
  */
 final class InterleavingSearch implements ProgramGuard.Watched {
+  /** The most runs for those who call. With one preemption, few programs need as many. */
+  private static final int MOST_RUNS = 400;
+
   /** For programs with long loops: how often all runs together may use state. */
   private static final int MOST_STEPS = 2_000_000;
 
-  private final Supplier<NodeProgram> program;
-  private final List<String> args;
-  private final List<Site> sites;
+  private final RewrittenProgram program;
+  private final boolean usesReference; // in all runs
   private final ProgramGuard guard;
-  private final int most;
   private int runs;
   private int steps;
+  boolean isRefuted; // whether something went wrong only with pooled classes
+  Optional<String> problem = Optional.empty(); // the first that may hide a broken order
 
   /** An encounter that was tried in turn. */
   private static final class Tried {
@@ -58,27 +61,17 @@ final class InterleavingSearch implements ProgramGuard.Watched {
     /** One after another, on one thread. */
     IN_TURN,
     TOGETHER,
-    /** Together, and each line knows from where it was called. */
+    /** Together, without pooled classes, and each line knows from where it was called. */
     IN_DETAIL
   }
 
   /** A run that breaks the program, and how. */
   record Found(Encounter encounter, ScheduledRun run, Wrong wrong) {}
 
-  /**
-   * @param most the most runs
-   */
-  InterleavingSearch(
-      Supplier<NodeProgram> program,
-      List<String> args,
-      List<Site> sites,
-      ProgramGuard guard,
-      int most) {
+  InterleavingSearch(RewrittenProgram program, boolean usesReference, ProgramGuard guard) {
     this.program = program;
-    this.args = args;
-    this.sites = sites;
+    this.usesReference = usesReference;
     this.guard = guard;
-    this.most = most;
   }
 
   @Override
@@ -117,7 +110,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   }
 
   private boolean isSpent() {
-    return runs >= most || steps >= MOST_STEPS;
+    return isRefuted || runs >= MOST_RUNS || steps >= MOST_STEPS;
   }
 
   /** Runs the calls one after another, in each order. */
@@ -128,8 +121,10 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       calls = run.names().size();
       Optional<Found> blocked = blocked(tried, run);
       if (blocked.isPresent()) { // together, the calls show their lines
-        return blocked(tried, run(tried.encounter, run.schedule(), Mode.IN_DETAIL))
-            .or(() -> blocked);
+        Optional<Found> again =
+            blocked(tried, run(tried.encounter, run.schedule(), Mode.IN_DETAIL));
+        isRefuted |= again.isEmpty() && !usesReference && program.nodes().isPooled();
+        return again.or(() -> blocked);
       }
       tried.wrongInTurn.addAll(run.wrong());
       tried.mostTimers = Math.max(tried.mostTimers, run.timers());
@@ -154,9 +149,9 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       return Optional.empty();
     }
     ScheduledRun again = run(tried.encounter, run.schedule(), Mode.IN_DETAIL);
-    return wrong(tried, again).equals(wrong)
-        ? Optional.of(new Found(tried.encounter, again, wrong.get()))
-        : Optional.empty();
+    boolean isConfirmed = wrong(tried, again).equals(wrong);
+    isRefuted |= !isConfirmed && !usesReference && program.nodes().isPooled();
+    return wrong.filter(any -> isConfirmed).map(found -> new Found(tried.encounter, again, found));
   }
 
   private static Optional<Wrong> wrong(Tried tried, ScheduledRun run) {
@@ -178,17 +173,27 @@ final class InterleavingSearch implements ProgramGuard.Watched {
     ScheduledRun[] run = {
       new ScheduledRun(schedule, List.of(), List.of(), List.of(), Set.of(), Optional.empty(), 0)
     };
-    guard.call(
-        this,
-        () -> "handling calls in another order",
-        () -> run[0] = runGuarded(encounter, schedule, mode));
+    guard
+        .call(
+            this,
+            () -> "handling calls in another order",
+            () -> run[0] = runGuarded(encounter, schedule, mode))
+        .ifPresent(this::cannotLook);
     return run[0];
   }
 
+  /** Notes why the search may miss an order. Returns that nothing was found. */
+  Optional<Found> cannotLook(String why) {
+    problem = problem.or(() -> Optional.of(why));
+    return Optional.empty();
+  }
+
   private ScheduledRun runGuarded(Encounter encounter, ThreadSchedule schedule, Mode mode) {
-    Scheduler scheduler = new Scheduler(sites, schedule, guard, mode == Mode.IN_DETAIL);
+    Scheduler scheduler = new Scheduler(program.sites(), schedule, guard, mode == Mode.IN_DETAIL);
     try {
-      Clients clients = new Clients(program, args, encounter.nodes(), scheduler, guard);
+      boolean isReference = usesReference || (mode == Mode.IN_DETAIL && program.nodes().isPooled());
+      Supplier<NodeProgram> nodes = isReference ? program.nodes()::reference : program.nodes();
+      Clients clients = new Clients(nodes, program.args(), encounter.nodes(), scheduler, guard);
       List<Encounter.Call> calls = encounter.calls().apply(clients);
       List<ControlledThread> threads = new ArrayList<>();
       for (Encounter.Call call : calls) {
@@ -203,6 +208,9 @@ final class InterleavingSearch implements ProgramGuard.Watched {
         scheduler.together(threads);
       }
       Set<Wrong> wrong = calls.isEmpty() ? Set.of() : InterleavingJudge.wrongIn(clients, scheduler);
+      if (mode == Mode.IN_TURN) { // what goes wrong here does not count in other orders
+        clients.exceptions().forEach(thrown -> cannotLook(thrown.words()));
+      }
       return new ScheduledRun(
           schedule,
           calls.stream().map(Encounter.Call::name).toList(),

@@ -1,14 +1,19 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Counterexamples;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
+import glomers.workbench.learn.steps.StepJudge;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.learn.steps.ThreadFindings;
+import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.io.IOException;
@@ -112,7 +117,20 @@ public final class Climb {
 
   private StepReport simulate(Step step, Subject subject) throws IOException, InterruptedException {
     long begin = System.nanoTime();
-    StepResult result = step.check().run(subject, ladder.judge(step), files);
+    StepJudge judge = ladder.judge(step);
+    StepResult result = step.check().run(subject, judge, files);
+    if (result instanceof StepResult.Failed failure
+        && LoadedProgram.stopPooling(subject.inProcess().orElseThrow())
+        && !new Counterexamples(subject, files).repeats(failure.failure(), judge)) {
+      files.clear(); // only pooled classes fail like that
+      result = step.check().run(subject, judge, files);
+    }
+    Optional<String> problem = subject.threads().flatMap(ThreadFindings::problem);
+    if (result instanceof StepResult.Passed passed && problem.isPresent()) {
+      String text = "threads were not checked in full. During the check, " + problem.get();
+      Finding remark = new Finding(FindingKind.RACE, text);
+      result = passed.and(new StepResult.Passed(List.of(remark), Optional.empty()));
+    }
     return new StepReport(step, result, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
   }
 

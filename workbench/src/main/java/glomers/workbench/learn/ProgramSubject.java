@@ -3,15 +3,13 @@ package glomers.workbench.learn;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.process.ProcessCluster;
-import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.RealRun;
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.races.Race;
-import glomers.workbench.races.Sharing;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Phase;
 import glomers.workbench.run.Simulation;
@@ -21,7 +19,6 @@ import glomers.workbench.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -29,8 +26,7 @@ import java.util.function.Supplier;
  * real time. Thread-safe.
  *
  * @param inProcess makes instances of the program in this process, if it can run there
- * @param findRaces finds the races of its source, if it has one; several steps ask
- * @param findInterleaving finds an order of calls that breaks it, if it has a source
+ * @param threads what threads can break in it, if it has a source
  * @param logs the directory of the logs of processes; a run replaces those of the run before
  * @param timeouts the timeouts of processes
  * @param climbFlags the flags of the command that lets it climb
@@ -38,8 +34,7 @@ import java.util.function.Supplier;
 public record ProgramSubject(
     SystemUnderTest program,
     Optional<Supplier<NodeProgram>> inProcess,
-    Supplier<List<Race>> findRaces,
-    Function<Sharing, Optional<Interleaving>> findInterleaving,
+    Optional<ThreadFindings> threads,
     Path logs,
     Timeouts timeouts,
     List<String> climbFlags)
@@ -56,45 +51,12 @@ public record ProgramSubject(
 
   public ProgramSubject(
       SystemUnderTest program, Path logs, Timeouts timeouts, List<String> climbFlags) {
-    this(
-        program,
-        program.inProcess(),
-        List::of,
-        any -> Optional.empty(),
-        logs,
-        timeouts,
-        climbFlags);
-  }
-
-  /** A program from its source, which is simulated. */
-  public ProgramSubject(
-      SystemUnderTest program,
-      Supplier<List<Race>> findRaces,
-      Function<Sharing, Optional<Interleaving>> findInterleaving,
-      List<String> climbFlags) {
-    this(
-        program,
-        program.inProcess(),
-        findRaces,
-        findInterleaving,
-        Path.of(""),
-        Timeouts.MAELSTROM,
-        climbFlags);
+    this(program, program.inProcess(), Optional.empty(), logs, timeouts, climbFlags);
   }
 
   @Override
   public String climbCommand() {
     return RepeatCommand.ofClimb(program, climbFlags);
-  }
-
-  @Override
-  public List<Race> races() {
-    return findRaces.get();
-  }
-
-  @Override
-  public Optional<Interleaving> interleaving(Sharing sharing) {
-    return findInterleaving.apply(sharing);
   }
 
   @Override

@@ -4,6 +4,7 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.explain.Recording;
+import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.Compilation;
@@ -68,7 +69,7 @@ public final class ProjectSimulation {
     }
   }
 
-  /** Compiles and loads a project's program. None of its code runs yet. */
+  /** Compiles and loads a project's program for one run. None of its code runs yet. */
   static LoadedProgram load(JavaProject project) throws ProgramException {
     Compilation compilation = ProgramCompiler.ofThisJdk().compile(project);
     List<SourceProblem> problems =
@@ -79,7 +80,11 @@ public final class ProjectSimulation {
       throw new ProgramException(
           project.name() + " can't be simulated:\n" + problems.get(0).text());
     }
-    return LoadedProgram.load((Compilation.Compiled) compilation);
+    LoadedProgram program = LoadedProgram.load((Compilation.Compiled) compilation);
+    if (!ProgramGuard.isDebugged()) { // jdb stops only in the classes that were loaded first
+      LoadedProgram.stopPooling(program);
+    }
+    return program;
   }
 
   private List<String> explain(Recording run) throws IOException {

@@ -2,6 +2,7 @@ package glomers.workbench.learn;
 
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
@@ -11,6 +12,7 @@ import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SourceFile;
 import glomers.workbench.program.SourceProblem;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,11 +98,12 @@ public final class ProjectSource implements Source {
   /** What concerns threads is looked for while the first steps run. */
   private Subject subject(Compiled compiled) throws ProgramException {
     LoadedProgram program = LoadedProgram.load(compiled);
-    ThreadFindings findings = new ThreadFindings(compiled, args);
+    Optional<ThreadFindings> threads = Optional.of(new ThreadFindings(compiled, args));
     SystemUnderTest system =
         part.map(name -> SystemUnderTest.part(name, part(program), args))
             .orElseGet(() -> SystemUnderTest.simulated(project, program, args));
-    return new ProgramSubject(system, findings::races, findings::interleaving, climbFlags);
+    return new ProgramSubject(
+        system, system.inProcess(), threads, Path.of(""), Timeouts.MAELSTROM, climbFlags);
   }
 
   private SystemUnderTest.Part part(LoadedProgram program) {

@@ -3,7 +3,7 @@ package glomers.workbench.program;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.guard.EndableLoops;
 import glomers.workbench.guard.LoggingLines;
-import glomers.workbench.guard.Orders;
+import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.guard.RepeatableInitializers;
 import glomers.workbench.guard.SeededOrders;
 import glomers.workbench.guard.StandardStreams;
@@ -14,21 +14,24 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Predicate;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 
 /**
  * One version of a program, whose nodes can be simulated. Each node gets an instance of its own.
  *
  * <p>Each node also has its own static fields, as a process does. A class loader for each node
- * would give it those, but the JVM would compile the program's code anew each time. So that is the
- * last resort. Thread-safe.
+ * gives it those, and is the {@linkplain #reference reference}. But the JVM then compiles the
+ * program's code anew each time, so runs borrow pooled classes if nothing speaks against it.
+ * Thread-safe.
  */
 public final class LoadedProgram implements Supplier<NodeProgram> {
   /** Who uses the same classes. */
@@ -37,28 +40,28 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
     SHARED,
     /** The nodes of one run: see {@link Statics}. */
     BORROWED,
-    /** Nobody: what can change is in a class that can't be initialized twice. */
+    /** Nobody: the reference. */
     ISOLATED
   }
 
   private final Compiled compiled;
   private final SortedMap<String, byte[]> classes;
+  private final SortedMap<String, byte[]> repeatable; // the same classes, for the pool
   private final RepeatableInitializers initializers;
   private final Class<?> first;
-  private final String className;
-  private final Queue<Statics.Copy> pool = new ConcurrentLinkedQueue<>();
-  private ClassSharing sharing; // null until a node is made; guarded by this
+  private final Queue<Statics.Copy> pool = Collections.asLifoQueue(new ConcurrentLinkedDeque<>());
+  private volatile ClassSharing sharing; // null until a node is made
+  private volatile boolean mayPool = true;
 
-  private LoadedProgram(
-      Compiled compiled,
-      SortedMap<String, byte[]> classes,
-      RepeatableInitializers initializers,
-      Class<?> first) {
+  private LoadedProgram(Compiled compiled) throws ProgramException {
     this.compiled = compiled;
-    this.classes = classes;
-    this.initializers = initializers;
-    this.first = first;
-    className = first.getName();
+    classes = new TreeMap<>(compiled.classes());
+    classes.replaceAll((name, classFile) -> EndableLoops.in(SeededOrders.in(classFile)));
+    classes.values().forEach(LoggingLines::guardFor);
+    initializers = new RepeatableInitializers(classes.values());
+    repeatable = new TreeMap<>(classes);
+    repeatable.replaceAll((name, classFile) -> initializers.in(classFile));
+    first = programIn(new ProgramClassLoader(repeatable), compiled);
   }
 
   /**
@@ -69,14 +72,12 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
    */
   public static LoadedProgram load(Compiled compiled) throws ProgramException {
     StandardStreams.guard();
-    SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
-    classes.replaceAll((name, classFile) -> EndableLoops.in(SeededOrders.in(classFile)));
-    classes.values().forEach(LoggingLines::guardFor);
-    RepeatableInitializers initializers = new RepeatableInitializers(classes.values());
-    classes.replaceAll((name, classFile) -> initializers.in(classFile));
-    ProgramClassLoader loader = new ProgramClassLoader(classes);
+    return new LoadedProgram(compiled);
+  }
+
+  private static Class<?> programIn(ClassLoader loader, Compiled compiled) throws ProgramException {
     List<Class<?>> programs = new ArrayList<>();
-    for (String name : classes.keySet()) {
+    for (String name : compiled.classes().keySet()) {
       Class<?> type = find(loader, name);
       if (NodeProgram.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers())) {
         programs.add(type);
@@ -92,7 +93,7 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
                   + String.join(", ", programs.stream().map(Class::getName).toList()));
     }
     requireConstructor(programs.get(0), compiled);
-    return new LoadedProgram(compiled, classes, initializers, programs.get(0));
+    return programs.get(0);
   }
 
   /** What it was loaded from. */
@@ -102,7 +103,7 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
 
   /** The class that implements {@link NodeProgram}. */
   public String className() {
-    return className;
+    return first.getName();
   }
 
   /** Whether it has a {@code main} method, so that it runs as a process. */
@@ -115,6 +116,21 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
     }
   }
 
+  /** Whether its runs borrow pooled classes, which is known once a node was made. */
+  public boolean isPooled() {
+    return mayPool && sharing == ClassSharing.BORROWED;
+  }
+
+  /** Lets later runs use the reference instead of pooled classes. Returns whether it was pooled. */
+  public static boolean stopPooling(Supplier<NodeProgram> nodes) {
+    if (!(nodes instanceof LoadedProgram program)) {
+      return false;
+    }
+    boolean wasPooled = program.isPooled();
+    program.mayPool = false;
+    return wasPooled;
+  }
+
   /**
    * Makes the program of one node. Runs code of the program: static initializers and a constructor.
    *
@@ -122,76 +138,76 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
    */
   @Override
   public NodeProgram get() {
+    return make(
+        switch (sharing()) {
+          case SHARED -> first;
+          case BORROWED -> Statics.borrow(pool, this::anotherCopy).orElseGet(this::isolated);
+          case ISOLATED -> isolated();
+        });
+  }
+
+  /** Like {@link #get}, with a class loader of its own and the JVM's own initialization. */
+  public NodeProgram reference() {
+    return make(isolated());
+  }
+
+  private NodeProgram make(Class<?> type) {
     try {
-      Class<?> type =
-          switch (sharing()) {
-            case SHARED -> first;
-            case BORROWED -> Statics.borrow(pool, this::anotherCopy).orElseGet(this::loadAgain);
-            case ISOLATED -> loadAgain();
-          };
       return (NodeProgram) type.getConstructor().newInstance();
     } catch (InvocationTargetException e) {
-      throw failed("the constructor of " + className, e.getCause());
+      throw failed("the constructor of " + className(), e.getCause());
     } catch (ExceptionInInitializerError e) {
       throw failed("a static initializer", e.getCause());
     } catch (LinkageError e) {
-      throw failed("loading " + className, e);
+      throw failed("loading " + className(), e);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  /** The first run gets the classes that were looked at: a debugger may know no others. */
-  private synchronized ClassSharing sharing() throws ReflectiveOperationException {
+  private synchronized ClassSharing sharing() {
     if (sharing == null) {
-      Statics.Copy copy = copyOf(first);
-      copy.reset(); // an initializer may have thrown at the last try
-      sharing = Orders.withoutSeed(this::initialize);
-      if (sharing == ClassSharing.BORROWED) {
-        copy.reset();
-        pool.add(copy);
-      }
+      sharing = ClassSharing.BORROWED; // if the trial does not end, that failure needs confirming
+      Runnable all = () -> classesBeside(first).forEach(initializers::initialize);
+      sharing = ProgramGuard.onTrial(all).map(this::choose).orElse(ClassSharing.ISOLATED);
     }
-    return sharing;
+    return sharing == ClassSharing.BORROWED && !mayPool ? ClassSharing.ISOLATED : sharing;
   }
 
-  /** The initializers that run only once must not depend on the run that happens to be first. */
-  private Statics.Copy anotherCopy() {
-    Class<?> program = loadAgain();
-    try {
-      return Orders.withoutSeed(
-          any -> {
-            for (String name : classes.keySet()) {
-              Class.forName(name, true, program.getClassLoader());
-            }
-            return copyOf(program);
-          });
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private ClassSharing initialize(Predicate<Object> isImmutable)
-      throws ReflectiveOperationException {
-    for (Class<?> type : classesBeside(first)) {
-      initializers.initialize(type);
-    }
-    StaticState state = new StaticState(isImmutable, initializers::isFinal);
+  private ClassSharing choose(Set<Object> constants) {
+    StaticState state = new StaticState(constants::contains, initializers::isFinal);
     List<Class<?>> mutable = classesBeside(first).stream().filter(state::isMutable).toList();
     if (mutable.isEmpty()) {
       return ClassSharing.SHARED;
     }
-    boolean canReset = mutable.stream().allMatch(initializers::canReset);
-    return canReset ? ClassSharing.BORROWED : ClassSharing.ISOLATED;
+    Statics.Copy copy = copyOf(first); // for the first run: a debugger may know no other classes
+    copy.reset();
+    Statics.Copy second = anotherCopy();
+    pool.addAll(List.of(second, copy));
+    // If an enum's or an interface's initializer uses static state, only one node would notice.
+    boolean canPool = mutable.stream().allMatch(initializers::canReset) && second.reset();
+    return canPool ? ClassSharing.BORROWED : ClassSharing.ISOLATED;
   }
 
-  private Class<?> loadAgain() {
-    return new ProgramClassLoader(classes).loaded(className);
+  /** A copy in which only the initializers that can't be repeated have run. */
+  private Statics.Copy anotherCopy() {
+    Class<?> program = new ProgramClassLoader(repeatable).loaded(className());
+    Stream<Class<?>> once =
+        classesBeside(program).stream().filter(type -> !initializers.canReset(type));
+    ProgramGuard.onTrial(() -> once.forEach(initializers::initialize));
+    return copyOf(program);
   }
 
+  private Class<?> isolated() {
+    return new ProgramClassLoader(classes).loaded(className());
+  }
+
+  /** The program's own class comes first, as it does in a process. */
   private List<Class<?>> classesBeside(Class<?> program) {
     ProgramClassLoader loader = (ProgramClassLoader) program.getClassLoader();
-    return classes.keySet().stream().<Class<?>>map(loader::loaded).toList();
+    return Stream.concat(Stream.of(program), classes.keySet().stream().map(loader::loaded))
+        .distinct()
+        .toList();
   }
 
   private Statics.Copy copyOf(Class<?> program) {

@@ -3,6 +3,7 @@ package glomers.workbench.races;
 import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
+import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.SmallCluster;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.VectorClock;
@@ -61,7 +62,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
     loop = cluster.loop();
   }
 
-  /** Runs the program. Returns the problem if it can't continue. */
+  /** Runs the program. Returns the first problem: it threw, or can't continue. */
   Optional<String> run() {
     for (String node : cluster.ids()) {
       cluster.start(node);
@@ -106,6 +107,11 @@ final class RecordedRun implements SmallCluster.Surroundings {
             }
           });
     }
+  }
+
+  @Override
+  public void threw(LoggedException thrown) {
+    problem = problem.or(() -> Optional.of(thrown.words()));
   }
 
   @Override

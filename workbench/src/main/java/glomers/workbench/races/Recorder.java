@@ -139,7 +139,7 @@ final class Recorder implements Observer {
       return false;
     }
     if (call.isOfMonitor()) {
-      result = threads.holds(first);
+      result = threads.holds(ofNode(first));
       return true;
     }
     order.before(call, arguments, first == null ? null : views.state(first));

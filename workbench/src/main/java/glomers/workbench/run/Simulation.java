@@ -1,12 +1,14 @@
 package glomers.workbench.run;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.SimulatedCluster;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
@@ -32,9 +34,13 @@ public final class Simulation {
     return run(scenario, program, List.of(args));
   }
 
-  /** Runs a program, and keeps nothing but the outcome. */
+  /** Runs a program, and keeps nothing but the outcome. A failure is that of the reference. */
   public static Outcome run(Scenario scenario, Supplier<NodeProgram> program, List<String> args) {
-    return run(scenario, program, args, operation -> {}, Journal.NONE);
+    Outcome outcome = run(scenario, program, args, operation -> {}, Journal.NONE);
+    boolean isClean = outcome.verdict() == Verdict.VALID && outcome.exceptions().isEmpty();
+    return !isClean && program instanceof LoadedProgram loaded && loaded.isPooled()
+        ? run(scenario, loaded::reference, args)
+        : outcome;
   }
 
   /** Runs a program in a loop of its own. The nodes' logs are discarded. */

@@ -76,6 +76,12 @@ class RacesFlagTest {
   }
 
   @Test
+  void a_program_whose_handler_throws_is_not_called_right() throws Exception {
+    replace("if (values.add(value))", "if (value / 0 == 1)");
+    assertRefused("--program: mine can't be checked: n", "--program", "mine");
+  }
+
+  @Test
   void a_program_that_fails_is_not_called_right() throws Exception {
     replace("unacked.put(", "if (value > 0) { throw new InternalError(); }\nunacked.put(");
     assertRefused("--program: mine can't be checked: n", "--program", "mine");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.workbench.races.RacingProgram;
 import glomers.workbench.races.Sharing;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -155,8 +154,8 @@ class ExplanationsTest {
   private String explain(String state, String broadcast, String read) throws Exception {
     RacingProgram program = new RacingProgram(state, broadcast, read, "");
     Interleaving found =
-        Interleavings.of(program.compiled(directory), List.of())
-            .find(Sharing.CLIENTS)
+        Interleavings.find(program.rewritten(directory), Sharing.CLIENTS, false)
+            .found()
             .orElseThrow();
     return found.wrong().text() + "\n" + String.join("\n", found.table()).strip();
   }

@@ -3,11 +3,11 @@ package glomers.workbench.interleaving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.races.RacingProgram;
 import glomers.workbench.races.Sharing;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -115,14 +115,14 @@ class InterleavingsTest {
             "List<Long> all = new ArrayList<>(); for (int i = 0; i < seen.length; i++) { if"
                 + " (seen[i]) { all.add((long) i); } } return all;",
             "");
-    Interleavings interleavings = Interleavings.of(program.compiled(directory), List.of());
-    assertThat(interleavings.find(Sharing.CLIENTS)).isEmpty();
+    assertThat(Interleavings.find(program.rewritten(directory), Sharing.CLIENTS, false).found())
+        .isEmpty();
   }
 
   private Optional<Interleaving> find(RacingProgram program) throws Exception {
-    Interleavings interleavings = Interleavings.of(program.compiled(directory), List.of());
+    RewrittenProgram rewritten = program.rewritten(directory);
     return Arrays.stream(Sharing.values())
-        .flatMap(sharing -> interleavings.find(sharing).stream())
+        .flatMap(sharing -> Interleavings.find(rewritten, sharing, false).found().stream())
         .findFirst();
   }
 

@@ -3,6 +3,7 @@ package glomers.workbench.interleaving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;
@@ -158,6 +159,8 @@ class LateCallsTest {
   private Optional<Wrong> find(String program, Sharing sharing) throws Exception {
     Files.writeString(directory.resolve("Mine.java"), program);
     Compiled compiled = (Compiled) ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
-    return Interleavings.of(compiled, List.of()).find(sharing).map(Interleaving::wrong);
+    return Interleavings.find(RewrittenProgram.of(compiled, List.of()), sharing, false)
+        .found()
+        .map(Interleaving::wrong);
   }
 }

@@ -2,6 +2,7 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepFailure;
@@ -128,7 +129,8 @@ class RaceCheckTest {
             .replace("if (!values.contains(request.body().message()))", "synchronized (values)");
     Files.writeString(directory.resolve("Mine.java"), storm);
     Compilation compilation = ProgramCompiler.ofThisJdk().compileAgain(JavaProject.of(directory));
-    assertThat(Races.find((Compilation.Compiled) compilation, List.of()).races())
+    assertThat(
+            Races.find(RewrittenProgram.of((Compilation.Compiled) compilation, List.of())).races())
         .singleElement()
         .satisfies(
             race -> assertThat(race.text()).contains("`values`", "by a lambda in `start` ("));

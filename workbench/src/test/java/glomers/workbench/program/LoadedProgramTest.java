@@ -66,6 +66,7 @@ class LoadedProgramTest {
       })
   void static_fields_that_can_change_are_each_nodes_own(String field) throws Exception {
     assertThat(shareTheirClass(field)).isFalse();
+    Reference.assertSameBytes(Source.load(directory, Source.program("", field)));
   }
 
   @ParameterizedTest

@@ -1,18 +1,16 @@
 package glomers.workbench.program;
 
-import glomers.common.node.NodeProgram;
 import glomers.workbench.program.Compilation.Compiled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Supplier;
 
 /** The source of programs for tests, and their compilation. */
-final class Source {
+public final class Source {
   private Source() {}
 
   /** A program for challenge 3a, with code in its handler of broadcasts and members of its own. */
-  static String program(String inBroadcast, String members) {
+  public static String program(String inBroadcast, String members) {
     return """
         import glomers.common.node.*;
         import glomers.common.protocol.Body.*;
@@ -51,7 +49,7 @@ final class Source {
     return ProgramCompiler.ofThisJdk().compile(project(directory, text));
   }
 
-  static Supplier<NodeProgram> load(Path directory, String text)
+  public static LoadedProgram load(Path directory, String text)
       throws IOException, ProgramException {
     Compilation compilation = compile(directory, text);
     if (compilation instanceof Compilation.Failed failed) {

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explore.Exploration;
+import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.interleaving.Interleavings;
-import glomers.workbench.journal.Journal;
-import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.races.Races;
 import glomers.workbench.races.Sharing;
@@ -17,12 +16,12 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,8 +55,7 @@ class StaticFieldsTest {
           """)
   void nothing_leaks_between_nodes_lives_runs_or_threads(
       String name, boolean isFast, String members, String next) throws Exception {
-    Supplier<NodeProgram> program =
-        Source.load(directory, Source.program(COUNTS.formatted(next), members));
+    LoadedProgram program = Source.load(directory, Source.program(COUNTS.formatted(next), members));
     Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
     Supplier<NodeProgram> noted =
         () -> {
@@ -75,6 +73,28 @@ class StaticFieldsTest {
                 .mapToObj(seed -> Simulation.run(crashes(seed), noted)))
         .allSatisfy(outcome -> assertThat(outcome.exceptions()).isEmpty())
         .allMatch(Outcome::completed);
+    Reference.assertSameBytes(program);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          an enum's method reference       | false | static int count; static void add(Early early) { count += 7; } enum Early { ONE; static { List.of(values()).forEach(Mine::add); } } | Early.ONE.ordinal() + ++count - 7
+          an enum's default method         | false | static int count; interface Adds { default void add() { count += 7; } } enum Early implements Adds { ONE; static { ONE.add(); } } | Early.ONE.ordinal() + ++count - 7
+          an interface that reads          | false | static Node known; static int count; interface Late { String ID = known == null ? "" : known.id(); } | (known = node) != null && Late.ID.equals(node.id()) ? ++count : 0
+          a holder that needs its node     | false | static Node known; static int count; static class Late { static final String ID = known.id(); } | (known = node) != null && Late.ID.equals(node.id()) ? ++count : 0
+          a holder that waits for its node | false | static final CompletableFuture<Node> KNOWN = new CompletableFuture<>(); static int count; static class Late { static final String ID = KNOWN.join().id(); } | (KNOWN.complete(node) ? 0 : 0) + (Late.ID.equals(node.id()) ? ++count : 0)
+          an initializer that prints       | false | static int count; static { System.err.println("begins"); } | ++count
+          an object without a constructor  | false | static int count; static class Saved implements java.io.Serializable { private static final long serialVersionUID = 1L; static final int[] ONE = {1}; int one() { return ONE[0]; } } static int one() { try (var in = new java.io.ObjectInputStream(new java.io.ByteArrayInputStream(Base64.getDecoder().decode("rO0ABXNyAApNaW5lJFNhdmVkAAAAAAAAAAECAAB4cA==")))) { return ((Saved) in.readObject()).one(); } catch (Exception e) { return 0; } } | count += one()
+          a reference to forName           | false | static int count; static class Far { static { count += 7; } } interface Finds { Object find(String name) throws Exception; } static int next() { try { Finds finds = Class::forName; finds.find("Mine$Far"); return ++count; } catch (Exception e) { return 0; } } | next() - 7
+          a charset's name                 | true  | static int count; static final String NAME = java.nio.charset.Charset.forName("UTF-8").name(); | ++count
+          """)
+  void if_pooled_classes_are_in_doubt_each_node_gets_a_class_loader(
+      String name, boolean isFast, String members, String next) throws Exception {
+    nothing_leaks_between_nodes_lives_runs_or_threads(name, isFast, members, next);
   }
 
   @Test
@@ -83,10 +103,9 @@ class StaticFieldsTest {
         "static final Object LOCK = new Object(); static class Late { static Object last = new Object(); }";
     String logs =
         "node.log(LOCK.hashCode() + \" \" + new Object().hashCode() + \" \" + Late.last.hashCode());";
-    String reflects = " void unused() throws Exception { Class.forName(\"\"); }";
-    assertThat(logOf(Source.program(logs, members)))
-        .isNotEmpty()
-        .isEqualTo(logOf(Source.program(logs, members + reflects)));
+    LoadedProgram program = Source.load(directory, Source.program(logs, members));
+    Reference.assertSameBytes(program);
+    assertThat(program.isPooled()).isTrue();
   }
 
   @Test
@@ -112,22 +131,11 @@ class StaticFieldsTest {
             .replace(
                 "private Node node;",
                 "private Node node; List<Long> read() { synchronized (LOCK) { return all; } }");
-    Compiled program = (Compiled) Source.compile(directory, text);
-    assertThat(Races.find(program, List.of()).races()).isEmpty();
-    assertThat(Interleavings.of(program, List.of()).find(Sharing.PEERS)).isEmpty();
-  }
-
-  private List<String> logOf(String text) throws Exception {
-    List<String> lines = new ArrayList<>();
-    Simulation.run(
-        crashes(3),
-        Source.load(directory, text),
-        List.of(),
-        call -> {},
-        Journal.NONE,
-        (node, now, line) -> lines.add(node + " " + line),
-        EventLoop.virtual());
-    return lines;
+    Compiled compiled = (Compiled) Source.compile(directory, text);
+    Reference.assertSameBytes(LoadedProgram.load(compiled));
+    RewrittenProgram program = RewrittenProgram.of(compiled, List.of());
+    assertThat(Races.find(program).races()).isEmpty();
+    assertThat(Interleavings.find(program, Sharing.PEERS, false).found()).isEmpty();
   }
 
   private static Scenario crashes(long seed) {

@@ -1,12 +1,15 @@
 package glomers.workbench.races;
 
+import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.interleaving.Interleavings;
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,27 +65,31 @@ public record RacingProgram(String state, String broadcast, String read, String 
       """;
 
   List<Race> races(Path directory) throws IOException, ProgramException {
-    return Races.find(compiled(directory), List.of()).races();
+    return Races.find(rewritten(directory)).races();
   }
 
-  /** The program, compiled in a directory. */
-  public Compiled compiled(Path directory) throws IOException, ProgramException {
+  /** The program, compiled in a directory. If it has static state, that is tested, too. */
+  public RewrittenProgram rewritten(Path directory) throws IOException, ProgramException {
     Files.writeString(
         directory.resolve("Mine.java"), TEXT.formatted(state, broadcast, read, acknowledged));
-    return compile(directory);
+    Compiled compiled = compile(directory);
+    if (state.contains("static ")) {
+      Reference.assertSameBytes(LoadedProgram.load(compiled));
+    }
+    return RewrittenProgram.of(compiled, List.of());
   }
 
   /** The races of the program in a directory. */
   static List<Race> races(Path directory, List<String> args) throws ProgramException {
-    return Races.find(compile(directory), args).races();
+    return Races.find(RewrittenProgram.of(compile(directory), args)).races();
   }
 
   /** The orders of calls that break the program in a directory. */
   static List<Interleaving> interleavings(Path directory, List<String> args)
       throws ProgramException {
-    Interleavings interleavings = Interleavings.of(compile(directory), args);
+    RewrittenProgram program = RewrittenProgram.of(compile(directory), args);
     return Arrays.stream(Sharing.values())
-        .flatMap(sharing -> interleavings.find(sharing).stream())
+        .flatMap(sharing -> Interleavings.find(program, sharing, false).found().stream())
         .toList();
   }
 

@@ -5,6 +5,7 @@ import static glomers.workbench.finding.Phrases.count;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.CounterexampleFiles.Ran;
 import glomers.workbench.learn.steps.RealRun.Trait;
 import glomers.workbench.report.ScenarioText;
@@ -85,6 +86,19 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
             command,
             page(small, trace, command, expected, got))
         .in(smallest, trace, others, subject);
+  }
+
+  /** Whether the program fails in the same way if the smallest run of a failure is repeated. */
+  public boolean repeats(StepFailure failure, StepJudge judge) throws InterruptedException {
+    if (failure.replayed().isEmpty()) { // the checks of threads confirm their failures themselves
+      return failure.kind() != FindingKind.DUPLICATE_IN_READ
+          || SameValues.shownTwice(subject.inProcess().get(), subject.program().args()).isPresent();
+    }
+    Outcome again = subject.run(failure.replayed().get(), Journal.NONE);
+    return again.isHandlerTimeout() // its line depends on the moment
+        ? failure.kind() == FindingKind.HANDLER_TIMEOUT
+        : judge.against(again).stream()
+            .anyMatch(found -> failure.got().startsWith(Got.of(found, again, subject)));
   }
 
   /** The failure of a program whose nodes are processes. */

@@ -53,14 +53,19 @@ public interface Subject {
     return program().inProcess();
   }
 
+  /** What threads can break in it; empty if there is no source. */
+  default Optional<ThreadFindings> threads() {
+    return Optional.empty();
+  }
+
   /** The races of its source; none if there is no source. */
   default List<Race> races() {
-    return List.of();
+    return threads().map(threads -> threads.races().races()).orElse(List.of());
   }
 
   /** An order of calls at the same time that breaks it; none if there is no source. */
   default Optional<Interleaving> interleaving(Sharing sharing) {
-    return Optional.empty();
+    return threads().flatMap(threads -> threads.interleaving(sharing));
   }
 
   /** The command that repeats a run. */

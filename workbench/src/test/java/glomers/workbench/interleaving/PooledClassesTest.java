@@ -1,0 +1,69 @@
+package glomers.workbench.interleaving;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.instrumentation.RewrittenProgram;
+import glomers.workbench.races.RacingProgram;
+import glomers.workbench.races.Sharing;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The nodes of a search share their classes, but neither the static fields nor the classes' locks.
+ */
+class PooledClassesTest {
+  private static final String VALUES = "final Set<Long> values = ConcurrentHashMap.newKeySet(); ";
+  private static final String READ = "return List.copyOf(values);";
+
+  /** After this, the peer's handler can run in the middle of the sender's. */
+  private static final String SENDS =
+      "if (values.add(value)) { node.peers().forEach(peer -> node.send(peer, request.body())); } ";
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a node goes on with its own fields | static volatile String id; | id = node.id(); if (!id.equals(node.id())) { throw new IllegalStateException(); }
+          a node sees no old value of another | static String id; | synchronized (this) { if (id != null && !id.equals(node.id())) { throw new IllegalStateException(); } id = node.id(); }
+          each node has its own order of locks | static int count; static class Other {} | boolean isFirst = node.id().equals("n0"); synchronized (isFirst ? Mine.class : Other.class) { synchronized (isFirst ? Other.class : Mine.class) { count++; } }
+          a node holds the lock of its class | static int count; static synchronized void count() { if (!Thread.holdsLock(Mine.class)) { throw new IllegalStateException(); } count++; Mine.class.notifyAll(); } | count();
+          """)
+  void nothing_goes_wrong_that_the_reference_would_have_to_refute(
+      String name, String state, String broadcast) throws Exception {
+    RewrittenProgram program =
+        new RacingProgram(VALUES + state, SENDS + broadcast, READ, "").rewritten(directory);
+    ProgramGuard guard = new ProgramGuard();
+    InterleavingSearch search = new InterleavingSearch(program, false, guard);
+    List<Encounter> acrossNodes = List.of(Encounter.ALL.get(Encounter.ALL.size() - 1));
+    Optional<InterleavingSearch.Found> found =
+        guard.run(() -> search.find(acrossNodes, 1), overrun -> search.cannotLook(overrun.text()));
+    assertThat(program.nodes().isPooled()).isTrue();
+    assertThat(found).isEmpty();
+    assertThat(search.problem).isEmpty();
+    assertThat(search.isRefuted).isFalse();
+  }
+
+  /** The JVM initializes a class before the arguments of its constructor, and the pool after. */
+  @Test
+  void an_order_that_breaks_only_pooled_classes_is_not_reported() throws Exception {
+    String state =
+        "static volatile int stage; static class Late { static final int SEEN = stage; Late(int any) {} }"
+            + " { new Late(stage = 1); } final AtomicInteger inside = new AtomicInteger();";
+    String broadcast =
+        "int together = inside.incrementAndGet(); values.add(value); inside.decrementAndGet();"
+            + " if (together > 1 && Late.SEEN == 1) { throw new IllegalStateException(); }";
+    RewrittenProgram program =
+        new RacingProgram(VALUES + state, broadcast, READ, "").rewritten(directory);
+    assertThat(Interleavings.find(program, Sharing.CLIENTS, false))
+        .isEqualTo(new Interleavings.Report(Optional.empty(), Optional.empty()));
+  }
+}

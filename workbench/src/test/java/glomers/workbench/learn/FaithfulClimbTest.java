@@ -1,0 +1,158 @@
+package glomers.workbench.learn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.Remark;
+import glomers.workbench.learn.steps.StepFailure;
+import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.program.Source;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.ScenarioBuilder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A step judges what the program's process would do, and says so if it could not look. */
+class FaithfulClimbTest {
+  /** The JVM initializes a class before the arguments of its constructor, and the pool after. */
+  private static final String POOLED =
+      "static volatile int stage; static class Late { static final int SEEN = stage; Late(int any) {} }"
+          + " { new Late(stage = 1); } static boolean isPooled() { return Late.SEEN == 1; }";
+
+  /** Its initializer throws only if it runs after a broadcast has begun. */
+  private static final String PACE =
+      "static volatile int peers = 1; static class Pace { static final int MILLIS = 1000 / peers; }";
+
+  @TempDir private Path directory;
+
+  @Tag("slow")
+  @Test
+  void a_failure_that_only_pooled_classes_have_is_not_reported() throws Exception {
+    List<StepReport> reports =
+        climb("if (isPooled()) { throw new IllegalStateException(); }", POOLED);
+    assertThat(reports).allMatch(StepReport::passed).allMatch(step -> step.remarks().isEmpty());
+  }
+
+  @Tag("slow")
+  @Test
+  void an_initializer_that_would_not_end_if_it_ran_early_fails_no_step() throws Exception {
+    String members =
+        "static volatile Node known; static class Late { static int tries; static { while (known == null) { tries = 1; } } }";
+    assertThat(climb("known = node; node.log(\"\" + Late.tries);", members))
+        .allMatch(StepReport::passed)
+        .allMatch(step -> step.remarks().isEmpty());
+  }
+
+  @Test
+  void the_failure_that_is_shown_is_that_of_the_reference() throws Exception {
+    String broadcast =
+        "if (value >= 0) { throw isPooled() ? new ArithmeticException() : new IllegalStateException(); }";
+    assertThat(failure(climb(broadcast, POOLED)).got())
+        .contains("threw IllegalStateException")
+        .doesNotContain("threw ArithmeticException");
+  }
+
+  @Test
+  void neither_a_remark_nor_a_project_s_test_has_a_failure_of_only_pooled_classes()
+      throws Exception {
+    String broadcast =
+        "node.peers().stream().filter(any -> request.src().startsWith(\"c\")).forEach(peer -> node.send(peer, request.body()));"
+            + " if (isPooled()) { throw new IllegalStateException(); }";
+    assertThat(Remark.beyond(Challenge.C3A, subject(broadcast, POOLED), directory)).isEmpty();
+    ProjectSimulation.requireValid(
+        JavaProject.of(directory), ScenarioBuilder.of(Challenge.C3A).seconds(1).build());
+  }
+
+  @Test
+  void an_initializer_throws_the_error_of_the_jvm() throws Exception {
+    String broadcast =
+        "peers = 0; try { node.log(\"\" + Pace.MILLIS); } catch (RuntimeException e) { node.log(\"no pace\"); }";
+    assertThat(failure(climb(broadcast, PACE)).got()).contains("threw ExceptionInInitializerError");
+  }
+
+  @Test
+  void a_class_whose_initializer_has_thrown_stays_broken() throws Exception {
+    String broadcast =
+        "peers = 0; try { node.log(\"\" + Pace.MILLIS); } catch (ExceptionInInitializerError e) { node.log(\"\" + Pace.MILLIS); }";
+    assertThat(failure(climb(broadcast, PACE)).got()).contains("threw NoClassDefFoundError");
+  }
+
+  @Test
+  void a_program_that_asks_for_the_lock_of_its_class_has_its_race_found() throws Exception {
+    String members =
+        "static final Set<Long> ALL = new HashSet<>(); static synchronized void add(long value) {"
+            + " if (!Thread.holdsLock(Mine.class)) { throw new IllegalStateException(); } ALL.add(value); }";
+    StepFailure failure =
+        failure(climb("add(value); node.log(List.copyOf(ALL).toString());", members));
+    assertThat(failure.kind()).isEqualTo(FindingKind.RACE);
+    assertThat(failure.got()).startsWith("the static field `ALL`");
+  }
+
+  /** Only the race check has peers, and only the search for an order has such large values. */
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          !node.peers().isEmpty() | IllegalStateException | handler threw IllegalStateException at Mine.java:20
+          !node.peers().isEmpty() | InternalError         | threw java.lang.InternalError while handling
+          value == 1128           | IllegalStateException | n0's handler threw IllegalStateException at Mine.java:20
+          value == 1128           | InternalError         | n0 threw java.lang.InternalError while handling
+          """)
+  void a_program_that_throws_only_in_a_check_of_threads_passes_with_one_remark(
+      String condition, String thrown, String words) throws Exception {
+    List<StepReport> reports =
+        climb("if (%s) { throw new %s(); }".formatted(condition, thrown), "");
+    assertThat(reports).allMatch(StepReport::passed);
+    assertThat(reports)
+        .filteredOn(report -> !report.remarks().isEmpty())
+        .singleElement()
+        .satisfies(report -> assertThat(report.step().id()).isEqualTo("concurrent"))
+        .satisfies(
+            report ->
+                assertThat(report.remarks())
+                    .map(Finding::message)
+                    .singleElement()
+                    .asString()
+                    .startsWith("threads were not checked in full. During the check, n")
+                    .contains(words));
+  }
+
+  private static StepFailure failure(List<StepReport> reports) {
+    StepResult last = reports.get(reports.size() - 1).result();
+    assertThat(last).isInstanceOf(StepResult.Failed.class);
+    return ((StepResult.Failed) last).failure();
+  }
+
+  private List<StepReport> climb(String broadcast, String members) throws Exception {
+    return new Climb(Ladder.to(Challenge.C3A), new CounterexampleFiles(directory.resolve("target")))
+        .run(subject(broadcast, members), Climb.Listener.NONE);
+  }
+
+  private Subject subject(String broadcast, String members) throws Exception {
+    Files.writeString(
+        directory.resolve("Mine.java"),
+        Source.program(broadcast, members)
+            .replace(
+                "List<Long> values = new ArrayList<>()",
+                "Set<Long> values = new ConcurrentSkipListSet<>()"));
+    ProjectSource source =
+        new ProjectSource(
+            JavaProject.of(directory), ProgramCompiler.ofThisJdk(), List.of(), List.of());
+    return ((Attempt.Ready) source.attempt()).subject();
+  }
+}
