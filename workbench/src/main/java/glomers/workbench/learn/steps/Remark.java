@@ -1,8 +1,8 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.io.IOException;
@@ -62,7 +62,8 @@ public record Remark(String message, String command) {
 
   private static Optional<String> mistake(Subject subject, Edge edge) throws InterruptedException {
     try {
-      Outcome outcome = subject.run(edge.scenario(), Journal.NONE);
+      Outcome outcome =
+          Simulation.run(edge.scenario(), subject.inProcess().get(), subject.program().args());
       return JUDGE.against(outcome).map(against -> Got.of(against, outcome, subject));
     } catch (OutOfMemoryError e) {
       return Optional.empty(); // the run is too large for the workbench, and the verdict stands
