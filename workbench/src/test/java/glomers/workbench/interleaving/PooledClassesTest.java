@@ -18,12 +18,14 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The nodes of a search share their classes, but neither the static fields nor the classes' locks.
  */
 class PooledClassesTest {
-  private static final String VALUES = "final Set<Long> values = ConcurrentHashMap.newKeySet(); ";
+  private static final String VALUES =
+      "final Set<Long> values = ConcurrentHashMap.newKeySet(); final Map<Long, Integer> calls = new ConcurrentHashMap<>(); ";
   private static final String READ = "return List.copyOf(values);";
 
-  /** After this, the peer's handler can run in the middle of the sender's. */
+  /** The value goes to n1, to n0 and to n1 again, which can happen while n0's first call runs. */
   private static final String SENDS =
-      "if (values.add(value)) { node.peers().forEach(peer -> node.send(peer, request.body())); } ";
+      "values.add(value); if (calls.merge(value, 1, Integer::sum) <= (node.id().equals(\"n0\") ? 2 : 1)) {"
+          + " node.peers().forEach(peer -> node.send(peer, request.body())); } ";
 
   @TempDir private Path directory;
 
@@ -33,7 +35,7 @@ class PooledClassesTest {
       textBlock =
           """
           a node goes on with its own fields | static volatile String id; | id = node.id(); if (!id.equals(node.id())) { throw new IllegalStateException(); }
-          a node sees no old value of another | static String id; | synchronized (this) { if (id != null && !id.equals(node.id())) { throw new IllegalStateException(); } id = node.id(); }
+          a node sees no old value of another | static String id; | synchronized (this) { String seen = id; if (seen != null && !seen.equals(node.id())) { values.add(-1L); } id = node.id(); }
           each node has its own order of locks | static int count; static class Other {} | boolean isFirst = node.id().equals("n0"); synchronized (isFirst ? Mine.class : Other.class) { synchronized (isFirst ? Other.class : Mine.class) { count++; } }
           a node holds the lock of its class | static int count; static synchronized void count() { if (!Thread.holdsLock(Mine.class)) { throw new IllegalStateException(); } count++; Mine.class.notifyAll(); } | count();
           """)
