@@ -285,6 +285,7 @@ public final class ProgramGuard {
     CURRENT.set(trial);
     try {
       boolean isHarmless = trial.call(TRIAL, () -> "", code).isEmpty() && !trial.hasPrinted;
+      endIfAbandoned(); // the initializer's class has wrapped the error that ended it
       return Optional.of(trial.orders.constants).filter(any -> isHarmless);
     } finally {
       CURRENT.set(trial.around.orElse(null));

@@ -1,8 +1,9 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.journal.Journal;
+import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.io.IOException;
@@ -46,6 +47,9 @@ public record Remark(String message, String command) {
     }
     for (Edge edge : Edges.beyond(challenge.solved())) {
       Optional<String> got = mistake(subject, edge);
+      if (got.isPresent() && LoadedProgram.stopPooling(subject.inProcess().get())) {
+        got = mistake(subject, edge); // pooled classes can be wrong
+      }
       if (got.isPresent()) {
         Path file = Files.createDirectories(directory).resolve("remark.json");
         new ScenarioFile(Optional.empty(), List.of(), edge.scenario()).write(file);
@@ -62,8 +66,7 @@ public record Remark(String message, String command) {
 
   private static Optional<String> mistake(Subject subject, Edge edge) throws InterruptedException {
     try {
-      Outcome outcome =
-          Simulation.run(edge.scenario(), subject.inProcess().get(), subject.program().args());
+      Outcome outcome = subject.run(edge.scenario(), Journal.NONE);
       return JUDGE.against(outcome).map(against -> Got.of(against, outcome, subject));
     } catch (OutOfMemoryError e) {
       return Optional.empty(); // the run is too large for the workbench, and the verdict stands
