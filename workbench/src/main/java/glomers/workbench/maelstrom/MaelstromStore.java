@@ -30,6 +30,7 @@ public final class MaelstromStore {
   private final Path directory;
   private final JepsenLog log;
   private final boolean hasResults;
+  private final Optional<Finding> death;
   private final Findings causes = new Findings();
   private final List<LoggedException> exceptions = new ArrayList<>();
   private boolean isUnavailable;
@@ -52,7 +53,8 @@ public final class MaelstromStore {
     log = new JepsenLog(directory.resolve(LOG));
     hasResults = LogEntries.lines(directory.resolve("results.edn"), this::addResult);
     log.refused.values().forEach(causes::add);
-    log.crash.flatMap(this::death).ifPresent(causes::add);
+    death = log.crash.flatMap(this::readDeath);
+    death.ifPresent(causes::add);
     if (!HistoryReader.file(history).endsWith("history.jsonl")) { // our own runs have their results
       readNodeLogs();
     }
@@ -78,7 +80,7 @@ public final class MaelstromStore {
     lacksGnuplot |= line.contains("verify gnuplot is installed");
   }
 
-  private Optional<Finding> death(JepsenLog.Crash crash) {
+  private Optional<Finding> readDeath(JepsenLog.Crash crash) {
     String text = crash.text() + ". ";
     return Optional.of(Stderr.end(nodeLog(crash.node())))
         .filter(stderr -> !stderr.lines().isEmpty())
@@ -163,7 +165,7 @@ public final class MaelstromStore {
   /** Why the test came to no verdict; empty if there is no log, or nothing went wrong. */
   public Optional<Failure> failure(boolean hasOperations) {
     Optional<String> crash =
-        log.crash.map(it -> it.text() + (death(it).isPresent() ? "" : it.lastWords()));
+        log.crash.map(it -> it.text() + (death.isPresent() ? "" : it.lastWords()));
     Optional<String> end = crash.or(() -> log.exception);
     if (!hasOperations) {
       String stopped = ", and jepsen.log tells of no crash: the test was stopped";
