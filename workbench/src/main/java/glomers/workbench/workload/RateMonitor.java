@@ -66,9 +66,9 @@ final class RateMonitor {
     }
     long meanMillis = TimeUnit.NANOSECONDS.toMillis(answerNanos / Math.max(1, begun));
     return Optional.of(
-        ("clients began %d operations, and the rate asks for %.0f: for %.1f s in total, %s waited"
-                + " for a reply, which took %d ms on average. A client has one operation at a time;"
-                + " --concurrency sets how many clients there are")
+        ("clients began %d operations within the time limit, and the rate asks for %.0f: for %.1f s"
+                + " in total, %s waited for a reply. An operation took %d ms on average. A client"
+                + " has one operation at a time; --concurrency sets how many clients there are")
             .formatted(
                 begun,
                 requested,

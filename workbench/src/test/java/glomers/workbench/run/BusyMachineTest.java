@@ -64,9 +64,9 @@ class BusyMachineTest {
               assertThat(finding.kind()).isEqualTo("rate-not-reached");
               assertThat(finding.message())
                   .matches(
-                      "clients began [0-9]+ operations, and the rate asks for 100: for 0\\.[0-9] s"
-                          + " in total, all 2 clients waited for a reply, which took 200 ms on"
-                          + " average\\..*");
+                      "clients began [0-9]+ operations within the time limit, and the rate asks for"
+                          + " 100: for 0\\.[0-9] s in total, all 2 clients waited for a reply\\. An"
+                          + " operation took 200 ms on average\\..*");
             });
   }
 
