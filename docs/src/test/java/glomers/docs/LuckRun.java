@@ -50,7 +50,7 @@ record LuckRun(boolean isFull, long flood, long origin) {
         |---|---|---|---|---|---|
         """
         + row("rings of majorities only", runs, run -> !run.isFull)
-        + row("at least one full partition", runs, LuckRun::isFull);
+        + row("at least one split in two", runs, LuckRun::isFull);
   }
 
   private static String row(String name, List<LuckRun> all, Predicate<LuckRun> which) {

@@ -54,7 +54,7 @@ public final class FaultTolerantBroadcast implements NodeProgram {
     }
     node.reply(request, new BroadcastOk());
     unacked.remove(new Pending(value, request.src())); // a node that sends a value has it
-    // A node that sends us a value sends it to all others, too.
+    // With --relay origin, only the node that got the value from a client sends it.
     if (isNew && (flood || !node.peers().contains(request.src()))) {
       for (String peer : node.peers()) {
         if (!peer.equals(request.src())) {

@@ -59,7 +59,7 @@ public final class DiskBroadcast implements NodeProgram {
     node.reply(request, new BroadcastOk());
   }
 
-  /** Follows each start. After a crash, a node can't know which values its peers lack. */
+  /** After a crash, a node gets topology again, and can't know which values its peers lack. */
   private void topology(Request<Topology> request) {
     node.reply(request, new TopologyOk());
     copy().forEach(value -> node.peers().forEach(peer -> sendUntilAcked(peer, value)));

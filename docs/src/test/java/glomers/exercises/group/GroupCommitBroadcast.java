@@ -69,7 +69,7 @@ public final class GroupCommitBroadcast implements NodeProgram {
     node.reply(request, new ReadOk(List.copyOf(safe)));
   }
 
-  /** Follows each start. After a crash, a node can't know which values its peers lack. */
+  /** After a crash, a node gets topology again, and can't know which values its peers lack. */
   private synchronized void topology(Request<Topology> request) {
     offer(List.copyOf(safe));
     node.reply(request, new TopologyOk());

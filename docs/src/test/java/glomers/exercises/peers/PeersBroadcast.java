@@ -48,7 +48,7 @@ public final class PeersBroadcast implements NodeProgram {
     node.reply(request, new BroadcastOk());
   }
 
-  /** Follows each start. A node without a disk can't know whether this is the first. */
+  /** A node gets topology after each start. Without a disk, it can't know if it has crashed. */
   private void topology(Request<Topology> request) {
     node.reply(request, new TopologyOk());
     for (String peer : node.peers()) {

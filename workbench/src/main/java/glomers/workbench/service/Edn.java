@@ -4,7 +4,10 @@ import static java.util.stream.Collectors.joining;
 
 import tools.jackson.databind.JsonNode;
 
-/** Prints JSON as the error texts of Maelstrom's services do: in EDN, Clojure's notation. */
+/**
+ * Prints JSON as the error texts of Maelstrom's services do: in EDN, Clojure's notation. Fractions,
+ * huge numbers and the order of keys in a large object may differ from Maelstrom's.
+ */
 final class Edn {
   private static final String ESCAPED = "\"\\\n\t\r\f\b";
   private static final String ESCAPES = "\"\\ntrfb";
