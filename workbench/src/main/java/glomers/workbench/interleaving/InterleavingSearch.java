@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * than one. Only what does not go wrong if the same calls come one after another counts. Used once.
  */
 final class InterleavingSearch implements ProgramGuard.Watched {
-  /** The most runs for those who call. With one preemption, few programs need as many. */
+  /** The maximum number of runs in one search. With one preemption, few programs need as many. */
   private static final int MOST_RUNS = 400;
 
   /** For programs with long loops: how often all runs together may use state. */
@@ -109,6 +109,11 @@ final class InterleavingSearch implements ProgramGuard.Watched {
     return Optional.empty();
   }
 
+  /** Whether the search runs on pooled classes, so that what it finds needs confirming. */
+  private boolean isPooled() {
+    return !usesReference && program.nodes().isPooled();
+  }
+
   private boolean isSpent() {
     return isRefuted || runs >= MOST_RUNS || steps >= MOST_STEPS;
   }
@@ -123,7 +128,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       if (blocked.isPresent()) { // together, the calls show their lines
         Optional<Found> again =
             blocked(tried, run(tried.encounter, run.schedule(), Mode.IN_DETAIL));
-        isRefuted |= again.isEmpty() && !usesReference && program.nodes().isPooled();
+        isRefuted |= again.isEmpty() && isPooled();
         return again.or(() -> blocked);
       }
       tried.wrongInTurn.addAll(run.wrong());
@@ -150,7 +155,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
     }
     ScheduledRun again = run(tried.encounter, run.schedule(), Mode.IN_DETAIL);
     boolean isConfirmed = wrong(tried, again).equals(wrong);
-    isRefuted |= !isConfirmed && !usesReference && program.nodes().isPooled();
+    isRefuted |= !isConfirmed && isPooled();
     return wrong.filter(any -> isConfirmed).map(found -> new Found(tried.encounter, again, found));
   }
 
@@ -191,7 +196,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   private ScheduledRun runGuarded(Encounter encounter, ThreadSchedule schedule, Mode mode) {
     Scheduler scheduler = new Scheduler(program.sites(), schedule, guard, mode == Mode.IN_DETAIL);
     try {
-      boolean isReference = usesReference || (mode == Mode.IN_DETAIL && program.nodes().isPooled());
+      boolean isReference = usesReference || (mode == Mode.IN_DETAIL && isPooled());
       Supplier<NodeProgram> nodes = isReference ? program.nodes()::reference : program.nodes();
       Clients clients = new Clients(nodes, program.args(), encounter.nodes(), scheduler, guard);
       List<Encounter.Call> calls = encounter.calls().apply(clients);

@@ -34,7 +34,10 @@ public final class Simulation {
     return run(scenario, program, List.of(args));
   }
 
-  /** Runs a program, and keeps nothing but the outcome. A failure is that of the reference. */
+  /**
+   * Runs a program, and keeps nothing but the outcome. If a run with pooled classes fails, it is
+   * repeated with a class loader for each node.
+   */
   public static Outcome run(Scenario scenario, Supplier<NodeProgram> program, List<String> args) {
     Outcome outcome = run(scenario, program, args, operation -> {}, Journal.NONE);
     boolean isClean = outcome.verdict() == Verdict.VALID && outcome.exceptions().isEmpty();

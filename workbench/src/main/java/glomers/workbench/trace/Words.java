@@ -86,7 +86,7 @@ final class Words {
     return Snapshot.timer((int) event.cause());
   }
 
-  /** A timer has a name only if it ran a method. Several may run the same, so it has its time. */
+  /** A timer's name and time. Several timers may run one method, and others have no name. */
   private String withTime(Snapshot timer) {
     Effect set = timers.get(timer);
     long due = set.event().time() + ((Action.SetTimer) set.action()).delayNanos();

@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
  * Confined to the event-loop thread.
  */
 final class EndlessValues implements HabitCheck.Detector {
-  /** Too large for counts. A digest may have the least or the greatest, so those prove nothing. */
+  /**
+   * The values are too large to be mistaken for counts. A digest may contain the least and the
+   * greatest, so only the other two are looked for.
+   */
   static final List<Long> VALUES = List.of(1_000_357L, 1_001_317L, 1_000_037L, 1_000_677L);
 
   private static final Pattern FIRST_OR_LAST =

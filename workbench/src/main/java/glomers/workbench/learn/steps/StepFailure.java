@@ -131,7 +131,7 @@ public record StepFailure(
     return with(findings().stream().map(Row::of).toList()).stream().map(Line::whole).toList();
   }
 
-  /** The same for the terminal. The lines already show what each node lacks at the end. */
+  /** What the terminal shows of them. The lines already show what each node lacks at the end. */
   public List<Line> told() {
     return with(
         Row.folded(findings().stream().filter(it -> !it.is(FindingKind.NOT_EVERYWHERE)).toList()));
