@@ -10,12 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StaticStateTest {
-  /** The JVM initializes a class before the arguments of its constructor, and the pool after. */
   private static final String FAILS_IF_POOLED =
-      Source.program(
-          "if (Late.SEEN == 1) { throw new IllegalStateException(); }",
-          "static int stage; static class Late { static final int SEEN = stage; Late(int any) {} }"
-              + " { new Late(stage = 1); }");
+      Source.program("if (isPooled()) { throw new IllegalStateException(); }", Source.IS_POOLED);
 
   @TempDir private Path directory;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.RewrittenProgram;
+import glomers.workbench.program.Source;
 import glomers.workbench.races.RacingProgram;
 import glomers.workbench.races.Sharing;
 import java.nio.file.Path;
@@ -54,15 +55,12 @@ class PooledClassesTest {
     assertThat(search.isRefuted).isFalse();
   }
 
-  /** The JVM initializes a class before the arguments of its constructor, and the pool after. */
   @Test
   void an_order_that_breaks_only_pooled_classes_is_not_reported() throws Exception {
-    String state =
-        "static volatile int stage; static class Late { static final int SEEN = stage; Late(int any) {} }"
-            + " { new Late(stage = 1); } final AtomicInteger inside = new AtomicInteger();";
+    String state = Source.IS_POOLED + " final AtomicInteger inside = new AtomicInteger();";
     String broadcast =
         "int together = inside.incrementAndGet(); values.add(value); inside.decrementAndGet();"
-            + " if (together > 1 && Late.SEEN == 1) { throw new IllegalStateException(); }";
+            + " if (together > 1 && isPooled()) { throw new IllegalStateException(); }";
     RewrittenProgram program =
         new RacingProgram(VALUES + state, broadcast, READ, "").rewritten(directory);
     assertThat(Interleavings.find(program, Sharing.CLIENTS, false))

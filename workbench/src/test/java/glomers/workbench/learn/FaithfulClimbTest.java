@@ -27,11 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A step judges what the program's process would do, and says so if it could not look. */
 class FaithfulClimbTest {
-  /** The JVM initializes a class before the arguments of its constructor, and the pool after. */
-  private static final String POOLED =
-      "static volatile int stage; static class Late { static final int SEEN = stage; Late(int any) {} }"
-          + " { new Late(stage = 1); } static boolean isPooled() { return Late.SEEN == 1; }";
-
   /** Its initializer throws only if it runs after a broadcast has begun. */
   private static final String PACE =
       "static volatile int peers = 1; static class Pace { static final int MILLIS = 1000 / peers; }";
@@ -42,7 +37,7 @@ class FaithfulClimbTest {
   @Test
   void a_failure_that_only_pooled_classes_have_is_not_reported() throws Exception {
     List<StepReport> reports =
-        climb("if (isPooled()) { throw new IllegalStateException(); }", POOLED);
+        climb("if (isPooled()) { throw new IllegalStateException(); }", Source.IS_POOLED);
     assertThat(reports).allMatch(StepReport::passed).allMatch(step -> step.remarks().isEmpty());
   }
 
@@ -60,7 +55,7 @@ class FaithfulClimbTest {
   void the_failure_that_is_shown_is_that_of_the_reference() throws Exception {
     String broadcast =
         "if (value >= 0) { throw isPooled() ? new ArithmeticException() : new IllegalStateException(); }";
-    assertThat(failure(climb(broadcast, POOLED)).got())
+    assertThat(failure(climb(broadcast, Source.IS_POOLED)).got())
         .contains("threw IllegalStateException")
         .doesNotContain("threw ArithmeticException");
   }
@@ -71,7 +66,8 @@ class FaithfulClimbTest {
     String broadcast =
         "node.peers().stream().filter(any -> request.src().startsWith(\"c\")).forEach(peer -> node.send(peer, request.body()));"
             + " if (isPooled()) { throw new IllegalStateException(); }";
-    assertThat(Remark.beyond(Challenge.C3A, subject(broadcast, POOLED), directory)).isEmpty();
+    assertThat(Remark.beyond(Challenge.C3A, subject(broadcast, Source.IS_POOLED), directory))
+        .isEmpty();
     ProjectSimulation.requireValid(
         JavaProject.of(directory), ScenarioBuilder.of(Challenge.C3A).seconds(1).build());
   }

@@ -141,17 +141,7 @@ class MistakesTest {
 
   @Test
   void a_process_that_ends_at_a_copied_reply_may_skip_the_step_about_copies() throws Exception {
-    Scripts.assumePython();
-    List<String> command = Scripts.python("mistakes", "mistaken.py");
-    Subject subject =
-        new ProgramSubject(
-            SystemUnderTest.executable(
-                "mistaken",
-                Path.of(command.get(0)),
-                List.of("-B", command.get(2), "expects one reply")),
-            directory,
-            Timeouts.MAELSTROM,
-            List.of());
+    Subject subject = process("expects one reply", Timeouts.MAELSTROM, directory);
     List<Step> steps =
         LADDER.steps().stream().filter(step -> step.id().equals("duplicates")).toList();
     StepReport report =
@@ -164,19 +154,22 @@ class MistakesTest {
 
   static void assertProcessStops(String mistake, String step, String words, Path directory)
       throws Exception {
-    Scripts.assumePython();
-    List<String> command = Scripts.python("mistakes", "mistaken.py");
     // Shorter than those of Maelstrom, so that tests of silent programs end sooner.
     Timeouts timeouts =
         new Timeouts(Scenario.seconds(8), Scenario.seconds(1.5), Scenario.seconds(5));
-    Subject subject =
-        new ProgramSubject(
-            SystemUnderTest.executable(
-                "mistaken", Path.of(command.get(0)), List.of("-B", command.get(2), mistake)),
-            directory,
-            timeouts,
-            List.of());
-    assertStops(SHORT_LADDER, subject, step, words, directory);
+    assertStops(SHORT_LADDER, process(mistake, timeouts, directory), step, words, directory);
+  }
+
+  private static Subject process(String mistake, Timeouts timeouts, Path directory)
+      throws Exception {
+    Scripts.assumePython();
+    List<String> command = Scripts.python("mistakes", "mistaken.py");
+    return new ProgramSubject(
+        SystemUnderTest.executable(
+            "mistaken", Path.of(command.get(0)), List.of("-B", command.get(2), mistake)),
+        directory,
+        timeouts,
+        List.of());
   }
 
   /** With the last two steps alone: each run has 25 nodes. */
