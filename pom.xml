@@ -238,6 +238,8 @@
     </dependency>
   </dependencies>
 
+  <!-- Eclipse and VS Code run executions at each save, unless they have the instruction "m2e ignore". Those that have it delete files, start
+       processes or need a jar. -->
   <build>
     <finalName>${project.artifactId}</finalName>
     <pluginManagement>
@@ -315,6 +317,7 @@
           <version>3.9.0</version>
           <executions>
             <execution>
+              <?m2e ignore?>
               <id>lib</id>
               <phase>package</phase>
               <goals>
@@ -335,6 +338,7 @@
           <version>3.1.0</version>
           <executions>
             <execution>
+              <?m2e ignore?>
               <!-- For the launcher: sources that are newer than this file are not in the jar. -->
               <id>built</id>
               <phase>package</phase>
@@ -349,6 +353,7 @@
               </configuration>
             </execution>
             <execution>
+              <?m2e ignore?>
               <!-- Maven keeps a class that is newer than its source, although that source may be an old file that was moved back. -->
               <id>old-classes</id>
               <phase>process-sources</phase>
@@ -362,6 +367,7 @@
               </configuration>
             </execution>
             <execution>
+              <?m2e ignore?>
               <id>class-data-archive</id>
               <phase>package</phase>
               <goals>
@@ -643,6 +649,7 @@
             </dependencies>
             <executions>
               <execution>
+                <?m2e ignore?>
                 <phase>test-compile</phase>
                 <goals>
                   <goal>mutationCoverage</goal>

@@ -65,6 +65,7 @@
             <phase>none</phase>
           </execution>
           <execution>
+            <?m2e ignore?>
             <id>benchmarks</id>
             <phase>package</phase>
             <goals>

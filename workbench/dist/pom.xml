@@ -91,6 +91,7 @@
             <phase>none</phase>
           </execution>
           <execution>
+            <?m2e ignore?>
             <id>manual</id>
             <phase>process-classes</phase>
             <goals>
@@ -120,6 +121,7 @@
             </configuration>
           </execution>
           <execution>
+            <?m2e ignore?>
             <id>runtime</id>
             <phase>package</phase>
             <goals>
