@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,10 +74,10 @@ class NewProjectIT {
   void the_script_of_a_new_project_runs_its_program_once_it_is_compiled() throws Exception {
     Path project = make("3a");
     assertThat(maven("compile", project).status).isZero();
-    assertThat(run(project, "sh", "-c", "./node </dev/null").status).isZero();
+    assertThat(start(project).status).isZero();
     Path program = project.resolve(PROGRAM);
     Files.writeString(program, solution("3a", "SingleNodeBroadcast"));
-    Run stale = run(project, "sh", "-c", "./node </dev/null");
+    Run stale = start(project);
     assertThat(stale.output)
         .contains(program + " is newer than its class: mvn -f '" + project + "' compile");
     assertThat(stale.status).isEqualTo(1);
@@ -90,6 +93,45 @@ class NewProjectIT {
             "--time-limit",
             "1");
     assertThat(test.status).as(test.output).isZero();
+  }
+
+  @Test
+  void the_script_starts_what_an_ide_has_compiled_and_its_advice_helps_otherwise()
+      throws Exception {
+    Path project = make("3a");
+    Path outbox = project.resolve(PROGRAM).resolveSibling("Outbox.java");
+    Path messages = outbox.resolveSibling("Messages.java");
+    Files.writeString(outbox, "package broadcast; class Outbox {}");
+    Files.writeString(messages, "package broadcast; record Gossip() {}");
+    assertAdviceHelps(project, "the program is not compiled");
+
+    Files.writeString(outbox, "package broadcast; class Outbox { int size; }");
+    String[] onlyThisFile = {"-d", project.resolve("target/classes").toString(), outbox.toString()};
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, onlyThisFile)).isZero();
+    assertThat(start(project)).isEqualTo(new Run(0, ""));
+
+    Files.writeString(outbox, "package broadcast; class Outbox { long size; }");
+    assertAdviceHelps(project, outbox + " is newer than its class");
+
+    Files.writeString(messages, "package broadcast; record Gossip(long value) {}");
+    assertAdviceHelps(project, messages + " is newer than the main class");
+
+    Files.setLastModifiedTime(outbox, FileTime.from(Instant.now().plusSeconds(3600)));
+    assertAdviceHelps(project, outbox + " is newer than its class");
+  }
+
+  private void assertAdviceHelps(Path project, String problem) throws Exception {
+    Run refused = start(project);
+    assertThat(refused.output).contains(problem + ": ");
+    assertThat(refused.status).isEqualTo(1);
+    String advice = refused.output.split(Pattern.quote(problem + ": "))[1].strip();
+    Run advised = run(directory, "sh", "-c", advice + " -o");
+    assertThat(advised.status).as(advised.output).isZero();
+    assertThat(start(project)).isEqualTo(new Run(0, ""));
+  }
+
+  private static Run start(Path project) throws Exception {
+    return run(project, "sh", "-c", "./node </dev/null");
   }
 
   private Path make(String challenge) throws Exception {

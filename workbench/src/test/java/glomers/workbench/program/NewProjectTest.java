@@ -9,8 +9,10 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.common.testing.FakeEnvironment;
 import glomers.workbench.program.Compilation.Compiled;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -18,6 +20,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NewProjectTest {
@@ -167,6 +170,40 @@ class NewProjectTest {
 
   private static String group(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Outbox.java, 30, 40, ''",
+    "Outbox.java, 30, 25, Outbox.java is newer than its class",
+    "Outbox.java, 15, 12, Outbox.java is newer than its class",
+    "Messages.java, 15, 40, ''",
+    "Messages.java, 30, 40, Messages.java is newer than the main class",
+    ".#Outbox.java, 30, 40, ''"
+  })
+  void the_script_compares_each_source_with_the_class_of_its_name_or_else_with_the_main_class(
+      String source, int saved, int outboxCompiled, String refusal) throws Exception {
+    Path project = directory.resolve("my [3a]");
+    new NewProject("3a", project, WORKBOOK).make();
+    touch(project.resolve("src/main/java/broadcast/BroadcastNode.java"), 10);
+    touch(project.resolve("target/classes/broadcast/BroadcastNode.class"), 20);
+    touch(project.resolve("src/main/java/broadcast/" + source), saved);
+    touch(project.resolve("target/classes/broadcast/Outbox.class"), outboxCompiled);
+    Path jdk = Files.createDirectories(directory.resolve("jdk/bin")).getParent();
+    Files.createSymbolicLink(jdk.resolve("bin/java"), Path.of("/bin/echo"));
+    ProcessBuilder script = new ProcessBuilder("sh", project.resolve("node").toString());
+    script.environment().put("JAVA_HOME", jdk.toString());
+
+    Process node = script.redirectErrorStream(true).start();
+
+    assertThat(new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .contains(refusal.isEmpty() ? "broadcast.BroadcastNode\n" : refusal + ": mvn -f ");
+    assertThat(node.waitFor()).isEqualTo(refusal.isEmpty() ? 0 : 1);
+  }
+
+  private static void touch(Path file, int minute) throws Exception {
+    Files.createDirectories(file.getParent());
+    Files.setLastModifiedTime(Files.writeString(file, ""), FileTime.fromMillis(minute * 60_000L));
   }
 
   private static void assertError(Path directory, String message) {
