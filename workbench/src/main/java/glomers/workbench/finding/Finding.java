@@ -1,6 +1,7 @@
 package glomers.workbench.finding;
 
 import glomers.workbench.text.Printable;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,9 @@ public record Finding(FindingKind what, Optional<String> node, String message, E
    * node's output.
    */
   private static final int MAX_CHARS = 4000;
+
+  /** Stands between a node's first exception and the number of its others. */
+  public static final String MORE_THROWN = "; its code threw ";
 
   public Finding {
     message = Printable.text(message, MAX_CHARS);
@@ -49,5 +53,15 @@ public record Finding(FindingKind what, Optional<String> node, String message, E
   /** Whether it makes a strict test invalid. */
   public boolean isAgainstProgram() {
     return !has(FindingKind.Trait.NOTE) && !has(FindingKind.Trait.UNKNOWN);
+  }
+
+  /**
+   * What it has in common with the same finding of other nodes. For an exception or a death, that
+   * includes the error and its line, but not how many more exceptions followed.
+   */
+  public Object likeness() {
+    boolean hasError = is(FindingKind.EXCEPTION) || is(FindingKind.NODE_DIED);
+    String error = hasError ? Phrases.withoutNumbers(message.split(MORE_THROWN, 2)[0]) : "";
+    return node.isPresent() ? List.of(what, error) : this;
   }
 }

@@ -3,11 +3,22 @@ package glomers.workbench.finding;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Collection;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Phrases that many messages have in common. */
 public final class Phrases {
+  /** A number, an address or a name such as n1; but first the place of a line, which is kept. */
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "(\\.[a-z]+:\\d+|\", line \\d+)|(?:0x|@)\\p{XDigit}+|(?:\\b[nc]|-)?\\d+(?:[., ]+\\d+)*+");
+
   private Phrases() {}
+
+  /** What is the same if several nodes have one error at one line: its text without numbers. */
+  public static String withoutNumbers(String error) {
+    return NUMBER.matcher(error).replaceAll("$1#");
+  }
 
   /** Sentences, with a blank between two of them; empty ones are left out. */
   public static String sentences(String... sentences) {

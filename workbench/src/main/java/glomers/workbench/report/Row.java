@@ -33,12 +33,11 @@ public record Row(String name, String text) {
     return new Row(finding.kind(), finding.message());
   }
 
-  /** The first finding of each kind, with the names of the other nodes that have one. */
+  /** The first of each group of alike findings, with the names of the other nodes in the group. */
   public static List<Row> folded(List<Finding> findings) {
     Map<Object, List<Finding>> alike = new LinkedHashMap<>();
     for (Finding finding : findings) {
-      Object key = finding.node().isPresent() ? finding.what() : finding;
-      alike.computeIfAbsent(key, first -> new ArrayList<>()).add(finding);
+      alike.computeIfAbsent(finding.likeness(), first -> new ArrayList<>()).add(finding);
     }
     return alike.values().stream().map(Row::ofAlike).toList();
   }
