@@ -25,26 +25,27 @@ final class RepeatedBody {
   final String text;
   final boolean isAcknowledgement;
   final boolean isOfOneValue;
+  final boolean isOfList; // which has values: a timer may send all that a node knows
   private final Map<SentMessages.Link, OnLink> links = new LinkedHashMap<>();
   private final Map<String, Integer> received = new LinkedHashMap<>(); // by node
 
   RepeatedBody(Packet packet) {
     text = packet.bodyText();
-    isAcknowledgement = isAcknowledgement(packet);
-    isOfOneValue = isOfOneValue(packet);
+    List<String> paths = pathsOfValues(packet);
+    isOfList = paths.stream().anyMatch(path -> path.contains("[]"));
+    isOfOneValue = !paths.isEmpty() && !isOfList;
+    boolean hasList = packet.tree().toString().contains("\":["); // even an empty one
+    // Some libraries write null for the id in requests, too.
+    isAcknowledgement =
+        ACKNOWLEDGEMENT.matcher(packet.type()).matches()
+            || (packet.tree().has("in_reply_to") && paths.isEmpty() && !hasList);
   }
 
-  /** Whether it may have a value, but has no list: a timer may send all that a node knows. */
-  private static boolean isOfOneValue(Packet packet) {
+  private static List<String> pathsOfValues(Packet packet) {
     List<String> paths = new ArrayList<>();
     JsonParser body = packet.tree().traverse(ObjectReadContext.empty());
     new BodyNumbers(body, Set.of(), (path, value) -> paths.add(path)).read("", body.nextToken());
-    return !paths.isEmpty() && paths.stream().noneMatch(path -> path.contains("[]"));
-  }
-
-  /** Whether a message without ids is meant as a reply: its type says so, or a null for the id. */
-  private static boolean isAcknowledgement(Packet packet) {
-    return ACKNOWLEDGEMENT.matcher(packet.type()).matches() || packet.tree().has("in_reply_to");
+    return paths;
   }
 
   /** One of the links. */

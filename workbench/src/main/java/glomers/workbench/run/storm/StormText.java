@@ -13,6 +13,9 @@ import java.util.stream.IntStream;
  * @param realTime whether nodes are processes: what one got last is then not always why it sends
  */
 record StormText(boolean realTime) {
+  private static final String CAUSES_OF_A_LIST =
+      ". Either a node passes on values that it already had, or a timer sends them too often";
+
   /**
    * Describes a storm. A node that only passes messages on gets each of them before it sends it; if
    * it does not, it repeats them.
@@ -76,7 +79,8 @@ record StormText(boolean realTime) {
                     ? "the same message goes round and round: the links %s carried it at least %d times"
                         + " each in %.1f s: %s. A node must not pass on a value that it already had"
                     : "nodes send the same message again and again: the links %s carried it at least %d"
-                        + " times each in %.1f s: %s",
+                        + " times each in %.1f s: %s"
+                        + (body.isOfList ? CAUSES_OF_A_LIST : ""),
             links(loop),
             body.leastSent(loop),
             seconds,

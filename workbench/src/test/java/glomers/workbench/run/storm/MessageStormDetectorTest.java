@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 class MessageStormDetectorTest {
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
@@ -335,6 +336,29 @@ class MessageStormDetectorTest {
     }
     assertThat(storm).isEmpty();
     assertThat(watch.suspected(now).orElseThrow()).contains(" -> n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"type":"gossip","values":[0]}                     | }. Either a node passes on values that it already had, or a timer sends them too often
+          {"type":"gossip","values":[0],"in_reply_to":null}  | }. Either a node passes on values that it already had, or a timer sends them too often
+          {"type":"gossip","values":[]}                      | []}
+          {"type":"gossip","values":[],"in_reply_to":null}   | null}
+          {"type":"gossip","value":0,"in_reply_to":null}     | }. A node must not pass on a value that it already had
+          {"type":"thanks","msg_id":1,"in_reply_to":null}    | }. A reply needs no reply
+          {"type":"broadcast_ok","values":[0]}               | }. A reply needs no reply
+          {"type":"broadcast_ok","value":0,"in_reply_to":null} | }. A reply needs no reply
+          """)
+  void the_cause_of_a_loop_follows_from_what_the_message_carries(String body, String ending) {
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      Packet packet = Packet.of("n" + i % 2, "n" + (i + 1) % 2, JsonMapper.shared().readTree(body));
+      sent(packet);
+      watch.delivering(packet, now);
+    }
+    assertThat(storm.orElseThrow()).endsWith(ending);
   }
 
   private void send(String src, String dest, long value) {
