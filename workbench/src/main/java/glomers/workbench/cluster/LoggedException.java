@@ -1,6 +1,7 @@
 package glomers.workbench.cluster;
 
 import glomers.common.node.LogEntry;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.guard.ProgramFrames;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,11 @@ public record LoggedException(
     OptionalLong since =
         time.isPresent() ? OptionalLong.of(time.getAsLong() - began) : OptionalLong.empty();
     return new LoggedException(node, since, source, message, exception, place, ended);
+  }
+
+  /** The kind of finding that reports it. */
+  public FindingKind kind() {
+    return source == Source.TASK ? FindingKind.EXCEPTION_IN_TASK : FindingKind.EXCEPTION;
   }
 
   /** What threw it, what it is, and where, as a part of a sentence. */

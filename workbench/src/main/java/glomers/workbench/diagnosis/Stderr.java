@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -40,6 +41,9 @@ public record Stderr(List<String> lines, List<Language> languages) {
 
   private static final int MOST_QUOTED = 120;
 
+  /** How far below a trace its error may stand: other threads write to the log, too. */
+  private static final int MOST_BEFORE_ERROR = 100;
+
   /**
    * A line of some kind.
    *
@@ -49,6 +53,24 @@ public record Stderr(List<String> lines, List<Language> languages) {
   record Event(Language language, Matcher line, Stderr trace, Stderr rest) {
     Optional<String> group(String name) {
       return Language.group(line, name);
+    }
+
+    /**
+     * The line further down that names its error; of a chain of errors, the last. The trace of that
+     * line is all that stands between the two.
+     */
+    Optional<Event> error() {
+      Optional<Event> last = Optional.empty();
+      int end = trace.lines.size() + MOST_BEFORE_ERROR;
+      for (int i = 0; i < Math.min(end, rest.lines.size()); i++) {
+        Optional<Matcher> name = language.match(Line.THREAD_ERROR, rest.lines.get(i));
+        if (name.isPresent()) {
+          last = Optional.of(new Event(language, name.get(), rest.upTo(i), rest));
+          i = rest.chainAfter(i).orElse(rest.lines.size());
+          end = i + MOST_BEFORE_ERROR;
+        }
+      }
+      return last;
     }
 
     /** The frames of its trace, the innermost first. */
@@ -130,12 +152,23 @@ public record Stderr(List<String> lines, List<Language> languages) {
         while (isInTrace(end) && language.match(kind, lines.get(end)).isEmpty()) {
           end++;
         }
-        Stderr trace = new Stderr(lines.subList(index + 1, end), List.of(language));
         Stderr rest = new Stderr(lines.subList(index + 1, lines.size()), List.of(language));
-        return Optional.of(new Event(language, match.get(), trace, rest));
+        return Optional.of(new Event(language, match.get(), rest.upTo(end - index - 1), rest));
       }
     }
     return Optional.empty();
+  }
+
+  private Stderr upTo(int end) {
+    return new Stderr(lines.subList(0, end), languages);
+  }
+
+  /** The line that chains another error to the one at an index, whose text may have more lines. */
+  private OptionalInt chainAfter(int error) {
+    return IntStream.range(error + 1, Math.min(lines.size(), error + MOST_BEFORE_ERROR))
+        .takeWhile(i -> event(Line.FRAME, i).isEmpty())
+        .filter(i -> event(Line.CHAIN, i).isPresent())
+        .findFirst();
   }
 
   /** In every language, each line of a trace is indented, or stands above one that is. */
@@ -165,14 +198,14 @@ public record Stderr(List<String> lines, List<Language> languages) {
   }
 
   private static Optional<LoggedException> thrown(Event end, String node) {
-    Optional<Event> error = end.rest.first(Line.THREAD_ERROR);
+    Optional<Event> error = end.error();
     Function<String, Optional<String>> group =
         name -> end.group(name).or(() -> error.flatMap(line -> line.group(name)));
     Optional<String> place =
         group
             .apply("place")
             .map(Stderr::withoutDirectory)
-            .or(() -> end.places().stream().findFirst());
+            .or(() -> error.orElse(end).places().stream().findFirst());
     String text = group.apply("text").map(words -> " (" + words + ")").orElse("");
     Source source = end.group("task").isPresent() ? Source.TASK : Source.THREAD;
     return (end.language.has(Quirk.PANICS) ? Optional.of("a panic") : group.apply("name"))

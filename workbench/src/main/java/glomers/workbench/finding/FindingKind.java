@@ -154,6 +154,8 @@ public enum FindingKind {
       List.of(
           PROGRAM_FAILED.hints.get(0), "What would that code have done next without the error?"),
       LESSER),
+  /** A correct program may start a task for each try, and let a timeout end it. */
+  EXCEPTION_IN_TASK(EXCEPTION.id, EXCEPTION.due, EXCEPTION.hints, HABIT),
   HANDLER_TIMEOUT(
       "handler-timeout",
       "handlers that return",
@@ -235,8 +237,8 @@ public enum FindingKind {
     /** It is a note: it changes no verdict. */
     NOTE,
     /**
-     * It only costs messages, or the result of an operation: it makes a strict test invalid, and a
-     * step passes with a remark.
+     * It only costs messages, one try, or the result of an operation: it makes a strict test
+     * invalid, and a step passes with a remark.
      */
     HABIT,
     /** A step fails with it only if nothing else is wrong: a lost value says more. */

@@ -6,6 +6,7 @@ import glomers.workbench.checker.Reasons;
 import glomers.workbench.checker.Stats;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.LoggedException;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.history.Failures;
@@ -15,13 +16,13 @@ import glomers.workbench.network.Crashes;
 import glomers.workbench.run.storm.Retransmissions;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Analyses a completed run, and adds the findings that explain its verdict. Confined to the
@@ -90,17 +91,16 @@ public record Analysis(Scenario scenario, Findings findings) {
 
   /** Reports exceptions that the program threw: all may look good without what they ended. */
   public static void reportExceptions(List<LoggedException> exceptions, Findings findings) {
-    Map<String, List<LoggedException>> byNode =
-        exceptions.stream()
-            .collect(
-                Collectors.groupingBy(
-                    LoggedException::node, LinkedHashMap::new, Collectors.toList()));
-    byNode.forEach(
-        (node, thrown) -> {
-          int more = thrown.size() - 1; // perhaps of other code
-          String others = more == 0 ? "" : "; its code threw " + more + " more";
-          findings.add(node, FindingKind.EXCEPTION, thrown.get(0).words() + others);
-        });
+    Map<List<?>, List<LoggedException>> alike = new LinkedHashMap<>();
+    for (LoggedException one : exceptions) {
+      alike.computeIfAbsent(List.of(one.node(), one.kind()), any -> new ArrayList<>()).add(one);
+    }
+    for (List<LoggedException> thrown : alike.values()) {
+      LoggedException first = thrown.get(0);
+      int more = thrown.size() - 1; // perhaps of other code
+      String others = more == 0 ? "" : Finding.MORE_THROWN + more + " more";
+      findings.add(first.node(), first.kind(), first.words() + others);
+    }
   }
 
   /** Reports a kind of fault that affected nothing. */

@@ -41,6 +41,7 @@ class MaelstromCausesTest {
           no-in-reply-to    | 1 | reply-without-in-reply-to | n0 -> c6 {"type":"broadcast_ok"}
           endless-retry     | 0 | not-quiet      | 853 messages a second until the end
           java-exception    | 1 | exception      | n0's callback of an RPC threw NullPointerException at BroadcastNode.java:85
+          task-dies         | 1 | exception      | n0's task threw TimeoutError at task-dies.py:13
           go-crash          | 1 | node-died      | fatal error: concurrent map writes
           logging-json      | 1 | unfinished     | a node did not answer topology within 5 s
           availability      | 1 | unavailable    | 68 of 69 operations succeeded, but --availability asks for all of them

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.Finding;
+import java.util.AbstractList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What each language writes when a thread ends, and what the detectors of Go and Clang report. */
@@ -46,6 +48,67 @@ class StderrTest {
                 KeyError: 'n0'
                 """))
         .containsExactly("n0's task threw KeyError ('n0') at node.py:7, and never ran again");
+  }
+
+  @Test
+  void of_a_chain_the_last_exception_is_named_but_not_one_that_was_logged_later() {
+    assertThat(
+            words(
+                """
+                Exception in thread Thread-1 (resend):
+                Traceback (most recent call last):
+                  File "/usr/lib/python3.11/queue.py", line 179, in get
+                _queue.Empty
+
+                The above exception was the direct cause of the following exception:
+
+                Traceback (most recent call last):
+                  File "/home/me/node.py", line 7, in resend
+                ValueError: no reply
+                Hint: from n1
+
+                During handling of the above exception, another exception occurred:
+
+                Traceback (most recent call last):
+                another thread logs this
+                  File "/home/me/node.py", line 9, in resend
+                KeyError: 'n1'
+                Traceback (most recent call last):
+                  File "/home/me/node.py", line 20, in read
+                OSError
+
+                During handling of the above exception, another exception occurred:
+
+                Traceback (most recent call last):
+                  File "/home/me/node.py", line 22, in read
+                TimeoutError
+                """))
+        .containsExactly("n0's thread threw KeyError ('n1') at node.py:9, and never ran again");
+  }
+
+  @Test
+  void ten_times_as_many_exceptions_take_about_ten_times_as_many_looks_at_lines() {
+    assertThat(looks(3000)).isLessThan(12 * looks(300));
+  }
+
+  private static long looks(int exceptions) {
+    List<String> one = List.of("Exception in thread \"t\" java.lang.Error", "\tat A.b(A.java:1)");
+    AtomicLong looks = new AtomicLong();
+    List<String> log =
+        new AbstractList<>() {
+          @Override
+          public String get(int index) {
+            looks.incrementAndGet();
+            return one.get(index % one.size());
+          }
+
+          @Override
+          public int size() {
+            return exceptions * one.size();
+          }
+        };
+    assertThat(Stderr.of(log).exceptions("n0")).hasSize(exceptions);
+    return looks.get();
   }
 
   @Test

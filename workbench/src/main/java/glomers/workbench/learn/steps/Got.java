@@ -100,8 +100,12 @@ public final class Got {
     return some;
   }
 
-  /** The exception that says most: one that ended a timer task for good, or else the first. */
+  /**
+   * The exception that says most: one that ended a thread or a timer task for good, or else the
+   * first. The end of a task says least, because it may be intended.
+   */
   private static Optional<LoggedException> first(Outcome outcome) {
-    return outcome.exceptions().stream().min(Comparator.comparing(thrown -> !thrown.ended()));
+    return outcome.exceptions().stream()
+        .min(Comparator.comparing(LoggedException::kind).thenComparing(thrown -> !thrown.ended()));
   }
 }

@@ -61,10 +61,7 @@ public record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> lat
         .or(() -> missed(outcome));
   }
 
-  /**
-   * The habits that a run shows, each of which costs messages, and nothing else; and what a later
-   * challenge asks for.
-   */
+  /** The habits that a run shows, which lose no value; and what a later challenge asks for. */
   List<Finding> remarks(Outcome outcome) {
     return Stream.concat(
             counting(outcome).filter(finding -> finding.has(Trait.HABIT)),

@@ -98,6 +98,8 @@ public sealed interface Trait {
     THREAD_END,
     /** A later line with the groups that {@link #THREAD_END} lacks. */
     THREAD_ERROR,
+    /** Says that the error above led to another one, whose trace follows. */
+    CHAIN,
     /** The first line of a report of a race. */
     RACE,
     /** The line above the stack trace of an access there, with {@code what}: read or write. */

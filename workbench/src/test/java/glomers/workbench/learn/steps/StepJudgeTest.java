@@ -4,17 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
 import glomers.common.protocol.Body;
+import glomers.workbench.cluster.LoggedException;
+import glomers.workbench.cluster.LoggedException.Source;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.Findings;
+import glomers.workbench.learn.Subjects;
+import glomers.workbench.run.Analysis;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.RelayNode;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StepJudgeTest {
+  private static final StepJudge JUDGE = new StepJudge(Set.of(), Map.of());
+
   /** Sends each peer 30 messages for a read, and answers no client. */
   private static final class Wasteful implements SampleProgram {
     @Override
@@ -34,9 +46,53 @@ class StepJudgeTest {
   @Test
   void far_too_many_messages_are_the_reason_that_answers_are_missing() {
     Outcome outcome = Simulation.run(Scenarios.targets(Challenge.C3D, 0), Wasteful::new, List.of());
-    assertThat(new StepJudge(Set.of(), Map.of()).against(outcome))
-        .get()
-        .extracting(Finding::kind)
-        .isEqualTo("targets-missed");
+    assertThat(JUDGE.against(outcome)).get().extracting(Finding::kind).isEqualTo("targets-missed");
+  }
+
+  @Test
+  void an_exception_that_ended_a_task_is_only_a_remark() {
+    Outcome outcome = validExceptFor(Source.TASK);
+    assertThat(JUDGE.against(outcome)).isEmpty();
+    assertThat(JUDGE.remarks(outcome)).extracting(Finding::kind).containsExactly("exception");
+  }
+
+  @Test
+  void an_exception_that_ended_a_thread_fails_the_step_even_if_a_task_ended_first() {
+    Outcome outcome = validExceptFor(Source.TASK, Source.THREAD);
+    Finding against = JUDGE.against(outcome).orElseThrow();
+    assertThat(Got.of(against, outcome, Subjects.simulated("mine", RelayNode::new)))
+        .startsWith("n0's thread threw");
+  }
+
+  private static Outcome validExceptFor(Source... sources) {
+    List<LoggedException> thrown =
+        Stream.of(sources)
+            .map(
+                it ->
+                    new LoggedException(
+                        "n0", OptionalLong.empty(), it, "", "Error", Optional.empty(), true))
+            .toList();
+    Findings findings = new Findings();
+    Analysis.reportExceptions(thrown, findings);
+    Outcome run =
+        Simulation.run(
+            ScenarioBuilder.of(Challenge.C3A).seconds(1).seed(1).build(),
+            RelayNode::new,
+            List.of());
+    return new Outcome(
+        run.scenario(),
+        run.history(),
+        run.workload(),
+        run.stats(),
+        run.availability(),
+        run.net(),
+        run.lateness(),
+        run.injectedFaults(),
+        run.quiescence(),
+        findings.list(),
+        thrown,
+        true,
+        run.abortedBy(),
+        run.schedule());
   }
 }
