@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.program.Compilation;
@@ -56,17 +57,22 @@ final class OwnProgram {
    * What threads can break in a program. Immutable.
    *
    * @param interleaving an order of calls that breaks it
+   * @param remark why the check may have missed a mistake
    */
-  record ThreadReport(List<Race> races, Optional<Interleaving> interleaving) {
-    boolean isEmpty() {
-      return races.isEmpty() && interleaving.isEmpty();
+  record ThreadReport(
+      List<Race> races, Optional<Interleaving> interleaving, Optional<String> remark) {
+    Verdict verdict() {
+      if (!races.isEmpty() || interleaving.isPresent()) {
+        return Verdict.INVALID;
+      }
+      return remark.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
     }
   }
 
   /**
    * Compiles a program, and finds what threads can break in it.
    *
-   * @throws UserException if it can't be compiled, loaded or simulated to the end
+   * @throws UserException if it can't be compiled, loaded or simulated
    */
   static ThreadReport races(Path directory, List<String> args) throws UserException {
     try {
@@ -79,11 +85,7 @@ final class OwnProgram {
               .filter(any -> !races.isOverrun()) // each search would wait as long again
               .flatMap(sharing -> threads.interleaving(sharing).stream())
               .findFirst();
-      ThreadReport report = new ThreadReport(races.races(), broken);
-      if (report.isEmpty() && threads.problem().isPresent()) {
-        throw bad(directory + " can't be checked: " + threads.problem().get());
-      }
-      return report;
+      return new ThreadReport(races.races(), broken, threads.remark());
     } catch (ProgramException e) {
       throw bad(e.getMessage());
     }

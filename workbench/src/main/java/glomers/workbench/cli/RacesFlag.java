@@ -1,9 +1,11 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.races.Race;
 import glomers.workbench.report.Results;
+import glomers.workbench.report.VerdictText;
 import glomers.workbench.text.Line;
 import glomers.workbench.text.Lines;
 import java.util.LinkedHashMap;
@@ -62,11 +64,12 @@ final class RacesFlag {
   static int print(String name, OwnProgram.ThreadReport found, StoreFlags store) {
     if (store.json()) {
       Map<String, Object> results = new LinkedHashMap<>();
-      results.put("valid?", found.isEmpty());
+      results.put("valid?", found.verdict().toJson());
       results.put("races", found.races().stream().map(Shown::of).toList());
       results.put("interleavings", found.interleaving().stream().map(Broken::of).toList());
+      found.remark().ifPresent(remark -> results.put("remarks", List.of(remark)));
       System.out.println(Results.json(results));
-    } else if (found.isEmpty()) {
+    } else if (found.verdict() == Verdict.VALID) {
       System.out.println(
           Lines.wrapped(
               name
@@ -75,7 +78,7 @@ final class RacesFlag {
     } else {
       print(name, found);
     }
-    return found.isEmpty() ? 0 : 1;
+    return VerdictText.exitStatus(found.verdict());
   }
 
   private static void print(String name, OwnProgram.ThreadReport found) {
@@ -94,5 +97,6 @@ final class RacesFlag {
               broken.table().forEach(line -> System.out.println("  " + line));
               System.out.println(new Line("  ", broken.wrong().text()).wrapped());
             });
+    found.remark().ifPresent(remark -> System.out.println(Lines.wrapped(name + ": " + remark)));
   }
 }

@@ -125,10 +125,9 @@ public final class Climb {
       files.clear(); // only pooled classes fail like that
       result = step.check().run(subject, judge, files);
     }
-    Optional<String> problem = subject.threads().flatMap(ThreadFindings::problem);
-    if (result instanceof StepResult.Passed passed && problem.isPresent()) {
-      String text = "threads were not checked in full. During the check, " + problem.get();
-      Finding remark = new Finding(FindingKind.RACE, text);
+    Optional<String> text = subject.threads().flatMap(ThreadFindings::remark);
+    if (result instanceof StepResult.Passed passed && text.isPresent()) {
+      Finding remark = new Finding(FindingKind.RACE, text.get());
       result = passed.and(new StepResult.Passed(List.of(remark), Optional.empty()));
     }
     return new StepReport(step, result, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));

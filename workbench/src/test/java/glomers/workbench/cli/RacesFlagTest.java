@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RacesFlagTest {
   private static final String MAP = "unacked = new HashMap<>()";
 
+  private static final String REMARK = "threads were not checked in full. During the check, n";
+
   @TempDir private Path directory;
   private Path file;
   private String source;
@@ -72,19 +74,37 @@ class RacesFlagTest {
   @Test
   void a_program_that_does_not_end_is_not_called_right() throws Exception {
     replace("unacked.put(", "while (value > 0) { }\nunacked.put(");
-    assertRefused("--program: mine can't be checked: n", "--program", "mine");
+    assertUnknown();
   }
 
   @Test
   void a_program_whose_handler_throws_is_not_called_right() throws Exception {
     replace("if (values.add(value))", "if (value / 0 == 1)");
-    assertRefused("--program: mine can't be checked: n", "--program", "mine");
+    assertUnknown();
   }
 
   @Test
   void a_program_that_fails_is_not_called_right() throws Exception {
     replace("unacked.put(", "if (value > 0) { throw new InternalError(); }\nunacked.put(");
-    assertRefused("--program: mine can't be checked: n", "--program", "mine");
+    assertUnknown();
+  }
+
+  @Test
+  void a_correct_program_whose_callback_throws_if_a_message_is_lost_is_unknown() throws Exception {
+    String program = Path.of("src/test/resources/cases/rpc-3b").toAbsolutePath().toString();
+    CommandLineRun run = races("--program", program, "--json");
+    assertThat(run.out()).contains("\"valid?\" : \"unknown\"", "\"remarks\" : [ \"" + REMARK);
+    assertThat(run.status()).isEqualTo(2);
+  }
+
+  @Test
+  void a_race_counts_even_if_the_check_was_not_complete() throws Exception {
+    replace(
+        "unacked.put(value, targets);",
+        "unacked.put(value, targets); node.runLater(Duration.ZERO, () -> List.of().get(0));");
+    CommandLineRun run = races("--program", "mine");
+    assertThat(run.out()).contains("mine: 1 race", "mine: " + REMARK);
+    assertThat(run.status()).isEqualTo(1);
   }
 
   @ParameterizedTest
@@ -107,6 +127,13 @@ class RacesFlagTest {
     assertRefused("--races reads a program's source: name its directory", "3a");
     assertRefused("--seed and --races don't go together: ", "--program", "mine", "--seed", "1");
     assertRefused("there is no challenge '4a': choose one of 3a, 3b, ", "4a", "--program", "mine");
+  }
+
+  private void assertUnknown() throws Exception {
+    CommandLineRun run = races("--program", "mine");
+    assertThat(run.out()).startsWith("mine: " + REMARK).doesNotContain("no state is shared");
+    assertThat(run.err()).isEmpty();
+    assertThat(run.status()).isEqualTo(2);
   }
 
   private void assertRefused(String message, String... words) throws Exception {

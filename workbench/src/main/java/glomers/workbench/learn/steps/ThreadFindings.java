@@ -55,9 +55,9 @@ public final class ThreadFindings {
     return report.found();
   }
 
-  /** Why the answers so far may have missed a mistake. */
-  public Optional<String> problem() {
-    return problem;
+  /** Says why the answers so far may have missed a mistake. */
+  public Optional<String> remark() {
+    return problem.map("threads were not checked in full. During the check, "::concat);
   }
 
   private synchronized Search begin(Sharing sharing) {
