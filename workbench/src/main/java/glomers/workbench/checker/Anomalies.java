@@ -44,12 +44,8 @@ public final class Anomalies {
   private final Map<Integer, Operation> pendingReads = new LinkedHashMap<>(); // by process
   private final Map<String, RegressionTracker> shownBy = new LinkedHashMap<>(); // by node
   private final Map<String, Read> lastReads = new TreeMap<>(); // by node
-
-  /**
-   * A read of [0, 0], by node: only a later read tells a duplicate from a list that began with
-   * zeros.
-   */
-  private final Map<String, Read> twoZeros = new TreeMap<>();
+  private final Map<String, ReadSnapshot> longestReads = new TreeMap<>(); // by node
+  private final Map<String, Boolean> beginsWithZeros = new TreeMap<>(); // by node
 
   private Anomalies(
       IntFunction<String> nodeOf, Crashes crashes, boolean usesService, FindingListener listener) {
@@ -74,9 +70,14 @@ public final class Anomalies {
       boolean usesService,
       FindingListener listener) {
     Anomalies anomalies = new Anomalies(nodeOf, crashes, usesService, listener);
+    history.stream().filter(it -> it.byClient() && it.isOkRead()).forEach(anomalies::keepIfLongest);
     history.stream().filter(Operation::byClient).forEach(anomalies::add);
-    anomalies.twoZeros.forEach((node, read) -> anomalies.reportRepeated(node, 0, read));
     anomalies.compareLastReads(finalReads);
+  }
+
+  private void keepIfLongest(Operation read) {
+    String node = nodeOf.apply(read.process());
+    longestReads.merge(node, read.reading(), (a, b) -> b.length() < a.length() ? a : b);
   }
 
   private void add(Operation operation) {
@@ -95,18 +96,13 @@ public final class Anomalies {
   private void read(String node, Read read) {
     lastReads.put(node, read);
     ReadSnapshot reading = read.completion().reading();
-    Optional<String> zeros = zeros(reading);
-    if (reading.repeated().isPresent()) {
-      if (reading.values().equals(List.of(0L, 0L))) {
-        twoZeros.putIfAbsent(node, read);
-      } else if (zeros.isPresent()) {
-        twoZeros.remove(node);
-        report(node, FindingKind.DUPLICATE_IN_READ, zeros.get(), read);
-      } else {
-        Optional.ofNullable(twoZeros.remove(node))
-            .ifPresent(first -> reportRepeated(node, 0, first));
-        reportRepeated(node, reading.repeated().getAsLong(), read);
-      }
+    boolean isPadded =
+        beginsWithZeros.computeIfAbsent(node, any -> isMadeWithLength(longestReads.get(node)));
+    Optional<String> zeros = isPadded ? zeros(reading) : Optional.empty();
+    // Of [0, 0], a longer read says more.
+    if (reading.repeated().isPresent() && !(isPadded && reading.values().equals(List.of(0L, 0L)))) {
+      String twice = "showed value " + reading.repeated().getAsLong() + " more than once";
+      report(node, FindingKind.DUPLICATE_IN_READ, zeros.orElse(twice), read);
     }
     reading
         .other()
@@ -136,6 +132,14 @@ public final class Anomalies {
             .map(InjectedFault::begin)
             .orElse(Long.MIN_VALUE);
     shown.lackedBy(read, life).ifPresent(missing -> reportRegression(missing, node, read, fresh));
+  }
+
+  /** A short read may fit by chance, and so may one with ordinary duplicates, like [0, 0, 1, 1]. */
+  private static boolean isMadeWithLength(ReadSnapshot longest) {
+    return zeros(longest).isPresent()
+        && longest.values().stream()
+            .filter(value -> value != 0)
+            .allMatch(new LinkedHashSet<>()::add);
   }
 
   /**
@@ -194,10 +198,6 @@ public final class Anomalies {
                 read);
           }
         });
-  }
-
-  private void reportRepeated(String node, long value, Read read) {
-    report(node, FindingKind.DUPLICATE_IN_READ, "showed value " + value + " more than once", read);
   }
 
   private void report(String node, FindingKind kind, String text, Read read) {

@@ -57,6 +57,11 @@ public final class ReadSnapshot {
     return end - log.lacking();
   }
 
+  /** The number of {@link #all} values, without making their list. */
+  public int length() {
+    return shown == null ? size() : shown.size();
+  }
+
   /** The first value that was shown more than once, if there is one. */
   public OptionalLong repeated() {
     return repeated;

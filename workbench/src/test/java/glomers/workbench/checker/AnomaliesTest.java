@@ -84,6 +84,21 @@ class AnomaliesTest {
   }
 
   @Test
+  void a_read_with_another_value_twice_has_ordinary_duplicates() {
+    broadcast(0, 1);
+    read(0, 0, 1, 1);
+    assertThat(find()).singleElement().asString().contains("n0 showed value 0 more than once");
+  }
+
+  @Test
+  void zeros_are_not_blamed_if_the_longest_read_does_not_begin_with_enough_of_them() {
+    broadcast(0, 1, 2, 3);
+    read(0, 0, 1, 2);
+    read(0, 0, 1, 2, 3);
+    assertThat(find()).hasSize(2).allMatch(text -> text.contains("showed value 0 more than once"));
+  }
+
+  @Test
   void a_zero_that_is_there_twice_is_a_duplicate() {
     broadcast(0);
     read(0, 0);
