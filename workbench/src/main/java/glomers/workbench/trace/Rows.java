@@ -64,7 +64,7 @@ final class Rows {
     String ending = ending();
     if (!ending.isEmpty()
         && rows.stream().noneMatch(row -> end.isKnown() && row.place().equals(end))) {
-      rows.add(new Row(end, ending, List.of(), Rank.VALUE));
+      rows.add(new Row(end, ending, List.of(), Rank.VALUE, false));
     }
     return rows;
   }
@@ -111,7 +111,8 @@ final class Rows {
       text = words.of(best.with(new Action.Change(first.name(), first.before(), last.after())));
     }
     text = Printable.text(text.replace('\n', ' '), MOST_CHARS);
-    return new Row(best.place(), text, callersOf(best), rank(best));
+    boolean movesValue = loss.isPresent() && alike.stream().mapToInt(loss.get()::gainBy).sum() != 0;
+    return new Row(best.place(), text, callersOf(best), rank(best), movesValue);
   }
 
   /** How often a test had this outcome, if not always: the rows below may belong to the other. */

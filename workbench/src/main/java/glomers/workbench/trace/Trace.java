@@ -64,8 +64,9 @@ public record Trace(
    * Something that a line did.
    *
    * @param callers the lines that called it, from the innermost, if they matter
+   * @param movesValue whether it adds the lost value to a field, or removes it
    */
-  public record Row(Place place, String text, List<Place> callers, Rank rank) {
+  public record Row(Place place, String text, List<Place> callers, Rank rank, boolean movesValue) {
     /** Names its callers, if it has some; those in a given file only by their numbers. */
     public String called(String file) {
       return callers.isEmpty()

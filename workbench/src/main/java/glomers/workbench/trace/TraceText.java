@@ -44,12 +44,35 @@ final class TraceText {
             .flatMap(event -> event.rows().stream())
             .filter(row -> row.rank() == Rank.LOG)
             .count();
-    for (Shown next : wanted()) {
+    List<Shown> wanted = wanted();
+    for (Shown next : wanted) {
       shown.add(next);
       if (shown.size() > 1 && lines().size() > MOST_LINES) {
         shown.remove(shown.size() - 1);
       }
     }
+    wanted.stream()
+        .filter(row -> row.row >= 0 && row.get().movesValue() && !shown.contains(row))
+        .forEach(this::showInsteadOfOthers);
+  }
+
+  /** Shows a row that moves the value, if that is possible by dropping other rows of its event. */
+  private void showInsteadOfOthers(Shown moving) {
+    List<Shown> before = List.copyOf(shown);
+    List<Shown> others =
+        shown.stream()
+            .filter(row -> row.event.order() == moving.event.order())
+            .filter(row -> row.rank != Rank.MARKED && !row.get().movesValue())
+            .toList();
+    shown.add(moving);
+    for (int i = others.size() - 1; i >= 0; i--) {
+      shown.remove(others.get(i));
+      if (lines().size() <= MOST_LINES) {
+        return;
+      }
+    }
+    shown.clear();
+    shown.addAll(before);
   }
 
   /** First one row of each event, and then the others by their rank. */

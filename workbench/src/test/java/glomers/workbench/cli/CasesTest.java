@@ -81,6 +81,14 @@ class CasesTest {
         .contains("but no longer");
   }
 
+  @Test
+  void a_full_trace_shows_the_row_that_adds_the_lost_value_to_a_field() throws Exception {
+    MaelstromStoreTest.copy(
+        Path.of("src/test/resources/cases/ring-alias"), directory.resolve("ring"));
+    assertThat(CommandLineRun.of(directory, "learn", "ring", "--challenge", "3c", "--once").out())
+        .contains(" 84  missed[n1]: [100] -> [100, 101]", "> 107  missed[n1]: [100, 101] -> []");
+  }
+
   private CommandLineRun of(Case each) throws IOException, InterruptedException {
     Scripts.assumePython();
     Path home = Files.createDirectory(directory.resolve(each.name()));
