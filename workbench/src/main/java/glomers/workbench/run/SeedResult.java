@@ -53,9 +53,17 @@ public record SeedResult(
         lost > 0
             ? lost + " of " + attempts + " values lost"
             : neverRead > 0 ? neverRead + " of " + attempts + " values never read" : "";
+    boolean isVacuous =
+        verdict == Verdict.UNKNOWN
+            && affected == 0
+            && findings.contains(FindingKind.VACUOUS.toString());
+    String why =
+        isVacuous
+            ? ". This seed's faults affected no message, which is no mistake of the program"
+            : "";
     return Stream.concat(Stream.of(values), findings.stream())
         .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining(", ", verdict.name().toLowerCase(Locale.ROOT) + ": ", ""));
+        .collect(Collectors.joining(", ", verdict.name().toLowerCase(Locale.ROOT) + ": ", why));
   }
 
   /** The summary and the command that repeats the run, for the message of a failing unit test. */

@@ -100,7 +100,10 @@ class SeedSweepTest {
   void runs_that_prove_nothing_make_the_sweep_unknown_unless_one_is_invalid() throws Exception {
     CommandLineRun run =
         simulate("relay", "--node-count", "1", "--nemesis", "partition", "--seeds", "2");
-    assertThat(run.out()).contains("2: 0 valid, 0 invalid, 2 unknown").contains("unknown: vacuous");
+    assertThat(run.out())
+        .contains("2: 0 valid, 0 invalid, 2 unknown")
+        .contains(
+            "unknown: vacuous. This seed's faults affected no message, which is no mistake of the program");
     assertThat(run.status()).isEqualTo(2);
   }
 
