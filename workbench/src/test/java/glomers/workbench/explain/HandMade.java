@@ -45,6 +45,7 @@ final class HandMade {
   private final List<LoggedException> exceptions = new ArrayList<>();
   private final List<ScheduledOperation> invocations = new ArrayList<>();
   private final StringBuilder journal = new StringBuilder();
+  private final NetworkStats net = new NetworkStats();
   private boolean atEnd;
   private int messages;
 
@@ -168,6 +169,12 @@ final class HandMade {
     return this;
   }
 
+  /** Maelstrom read nothing from a node after a time. */
+  HandMade unreadAfter(String node, long time) {
+    net.unreadAfter(node, nanos(time));
+    return this;
+  }
+
   /** A node logged an exception. */
   HandMade threw(LoggedException exception) {
     exceptions.add(exception);
@@ -182,7 +189,7 @@ final class HandMade {
         SetFull.check(operations),
         Stats.of(operations),
         Verdict.VALID,
-        new NetworkStats(),
+        net,
         new Lateness(),
         injectedFaults,
         Optional.empty(),

@@ -66,4 +66,17 @@ class PooledClassesTest {
     assertThat(Interleavings.find(program, Sharing.CLIENTS, false))
         .isEqualTo(new Interleavings.Report(Optional.empty(), Optional.empty()));
   }
+
+  @Test
+  void a_call_that_blocks_only_in_pooled_classes_is_not_reported() throws Exception {
+    // Only the search has such large values, so a simulation does not block.
+    String broadcast =
+        "values.add(value); if (value > 1000 && isPooled()) { synchronized (this) {"
+            + " try { wait(); } catch (InterruptedException e) { return; } } }";
+    RewrittenProgram program =
+        new RacingProgram(VALUES + Source.IS_POOLED, broadcast, READ, "").rewritten(directory);
+
+    assertThat(Interleavings.find(program, Sharing.CLIENTS, false))
+        .isEqualTo(new Interleavings.Report(Optional.empty(), Optional.empty()));
+  }
 }

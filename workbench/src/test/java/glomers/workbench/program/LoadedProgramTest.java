@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LoadedProgramTest {
@@ -56,17 +57,20 @@ class LoadedProgramTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "static int count;",
-        "static final List<Long> ALL = new ArrayList<>();",
-        "static final long[] ALL = new long[2];",
-        "static final List<List<Long>> ALL = List.of(new ArrayList<>());",
-        "static class Store { static Object last; }"
-      })
-  void static_fields_that_can_change_are_each_nodes_own(String field) throws Exception {
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          static int count;                                               | ++count
+          static final List<Long> ALL = new ArrayList<>();                | ALL.add(value) + " " + ALL
+          static final long[] ALL = new long[2];                          | ++ALL[1]
+          static final List<List<Long>> ALL = List.of(new ArrayList<>()); | ALL.get(0).add(value) + " " + ALL
+          static class Store { static Object last; }                      | Store.last + " " + (Store.last = value)
+          """)
+  void static_fields_that_can_change_are_each_nodes_own(String field, String use) throws Exception {
     assertThat(shareTheirClass(field)).isFalse();
-    Reference.assertSameBytes(Source.load(directory, Source.program("", field)));
+    String logs = "node.log(String.valueOf(" + use + "));";
+    Reference.assertSameBytes(Source.load(directory, Source.program(logs, field)));
   }
 
   @ParameterizedTest
