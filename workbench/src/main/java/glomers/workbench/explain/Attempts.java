@@ -90,16 +90,16 @@ final class Attempts {
   List<Fact> facts(String byThen) {
     int more = count - 1;
     if (more == 0) {
-      return List.of(new Fact.Sent(first.get(0)));
+      return List.of(Fact.sent(first.get(0)));
     }
     if (more == 1) {
-      return List.of(new Fact.Sent(first.get(0)), new Fact.Sent(last()));
+      return List.of(Fact.sent(first.get(0)), Fact.sent(last()));
     }
     Map<String, Integer> stopped = new LinkedHashMap<>(stoppedBy);
     first.get(0).lostBy().ifPresent(name -> stopped.merge(name, -1, Integer::sum));
     stopped.remove(Journal.NO_RECEIPT);
     stopped.values().removeIf(times -> times == 0);
-    return List.of(new Fact.Sent(first.get(0)), again(more, stopped, byThen));
+    return List.of(Fact.sent(first.get(0)), again(more, stopped, byThen));
   }
 
   private Fact again(int more, Map<String, Integer> stopped, String byThen) {

@@ -56,7 +56,7 @@ final class CrashLosses {
         (crash, crashed) -> {
           lastTo(crashed)
               .filter(last -> isCutShort(last, crash))
-              .map(Fact.Sent::new)
+              .map(Fact::sent)
               .forEach(facts::add);
           passedOn(crash, crashed, all).ifPresent(facts::add);
           facts.add(Fact.of(sentence(crash, crashed)));
@@ -93,7 +93,7 @@ final class CrashLosses {
         .filter(hop -> nodes.contains(hop.src()) && !nodes.contains(hop.dest()))
         .filter(hop -> hop.sent() <= crash.begin())
         .findFirst()
-        .map(Fact.Sent::new);
+        .map(Fact::sent);
   }
 
   /** The read because of which a value counts, although no client got an acknowledgement. */
@@ -154,8 +154,8 @@ final class CrashLosses {
             .filter(last -> last.sent() >= crash.begin() && !isCutShort(last, crash))
             .toList();
     return again.isEmpty()
-        ? isPlain ? List.of() : List.of(new Fact.NotSentAgain(nodes, question.byThen()))
-        : again.stream().<Fact>map(Fact.Sent::new).toList();
+        ? isPlain ? List.of() : List.of(Fact.notSentAgain(nodes, question))
+        : again.stream().<Fact>map(Fact::sent).toList();
   }
 
   /**

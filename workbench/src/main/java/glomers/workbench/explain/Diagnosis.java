@@ -4,6 +4,7 @@ import static glomers.workbench.explain.TransmissionText.names;
 import static glomers.workbench.explain.TransmissionText.seconds;
 import static glomers.workbench.explain.TransmissionText.times;
 
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.run.Outcome;
@@ -33,8 +34,13 @@ final class Diagnosis {
   /** Maximum number of nodes without a value that are reported. */
   private static final int NODES_REPORTED = 5;
 
+  /** The records do not show whether the node was dead or blocked. */
+  private static final String STOPPED =
+      "%s was on the value's way, but had stopped replying: it sent nothing after %s, although clients asked it.";
+
   private final Question question;
   private final Calls calls;
+  private final Map<String, Long> lastSent; // by node
   private final Dissemination dissemination;
   private final StoredValues stored;
   private final boolean unseen;
@@ -52,13 +58,14 @@ final class Diagnosis {
    */
   Diagnosis(
       Question question,
-      Calls calls,
+      TracedRun run,
       Dissemination dissemination,
       StoredValues stored,
       boolean unseen,
       Outcome outcome) {
     this.question = question;
-    this.calls = calls;
+    calls = run.calls();
+    lastSent = run.messages().lastSent;
     this.dissemination = dissemination;
     this.stored = stored;
     unread =
@@ -102,6 +109,10 @@ final class Diagnosis {
           "Maelstrom stopped reading %s, which had it. The store does not show what %s sent afterwards."
               .formatted(names(unread), unread.size() == 1 ? "that node" : "these nodes"));
     }
+    suspects.stream()
+        .filter(node -> hasStopped(node, question.before()))
+        .limit(NODES_REPORTED)
+        .forEach(node -> say(STOPPED.formatted(node, seconds(Math.max(0, lastSent.get(node))))));
     inStore.forEach(this::say);
     if (!inStore.isEmpty()) {
       advice.removeIf(guess -> guess.kind() != Advice.Kind.HANDLER); // they are about its memory
@@ -147,7 +158,7 @@ final class Diagnosis {
         .filter(hop -> !hop.dest().equals(node) && dissemination.had(hop.dest()))
         .flatMap(hop -> dissemination.stoppedBefore(hop).stream())
         .limit(LINKS_REPORTED)
-        .forEach(first -> facts.add(new Fact.Sent(first)));
+        .forEach(first -> facts.add(Fact.sent(first)));
   }
 
   /** Reports a node that got the value, but whose read did not contain it. */
@@ -179,7 +190,7 @@ final class Diagnosis {
     if (nodes.size() > 1) {
       facts.add(messages -> messages.of(first));
     } else {
-      first.forEach(message -> facts.add(new Fact.Sent(message)));
+      first.forEach(message -> facts.add(Fact.sent(message)));
     }
     int more = all.stream().mapToInt(Attempts::count).sum() - first.size();
     if (more > 0) {
@@ -191,13 +202,15 @@ final class Diagnosis {
       String until = question.before() == Question.END ? "" : " before that read";
       facts.add(
           more == 1
-              ? new Fact.Sent(last)
+              ? Fact.sent(last)
               : messages ->
                   "There were %d more%s. The last one: %s"
                       .formatted(more, until, messages.of(last)));
     }
     if (all.stream().allMatch(Attempts::allStopped) && !unseen) {
-      facts.add(new Fact.NotSentAgain(nodes, question.byThen()));
+      if (all.stream().allMatch(attempts -> isHeard(attempts.last().src()))) {
+        facts.add(Fact.notSentAgain(nodes, question));
+      }
       all.stream()
           .map(Attempts::last)
           .limit(nodes.size() > 1 ? 1 : all.size()) // alike messages have one sender
@@ -233,9 +246,11 @@ final class Diagnosis {
     if (facts.addAll(dissemination.omittedZero().facts(untried))) {
       return;
     }
+    List<String> reached =
+        holders.stream().filter(node -> !hasStopped(node, dissemination.hadAt(node))).toList();
     say(
         "Nobody sent it to %s%s: it got no further than %s."
-            .formatted(names(untried), question.byThen(), names(holders)));
+            .formatted(names(untried), question.byThen(), names(reached)));
     List<Attempts> links = new ArrayList<>(dissemination.attemptsBesides(reported));
     List<String> path =
         untried.stream()
@@ -256,6 +271,7 @@ final class Diagnosis {
       say(holders.get(0) + " sent it to no other node" + question.byThen() + ".");
     }
     holders.stream()
+        .filter(this::isHeard)
         .flatMap(holder -> dissemination.silentLinks(holder).stream())
         .sorted(Comparator.comparing(last -> !path.contains(last.link()))) // stable
         .limit(LINKS_REPORTED)
@@ -265,6 +281,21 @@ final class Diagnosis {
             .map(link -> link.last().src())
             .collect(Collectors.toCollection(LinkedHashSet::new));
     holders.stream().filter(node -> !senders.contains(node)).forEach(this::reportPauses);
+  }
+
+  /** Whether the workbench read what a node wrote until the end. */
+  private boolean isHeard(String node) {
+    return outcome.findings().stream()
+        .noneMatch(it -> it.is(FindingKind.SILENCED) && it.node().equals(Optional.of(node)));
+  }
+
+  /** Whether a node had sent its last message by a time, although clients asked it afterwards. */
+  private boolean hasStopped(String node, long by) {
+    long last = lastSent.getOrDefault(node, by);
+    return last < by
+        && !outcome.net().unread().containsKey(node)
+        && calls.all().stream()
+            .anyMatch(it -> it.node().equals(node) && it.begin().time() > last && !it.worked());
   }
 
   /** Reports the pauses of a node that had the value. */

@@ -94,7 +94,7 @@ public final class Explainer {
     for (Dissemination own : Dissemination.of(questions, traced, outcome.hasCopies())) {
       Question question = own.question();
       boolean unseen = allUnseen || traced.possession().cameUnseen(question.value());
-      Diagnosis diagnosis = new Diagnosis(question, calls, own, stored, unseen, outcome);
+      Diagnosis diagnosis = new Diagnosis(question, traced, own, stored, unseen, outcome);
       boolean isLost = explanations.size() < lost.size();
       explanations.add(
           isLost

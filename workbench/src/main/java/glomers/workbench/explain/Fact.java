@@ -21,22 +21,13 @@ interface Fact {
   }
 
   /** A message with it, and whether that message was delivered. */
-  record Sent(Transmission message) implements Fact {
-    @Override
-    public String sentence(TransmissionText messages) {
-      return messages.of(message);
-    }
+  static Fact sent(Transmission message) {
+    return messages -> messages.of(message);
   }
 
-  /**
-   * No node sent it to some nodes again after the messages with it were lost.
-   *
-   * @param byThen the end of the sentence, if the time is not the end of the test
-   */
-  record NotSentAgain(List<String> nodes, String byThen) implements Fact {
-    @Override
-    public String sentence(TransmissionText messages) {
-      return "Nobody sent it to " + TransmissionText.names(nodes) + " again" + byThen + ".";
-    }
+  /** No node sent it to some nodes again after the messages with it were lost. */
+  static Fact notSentAgain(List<String> nodes, Question when) {
+    return of(
+        "Nobody sent it to " + TransmissionText.names(nodes) + " again" + when.byThen() + ".");
   }
 }

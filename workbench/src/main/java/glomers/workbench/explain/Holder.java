@@ -40,7 +40,7 @@ final class Holder {
       compare(shown);
       return;
     }
-    first.ifPresent(message -> facts.add(new Fact.Sent(message)));
+    first.ifPresent(message -> facts.add(Fact.sent(message)));
     if (question.before() == Question.END) {
       neverShown();
     } else {

@@ -47,7 +47,7 @@ final class OmittedZero {
         .filter(message -> typesWithValues.isEmpty() || typesWithValues.contains(message.type()))
         .filter(message -> !typesOfOthers.contains(message.type()))
         .max(Comparator.comparingLong(Transmission::id))
-        .map(message -> List.of(Fact.of(SENTENCE), new Fact.Sent(message)))
+        .map(message -> List.of(Fact.of(SENTENCE), Fact.sent(message)))
         .orElse(List.of());
   }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
@@ -55,6 +56,9 @@ public final class MessageColumns {
   // One row for each integer in a body.
   private final Column numbers = new Column();
   private final List<NumberPath> numberPaths = new ArrayList<>();
+
+  /** By node, when it sent its last message to anybody. Complete after a pass. */
+  public final Map<String, Long> lastSent = new TreeMap<>();
 
   private final NumberPaths paths = new NumberPaths();
   private final List<String> newPaths = new ArrayList<>(); // of the message that is being read

@@ -4,6 +4,8 @@ import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.Stats;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.LoggedException;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
@@ -46,6 +48,7 @@ final class HandMade {
   private final List<ScheduledOperation> invocations = new ArrayList<>();
   private final StringBuilder journal = new StringBuilder();
   private final NetworkStats net = new NetworkStats();
+  private final List<Finding> findings = new ArrayList<>();
   private boolean atEnd;
   private int messages;
 
@@ -175,6 +178,12 @@ final class HandMade {
     return this;
   }
 
+  /** The workbench stopped reading a node. */
+  HandMade silenced(String node) {
+    findings.add(new Finding(FindingKind.SILENCED, Optional.of(node), "too late"));
+    return this;
+  }
+
   /** A node logged an exception. */
   HandMade threw(LoggedException exception) {
     exceptions.add(exception);
@@ -193,7 +202,7 @@ final class HandMade {
         new Lateness(),
         injectedFaults,
         Optional.empty(),
-        List.of(),
+        findings,
         exceptions,
         true,
         Optional.empty(),

@@ -2,7 +2,9 @@ package glomers.workbench.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.journal.Journal;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,5 +29,54 @@ class SilentNodeTest {
     assertThat(String.join(" ", run.why(7, directory)))
         .contains("Nobody sent it to n1")
         .doesNotContain("stopped reading");
+  }
+
+  @Test
+  void a_node_that_stopped_after_it_got_the_value_still_counts_as_reached() throws Exception {
+    assertThat(atRelay().end().unansweredRead("n1", 9000).read("n2", 9001).why(7, directory))
+        .containsExactly(
+            "Nobody sent it to n2: it got no further than n0, n1.",
+            "n1 was on the value's way, but had stopped replying: it sent nothing after 0.200 s, although clients asked it.");
+  }
+
+  @Test
+  void a_node_has_not_stopped_if_it_sent_anything_later_or_if_nobody_asked_or_read_it()
+      throws Exception {
+    HandMade sends =
+        atRelay().delivered("n1", "lin-kv", 9500, 9500, "{}").end().unansweredRead("n1", 9000);
+    HandMade unread = atRelay().unreadAfter("n1", 200).end().unansweredRead("n1", 9000);
+
+    for (HandMade run : List.of(sends, unread, atRelay().end())) {
+      assertThat(String.join(" ", run.read("n2", 9001).why(7, directory)))
+          .contains("it to n2")
+          .doesNotContain("replying");
+    }
+  }
+
+  @Test
+  void nothing_is_guessed_about_the_tries_of_a_node_that_the_workbench_no_longer_read()
+      throws Exception {
+    HandMade run =
+        HandMade.nodes(3)
+            .broadcast(7, "n0", 100, 110)
+            .lost("n0", "n1", 105, Journal.UNREAD_OUTPUT, VALUE)
+            .lost("n0", "n2", 106, Journal.UNREAD_OUTPUT, "{'type':'ping'}")
+            .end()
+            .read("n1", 9000)
+            .read("n2", 9001);
+    String[] guesses = {"Nobody sent it to n1 again", "Perhaps it waits for a reply"};
+
+    assertThat(String.join(" ", run.silenced("n1").why(7, directory))).contains(guesses);
+    assertThat(String.join(" ", run.silenced("n0").why(7, directory)))
+        .contains("no longer read what n0 wrote")
+        .doesNotContain(guesses);
+  }
+
+  /** The value reaches n1, whose last message acknowledges it. */
+  private static HandMade atRelay() {
+    return HandMade.nodes(3)
+        .broadcast(7, "n0", 100, 110)
+        .delivered("n0", "n1", 105, 150, VALUE)
+        .delivered("n1", "n0", 200, 210, "{'type':'ok'}");
   }
 }
