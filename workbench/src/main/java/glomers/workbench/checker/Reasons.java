@@ -92,8 +92,11 @@ public final class Reasons {
             new Finding(FindingKind.MALFORMED_REPLY, "nodes replied with " + times(replies)));
   }
 
-  /** A remark on a stored history in which nodes stopped answering, as after a crash. */
-  public static Optional<Finding> silentEnd(Collection<Operation> history, Failures failures) {
+  /** The nodes that stopped answering, and a text about them, unless only one reply is missing. */
+  public record SilentEnd(Set<String> nodes, Optional<String> text) {}
+
+  /** Finds the nodes in a stored history that stopped answering, as after a crash. */
+  public static SilentEnd silentEnd(Collection<Operation> history, Failures failures) {
     Map<String, Operation> lastReply = new LinkedHashMap<>(); // by node
     Map<Integer, Operation> pending = new LinkedHashMap<>(); // by process
     Map<String, Integer> unanswered = new TreeMap<>(BY_NUMBER); // by node, since its last reply
@@ -120,9 +123,9 @@ public final class Reasons {
           nodes.add(
               "%s %s let %s time out".formatted(node, last, Phrases.count(count, "operation")));
         });
-    return unanswered.values().stream().mapToInt(Integer::intValue).sum() > 1
-        ? Optional.of(new Finding(FindingKind.NO_ANSWER, String.join("\n", nodes)))
-        : Optional.empty();
+    boolean isMany = unanswered.values().stream().mapToInt(Integer::intValue).sum() > 1;
+    Optional<String> text = isMany ? Optional.of(String.join("\n", nodes)) : Optional.empty();
+    return new SilentEnd(unanswered.keySet(), text);
   }
 
   /**

@@ -95,6 +95,8 @@ final class AnalyzeCommand implements Callable<Integer> {
   private Optional<Path> page = Optional.empty();
   private MaelstromStore beside;
   private boolean hasCause; // whether logs or messages show a mistake
+  private String lastErrors = ""; // in the logs of silent nodes
+  private String strictly = "--strict";
   private String test = RepeatCommand.launcher() + " test --bin FILE";
 
   @Override
@@ -113,6 +115,8 @@ final class AnalyzeCommand implements Callable<Integer> {
    */
   void summarize(String test, int status) throws UserException {
     this.test = test;
+    strictly =
+        RepeatCommand.launcher() + " analyze --strict " + RepeatCommand.quoted(file.toString());
     boolean agrees = VerdictText.exitStatus(analyze()) == status;
     boolean crashed = status == Glomers.INTERNAL_ERROR && has(FindingKind.UNFINISHED);
     if (!agrees && !crashed) {
@@ -192,7 +196,13 @@ final class AnalyzeCommand implements Callable<Integer> {
     }
     Reasons.malformedReplies(history, checked.stats()).ifPresent(findings::add);
     Reasons.unfinished(history).ifPresent(findings::add);
-    Reasons.silentEnd(history, failures).ifPresent(findings::add);
+    Reasons.SilentEnd silent = Reasons.silentEnd(history, failures);
+    // Without the messages, the finding is about all nodes together.
+    boolean isAll = history.isEmpty() || (run.isEmpty() && silent.text().isPresent());
+    lastErrors = beside.lastErrors(node -> isAll || silent.nodes().contains(node));
+    silent
+        .text()
+        .ifPresent(it -> findings.add(new Finding(FindingKind.NO_ANSWER, it + lastErrors)));
     if (beside.isUnavailable()) {
       findings.add(Reasons.unavailable(history, checked.stats(), beside.availability(), failures));
     }
@@ -208,7 +218,8 @@ final class AnalyzeCommand implements Callable<Integer> {
 
   private Verdict verdict(CheckResult checked) {
     Optional<MaelstromStore.Failure> failure = beside.failure(!history.isEmpty());
-    failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text())));
+    String quotes = has(FindingKind.NO_ANSWER) ? "" : lastErrors;
+    failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text() + quotes)));
     if (failure.filter(MaelstromStore.Failure::isInvalid).isPresent()
         || beside.isUnavailable()
         || (strict && findings.stream().anyMatch(Finding::isAgainstProgram))) {
@@ -248,11 +259,14 @@ final class AnalyzeCommand implements Callable<Integer> {
   private void print(CheckResult checked, Verdict verdict, List<Explanation> explanations) {
     List<Row> rows = history.isEmpty() ? List.of() : ResultRows.of(checked);
     rows = run.map(Recording::outcome).map(ResultRows::of).orElse(rows);
-    String block = VerdictText.block(rows, findings, verdict, explanations);
+    String block =
+        VerdictText.block(rows, findings, verdict, explanations)
+            .replace("With --strict,", "With " + strictly + ",");
     Paint paint = Paint.stdout();
     System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
     if (!hasCause && isMaelstroms() && lacksReplies(checked)) {
-      System.out.println(new Row("", "The store does not show why replies are missing. " + WATCH));
+      String none = lastErrors.isEmpty() ? "We found no cause for the missing replies. " : "";
+      System.out.println(new Row("", none + WATCH));
       System.out.println(Row.exact("", test));
     }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));

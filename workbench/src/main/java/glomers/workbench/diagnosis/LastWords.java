@@ -23,14 +23,20 @@ public final class LastWords {
   /** A place in a file. */
   private static final Pattern PLACE = Pattern.compile(".*[^:]:\\d+.*");
 
-  /** What the usual libraries log for each message. */
-  private static final Pattern MESSAGE = Pattern.compile("(?i)[-\\d/:.TZ ]*(Received|Sent) \\W.*");
+  /** What the usual libraries log for each message, with a verb. */
+  private static final String MESSAGE = "(?i)[-\\d/:.TZ ]*(%s) \\W.*";
 
   /** How a shell says that a relative path leads nowhere; bash makes some of the paths absolute. */
   private static final Pattern SHELL_ELSEWHERE =
       Pattern.compile(
           ".*: ((?!/)|%s/)\\S+: No such file or directory|.*: (?!/)\\S*/\\S*: not found|.*: can't cd to (?!/).*"
               .formatted(Pattern.quote(Path.of(System.getProperty("java.io.tmpdir")).toString())));
+
+  /** What Ctrl-C causes: an interrupt, or a closed STDIN or STDOUT. */
+  private static final Pattern STOP =
+      Pattern.compile(
+          "^KeyboardInterrupt|\\bEOF(Error|Exception)|: EOF$|EOF while .* column 0|No line found"
+              + "|(?i:broken ?pipe|stream closed|pipe closed)|EPIPE|on closed file|file already closed");
 
   private static final int LINES = 5;
   private static final int LINE_CHARS = 300;
@@ -98,30 +104,79 @@ public final class LastWords {
     }
   }
 
+  /** The error with which a log ends. The same error at the same line has the same likeness. */
+  public record LastError(String likeness, String quote) {}
+
+  /** Empty if the log does not end with an error, apart from what Ctrl-C caused. */
+  public static Optional<LastError> error(Stderr stderr) {
+    // What a node sent after an error counts: it shows that the node went on working.
+    List<String> lines = beforeStop(withShortTraces(stderr, "Received"));
+    String quote = String.join("\n  ", quoted(Stderr.of(lines)));
+    return lastError(lines)
+        .map(at -> lines.get(at) + frameAbove(lines, at).orElseGet(() -> below(lines, at)))
+        .map(error -> new LastError(Phrases.withoutNumbers(error), quote));
+  }
+
   /** The last lines; an error that stands a little higher is quoted with what follows it. */
   static List<String> quoted(Stderr stderr) {
-    List<String> lines =
-        withShortTraces(
-            stderr.lines().stream()
-                .filter(line -> !line.isBlank() && !MESSAGE.matcher(line).matches())
-                .map(line -> Printable.text(line, LINE_CHARS))
-                .toList());
-    int from = Math.max(0, lines.size() - LINES);
-    for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - MOST_AFTER_ERROR); i--) {
-      if (Languages.is(Line.ERROR, lines.get(i))) {
-        from = Math.min(from, i);
-        break;
-      }
-    }
+    List<String> lines = withShortTraces(stderr, "Received|Sent");
+    int last = Math.max(0, lines.size() - LINES);
+    int from = Math.min(last, lastError(lines).orElse(last));
     Stream<String> more = from + LINES < lines.size() ? Stream.of("...") : Stream.empty();
     return Stream.concat(lines.stream().skip(from).limit(LINES), more).toList();
+  }
+
+  /** The index of the last error near the end. In Python, any name below a trace is one. */
+  private static Optional<Integer> lastError(List<String> lines) {
+    for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - MOST_AFTER_ERROR); i--) {
+      String line = lines.get(i);
+      boolean endsTrace = !line.startsWith(" ") && frameAbove(lines, i).isPresent();
+      if (endsTrace || Languages.is(Line.ERROR, line) || Languages.is(Line.UNHANDLED, line)) {
+        return Optional.of(i);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Leaves out what Ctrl-C caused, with the whole chain of errors that ends in it. */
+  private static List<String> beforeStop(List<String> lines) {
+    int end = (int) lines.stream().takeWhile(STOP.asPredicate().negate()).count();
+    while (end > 0 && end < lines.size() && isOneError(lines.get(end - 1), lines.get(end))) {
+      end--;
+    }
+    return lines.subList(0, end);
+  }
+
+  private static boolean isOneError(String line, String next) {
+    return line.matches(".*:|\\s.*|(ERROR\\b|Exception ignored |future: <).*")
+        || next.matches("(at |Caused by:).*")
+        || Languages.is(Line.CHAIN, next);
+  }
+
+  private static Optional<String> frameAbove(List<String> lines, int error) {
+    return Stream.iterate(error - 1, i -> i >= 0 && lines.get(i).startsWith(" "), i -> i - 1)
+        .map(lines::get)
+        .filter(line -> Languages.is(Line.CODE_BELOW, line))
+        .findFirst();
+  }
+
+  /** The place of an error, or the text that it announces with a colon. */
+  private static String below(List<String> lines, int error) {
+    String wanted = lines.get(error).endsWith(":") ? ".*" : ".*\\.[a-z]+:\\d+.*";
+    return lines.stream().skip(error + 1L).filter(it -> it.matches(wanted)).findFirst().orElse("");
   }
 
   /**
    * Leaves out the frames of libraries. If a trace stands below its error, only its first place in
    * the program's own code is kept, so that the error is among the last lines.
    */
-  private static List<String> withShortTraces(List<String> lines) {
+  private static List<String> withShortTraces(Stderr stderr, String verbsLeftOut) {
+    Pattern leftOut = Pattern.compile(MESSAGE.formatted(verbsLeftOut));
+    List<String> lines =
+        stderr.lines().stream()
+            .filter(line -> !line.isBlank() && !leftOut.matcher(line).matches())
+            .map(line -> Printable.text(line, LINE_CHARS))
+            .toList();
     List<String> kept = new ArrayList<>();
     boolean hasPlace = false; // whether a frame of the current trace was kept
     boolean inLibrary = false; // whether the line belongs to a library's frame that shows its code

@@ -26,6 +26,8 @@ final class JepsenLog {
   private static final Pattern AVAILABILITY =
       Pattern.compile("(?m)^[ {]:availability (:total|\\d+(?:\\.\\d+)?),?$");
 
+  private static final Pattern NODES = Pattern.compile("(?m)^[ {]:nodes\\s+\\[\"([^]]+)\"]");
+
   /** What a node wrote stands between these lines. */
   private static final String STDERR = "And to STDERR:";
 
@@ -50,6 +52,7 @@ final class JepsenLog {
   /** The share of operations that {@code --availability} asks for. */
   OptionalDouble availability = OptionalDouble.empty();
 
+  private List<String> nodes = List.of(); // of the test
   private boolean isTearingDown;
 
   /**
@@ -69,7 +72,7 @@ final class JepsenLog {
     if (reader.matches()) {
       // Maelstrom removes the nodes one by one, and then refuses correct messages, too.
       if (text.startsWith("Error!") && !isTearingDown) {
-        refused.computeIfAbsent(reader.group(1), node -> RefusedLine.of(node, entry.rest()));
+        refused.computeIfAbsent(reader.group(1), node -> RefusedLine.of(node, nodes, entry.rest()));
       }
     } else if (!entry.thread().endsWith(" stderr")) { // with --log-stderr, a node's own words
       addOfMaelstrom(entry);
@@ -82,6 +85,10 @@ final class JepsenLog {
     Matcher wanted = AVAILABILITY.matcher(text);
     if (text.startsWith("Running test:") && wanted.find()) {
       availability = OptionalDouble.of(Double.parseDouble(wanted.group(1).replace(":total", "1")));
+    }
+    Matcher names = NODES.matcher(text);
+    if (text.startsWith("Running test:") && names.find()) {
+      nodes = List.of(names.group(1).split("\"\\s+\""));
     }
     Matcher crashed = CRASH.matcher(text);
     if (crash.isEmpty() && crashed.find()) {

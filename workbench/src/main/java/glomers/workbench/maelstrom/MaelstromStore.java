@@ -2,6 +2,7 @@ package glomers.workbench.maelstrom;
 
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.diagnosis.LastWords;
+import glomers.workbench.diagnosis.LastWords.LastError;
 import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -14,10 +15,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +37,7 @@ public final class MaelstromStore {
   private final Optional<Finding> death;
   private final Findings causes = new Findings();
   private final List<LoggedException> exceptions = new ArrayList<>();
+  private final List<String> logged = new ArrayList<>(); // the nodes with a log
   private boolean isUnavailable;
   private boolean lacksGnuplot;
 
@@ -96,6 +101,7 @@ public final class MaelstromStore {
     try (Stream<Path> files = Files.list(directory.resolve("node-logs"))) {
       for (Path file : files.filter(it -> it.toString().endsWith(".log")).sorted().toList()) {
         String node = file.getFileName().toString().replaceFirst("\\.log$", "");
+        logged.add(node);
         Stderr stderr = Stderr.beginning(file);
         exceptions.addAll(stderr.exceptions(node));
         stderr.race(node).ifPresent(causes::add);
@@ -126,6 +132,30 @@ public final class MaelstromStore {
   /** The mistakes that the logs show, those that silenced a node first. */
   public List<Finding> causes() {
     return causes.list();
+  }
+
+  /**
+   * Quotes the logs of silent nodes that end with an error, each error once and after a newline. A
+   * node that Maelstrom no longer read only seemed silent.
+   */
+  public String lastErrors(Predicate<String> isSilent) {
+    List<String> crashed = death.flatMap(Finding::node).stream().toList(); // quoted already
+    Stream<String> silent = logged.stream().filter(isSilent.and(node -> !unread().contains(node)));
+    Map<String, List<String>> alike = new LinkedHashMap<>();
+    StringBuilder text = new StringBuilder();
+    for (String node : Stream.concat(crashed.stream(), silent).distinct().toList()) {
+      for (LastError error : LastWords.error(Stderr.end(nodeLog(node))).stream().toList()) {
+        if (!alike.containsKey(error.likeness()) && !crashed.contains(node)) {
+          text.append("\nThe log of " + node + " ends with an error:\n  " + error.quote());
+        }
+        alike.computeIfAbsent(error.likeness(), any -> new ArrayList<>()).add(node);
+      }
+    }
+    for (List<String> nodes : alike.values().stream().filter(it -> it.size() > 1).toList()) {
+      text.append("\nOther logs that end with the same error as " + nodes.remove(0) + "'s: ");
+      text.append(String.join(", ", nodes));
+    }
+    return text.toString();
   }
 
   List<LoggedException> exceptions() {

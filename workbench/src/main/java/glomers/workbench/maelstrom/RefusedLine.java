@@ -13,6 +13,7 @@ import glomers.workbench.message.Packet;
 import glomers.workbench.run.watch.ProtocolMonitor;
 import glomers.workbench.run.watch.SilencedNodes;
 import glomers.workbench.text.Printable;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,12 +22,15 @@ import java.util.regex.Pattern;
  * The error after which Maelstrom read nothing more from a node. The line is restored from the
  * error as far as possible, and then checked like a line of our own runs.
  */
-record RefusedLine(String node, String error) {
+record RefusedLine(String node, List<String> nodes, String error) {
   private static final int MOST_CHARS = 300;
 
   private static final String GONE =
       ". A client leaves when it has the reply to init, or when its broadcast has timed out. Answer"
           + " each request right away, and only once.";
+
+  private static final String TOO_EARLY =
+      "%s sent a message to %s, which Maelstrom had not started yet: %s. A program can avoid that by waiting for topology.";
 
   /** A line that is not JSON stands there as it is, and any other as Clojure data. */
   private static final Pattern NOT_JSON = Pattern.compile("not well-formed JSON:\n(.*)\nDid you");
@@ -40,12 +44,13 @@ record RefusedLine(String node, String error) {
   /**
    * The finding that {@code test} has for the line.
    *
+   * @param nodes those of the test
    * @param trace the exception, with its stack trace
    */
-  static Finding of(String node, String trace) {
+  static Finding of(String node, List<String> nodes, String trace) {
     String error =
         trace.lines().takeWhile(line -> !line.startsWith("\tat ")).collect(joining("\n"));
-    Finding why = new RefusedLine(node, error).finding();
+    Finding why = new RefusedLine(node, nodes, error).finding();
     String text = why.message() + "\nMaelstrom read nothing more from " + node + ".";
     return new Finding(why.what(), Optional.of(node), text);
   }
@@ -59,6 +64,9 @@ record RefusedLine(String node, String error) {
     if (missing.find()) {
       String dest = missing.group(1);
       String message = message().flatMap(RefusedLine::text).orElse(quoted());
+      if (nodes.contains(dest)) {
+        return new Finding(FindingKind.INVALID_DEST, TOO_EARLY.formatted(node, dest, message));
+      }
       return dest.matches("c\\d+")
           ? new Finding(
               FindingKind.SILENCED, SilencedNodes.ofGoneClient(node, dest, message) + GONE)
@@ -85,6 +93,9 @@ record RefusedLine(String node, String error) {
   }
 
   private Finding withoutLine() {
+    if (error.contains("nth not supported on this type: Character")) { // it was encoded twice
+      return malformed(", or its body, is a JSON string instead of an object.");
+    }
     return malformed(
         error.contains("Don't know how to create ISeq")
             ? " is JSON, but it or its body is not an object. The log does not have the line."

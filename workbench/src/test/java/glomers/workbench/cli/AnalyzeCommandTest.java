@@ -169,7 +169,7 @@ class AnalyzeCommandTest {
     Files.writeString(directory.resolve("jepsen.log"), CRASH + log.replace('~', '\n'));
     String advice =
         reason.matches(".*did not (respond|answer).*")
-            ? " The store does not show why replies are missing. This command watches the processes,"
+            ? " We found no cause for the missing replies. This command watches the processes,"
                 + " and finds causes such as a missing flush: ./glomers test --bin FILE"
             : "";
     for (String path : List.of(".", "jepsen.log")) {

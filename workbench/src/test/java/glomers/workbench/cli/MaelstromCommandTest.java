@@ -81,6 +81,16 @@ class MaelstromCommandTest {
 
   @Tag("slow")
   @Test
+  void the_summary_names_the_command_that_takes_strict() throws Exception {
+    MaelstromStoreTest.store("endless-retry", home.resolve("made"));
+    Path script = CommandLineRun.script(home.resolve("a"), "mkdir store; mv made store/latest");
+    assertThat(maelstrom(script, "3c").out())
+        .containsPattern(
+            "With \\S*glomers analyze --strict store/latest, the test would be invalid");
+  }
+
+  @Tag("slow")
+  @Test
   void a_crash_without_a_cause_ends_with_the_command_that_can_find_it() throws Exception {
     MaelstromStoreTest.store("no-flush", home.resolve("made"));
     Path script =

@@ -1,0 +1,126 @@
+package glomers.workbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code analyze} quotes the log of a node that went silent, if it ends with an error. */
+class QuotedLogsTest {
+  private static final String PANIC =
+      "panic: index %d out of range\n\ngoroutine 6 [running]:\nmain.read()\n\t/src/main.go:%d +0x1a\n";
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource({
+    "stopped-panic, 'panic: interface conversion', main.go:20",
+    "stopped-java, java.util.ConcurrentModificationException, Server.java:30"
+  })
+  void a_stopped_test_has_the_quote_and_stays_unknown(String store, String error, String place)
+      throws Exception {
+    unpack(store);
+    CommandLineRun run = analyze("--strict");
+    assertThat(run.out())
+        .containsSubsequence("  unfinished", "The log of n0 ends with an error:\n", error, place)
+        .doesNotContain("crashed");
+    assertThat(run.status()).isEqualTo(2);
+  }
+
+  @Test
+  void what_ctrl_c_caused_is_not_quoted() throws Exception {
+    unpack("sigint");
+    assertThat(analyze().out()).containsPattern("^  unfinished .* the test was stopped\nErrors");
+  }
+
+  @Test
+  void nodes_that_replied_to_the_end_are_not_quoted() throws Exception {
+    unpack("noisy-log");
+    CommandLineRun run = analyze("--strict");
+    assertThat(run.out()).doesNotContain("error");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  void of_several_logs_with_errors_only_that_of_the_silent_node_is_quoted() throws Exception {
+    unpack("relay-crashes");
+    Files.writeString(run().resolve("jepsen.log"), "");
+    log("n0", PANIC.formatted(1, 7));
+    assertThat(analyze().out())
+        .containsPattern("  no-answer .*\n +The log of n1 ends with an error:\n")
+        .containsOnlyOnce("IndexError")
+        .doesNotContain("panic", "crashed", "no cause");
+  }
+
+  @Test
+  void a_node_that_maelstrom_no_longer_read_is_not_quoted() throws Exception {
+    unpack("silenced-one-node");
+    log("n1", PANIC.formatted(1, 7));
+    assertThat(analyze().out()).contains("no-answer").doesNotContain("panic");
+  }
+
+  @Test
+  void nodes_with_the_error_of_the_crashed_node_share_its_quote() throws Exception {
+    unpack("go-no-handler");
+    assertThat(analyze().out())
+        .containsOnlyOnce("No handler for")
+        .contains(
+            "time out\n                Other logs that end with the same error as n1's: n0, n2\n");
+    Files.delete(run().resolve("net-journal/0.fressian"));
+    assertThat(analyze().out()).contains("no-messages", "the same error as n1's: n0, n2\n");
+  }
+
+  @Test
+  void only_the_same_error_at_the_same_line_shares_a_quote() throws Exception {
+    unpack("sigint");
+    Files.writeString(run().resolve("node-logs/n0.log"), "I have a plan\n" + PANIC.formatted(1, 7));
+    Files.writeString(run().resolve("node-logs/n1.log"), PANIC.formatted(1, 8));
+    Files.writeString(run().resolve("node-logs/n2.log"), PANIC.formatted(25, 7));
+    assertThat(analyze().out())
+        .containsSubsequence("log of n0", "main.go:7", "log of n1", "main.go:8", "as n0's: n2\n")
+        .doesNotContain("index 25");
+  }
+
+  @Test
+  void an_explanation_says_that_a_node_on_the_way_had_stopped_replying() throws Exception {
+    unpack("relay-crashes");
+    assertThat(analyze().out())
+        .containsSubsequence(
+            "value 13 lost?",
+            "Nobody sent it to n2: it got no further than n0.\n",
+            "n1 was on the value's way, but had stopped replying: it sent nothing after 1.79",
+            "value 17 lost?");
+  }
+
+  @Test
+  void silence_without_an_error_has_no_cause_that_we_found() throws Exception {
+    unpack("not-swapped");
+    assertThat(analyze().out()).contains("We found no cause", "glomers test --bin FILE\n");
+  }
+
+  private Path run() {
+    return directory.resolve("run");
+  }
+
+  private void unpack(String name) throws IOException {
+    MaelstromStoreTest.store(name, run());
+  }
+
+  private void log(String node, String text) throws IOException {
+    Files.writeString(run().resolve("node-logs/" + node + ".log"), text, StandardOpenOption.APPEND);
+  }
+
+  private CommandLineRun analyze() throws Exception {
+    return CommandLineRun.of(directory, "analyze", run().toString(), "--no-report");
+  }
+
+  private CommandLineRun analyze(String flag) throws Exception {
+    return CommandLineRun.of(directory, "analyze", run().toString(), "--no-report", flag);
+  }
+}

@@ -1,0 +1,78 @@
+package glomers.workbench.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.diagnosis.LastWords.LastError;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whether a log ends with an error. In the logs, ~ ends a line, and TRACE is one of Python. */
+class LastErrorTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "TRACE~KeyboardInterrupt",
+        "TRACE~asyncio.exceptions.CancelledError~~During handling of the above exception, another exception occurred:~~TRACE~KeyboardInterrupt",
+        "TRACE~KeyboardInterrupt~Exception ignored in: <transport>~TRACE~RuntimeError: Event loop is closed",
+        "Exception ignored in: <module 'threading'>~TRACE~KeyboardInterrupt: ",
+        "Exception in thread Thread-1 (send):~TRACE~BrokenPipeError: [Errno 32] Broken pipe",
+        "ERROR:root:could not read~TRACE~EOFError: EOF when reading a line",
+        "TRACE~ValueError: I/O operation on closed file.",
+        "java.lang.IllegalStateException: no input~\tat A.b(A.java:3)~Caused by: java.io.IOException: Stream closed",
+        "Exception in thread \"main\" java.util.NoSuchElementException: No line found~\tat A.b(A.java:3)",
+        "thread 'main' panicked at src/main.rs:9:5:~failed printing to stdout: Broken pipe (os error 32)",
+        "panic: EOF~~goroutine 1 [running]:~main.main()~\t/src/main.go:9 +0x1",
+        "Error: write EPIPE~    at send (/src/node.js:4:2)"
+      })
+  void what_ctrl_c_causes_is_no_error_and_hides_none(String log) {
+    assertThat(error("ready~" + log)).isEmpty();
+    assertThat(error("TRACE~KeyError: 7~" + log).orElseThrow().quote()).endsWith("KeyError: 7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "TRACE~_queue.Empty",
+        "2026/01/02 10:00:00 No handler for {\"body\":{}}",
+        "panic: send on closed channel",
+        "connection closed~panic: unexpected EOF"
+      })
+  void these_are_errors(String log) {
+    assertThat(error(log)).isPresent();
+  }
+
+  @Test
+  void an_error_is_not_the_end_if_the_node_went_on_sending() {
+    assertThat(error("TRACE~KeyError: 7" + "~Sent {}".repeat(20))).isEmpty();
+    assertThat(error("TRACE~KeyError: 7" + "~Received {}".repeat(20))).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          true  | a~TRACE~KeyError: 'n1' | b~TRACE~KeyError: 'n20'
+          false | TRACE~KeyError: 1      | TRACE~IndexError: 1
+          false | TRACE~KeyError: 1      | TRACE~  File "node.py", line 8, in add~KeyError: 1
+          true  | java.lang.Error: 1~ at A.b(A.java:3) | java.lang.Error: 2~ at A.b(A.java:3)~bye
+          false | java.lang.Error: 1~ at A.b(A.java:3) | java.lang.Error: 1~ at A.b(A.java:4)
+          false | thread 'a' panicked at a.rs:9:5:~no peer | thread 'a' panicked at a.rs:9:5:~no value
+          """)
+  void errors_are_alike_if_they_differ_only_in_numbers_and_names(
+      boolean isAlike, String one, String other) {
+    assertThat(error(one).orElseThrow().likeness().equals(error(other).orElseThrow().likeness()))
+        .isEqualTo(isAlike);
+  }
+
+  private static Optional<LastError> error(String log) {
+    String trace =
+        "Traceback (most recent call last):~  File \"node.py\", line 7, in main~    run()";
+    return LastWords.error(
+        Stderr.of(log.replace("TRACE", trace).replace('~', '\n').lines().toList()));
+  }
+}
