@@ -116,8 +116,10 @@ class NewProjectIT {
     Files.writeString(messages, "package broadcast; record Gossip(long value) {}");
     assertAdviceHelps(project, messages + " is newer than the main class");
 
-    Files.setLastModifiedTime(outbox, FileTime.from(Instant.now().plusSeconds(3600)));
-    assertAdviceHelps(project, outbox + " is newer than its class");
+    for (Path source : List.of(outbox, project.resolve(PROGRAM))) {
+      Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(3600)));
+    }
+    assertAdviceHelps(project, " is newer than its class");
   }
 
   private void assertAdviceHelps(Path project, String problem) throws Exception {

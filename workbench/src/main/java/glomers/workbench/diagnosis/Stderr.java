@@ -163,12 +163,13 @@ public record Stderr(List<String> lines, List<Language> languages) {
     return new Stderr(lines.subList(0, end), languages);
   }
 
-  /** The line that chains another error to the one at an index, whose text may have more lines. */
+  /** The first frame of the next error, if that error is chained to the one at an index. */
   private OptionalInt chainAfter(int error) {
-    return IntStream.range(error + 1, Math.min(lines.size(), error + MOST_BEFORE_ERROR))
-        .takeWhile(i -> event(Line.FRAME, i).isEmpty())
-        .filter(i -> event(Line.CHAIN, i).isPresent())
-        .findFirst();
+    IntStream near = IntStream.range(error, Math.min(lines.size(), error + MOST_BEFORE_ERROR));
+    int frame = near.filter(i -> event(Line.FRAME, i).isPresent()).findFirst().orElse(error);
+    boolean isChained =
+        IntStream.range(error, frame).anyMatch(i -> event(Line.CHAIN, i).isPresent());
+    return isChained ? OptionalInt.of(frame) : OptionalInt.empty();
   }
 
   /** In every language, each line of a trace is indented, or stands above one that is. */

@@ -56,12 +56,14 @@ final class TraceText {
         .forEach(this::showInsteadOfOthers);
   }
 
-  /** Shows a row that moves the value, if that is possible by dropping other rows of its event. */
+  /**
+   * Shows a row that moves the value, if dropping rows makes room. Other events keep their keys.
+   */
   private void showInsteadOfOthers(Shown moving) {
     List<Shown> before = List.copyOf(shown);
     List<Shown> others =
         shown.stream()
-            .filter(row -> row.event.order() == moving.event.order())
+            .filter(row -> row.event.order() == moving.event.order() || row.rank != Rank.KEY)
             .filter(row -> row.rank != Rank.MARKED && !row.get().movesValue())
             .toList();
     shown.add(moving);

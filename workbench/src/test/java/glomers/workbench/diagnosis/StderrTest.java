@@ -69,10 +69,10 @@ class StderrTest {
 
                 During handling of the above exception, another exception occurred:
 
+                received: by another thread
                 Traceback (most recent call last):
-                another thread logs this
                   File "/home/me/node.py", line 9, in resend
-                KeyError: 'n1'
+                resend.<locals>.Late: 'n1'
                 Traceback (most recent call last):
                   File "/home/me/node.py", line 20, in read
                 OSError
@@ -83,7 +83,8 @@ class StderrTest {
                   File "/home/me/node.py", line 22, in read
                 TimeoutError
                 """))
-        .containsExactly("n0's thread threw KeyError ('n1') at node.py:9, and never ran again");
+        .containsExactly(
+            "n0's thread threw resend.<locals>.Late ('n1') at node.py:9, and never ran again");
   }
 
   @Test

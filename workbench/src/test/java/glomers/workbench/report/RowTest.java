@@ -46,6 +46,8 @@ class RowTest {
           EXCEPTION      | 1 | n0 threw KeyError ('n1', -3) at a.py:7   | n10 threw KeyError ('c2', 40) at a.py:7
           EXCEPTION      | 1 | n0 threw Error ([1] at 0x7f) at a.py:7   | n1 threw Error ([1, 2] at 0xa3) at a.py:7
           EXCEPTION      | 1 | n0 threw Error at a.py:7                 | n1 threw Error at a.py:7; its code threw 3 more
+          EXCEPTION      | 1 | n0 threw Error (['n1']) at a.py:7        | n1 threw Error (['n0', 'n2', ...) at a.py:7
+          EXCEPTION      | 2 | n0 threw Error at my-node:7              | n1 threw Error at my-node:8
           NODE_DIED      | 2 | n0 died: File "a.py", line 7, in read    | n1 died: File "a.py", line 8, in read
           NODE_DIED      | 1 | n0 died: index 3, main.go:7 +0x1a        | n1 died: index 12, main.go:7 +0x2b
           MALFORMED_LINE | 1 | n0 printed: got a read                   | n1 printed: got a broadcast

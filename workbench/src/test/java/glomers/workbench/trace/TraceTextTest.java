@@ -8,6 +8,7 @@ import glomers.workbench.trace.Trace.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,6 +42,22 @@ class TraceTextTest {
     assertThat(text.lines().stream().filter(line -> line.matches(".*(adds|decides|returns)")))
         .map(line -> line.replaceAll(".* ", ""))
         .containsExactly(shown.split(", "));
+  }
+
+  @Test
+  void a_lesser_row_of_another_event_is_dropped_before_the_row_for_which_an_event_is_told() {
+    List<Passage> events = new ArrayList<>();
+    add(events, row("key", Rank.KEY, false), row("lesser", Rank.VALUE, false));
+    add(events, row("adds", Rank.VALUE, true), row("sends", Rank.KEY, false));
+    for (int i = 0; i < 7; i++) {
+      add(events, row("other", Rank.KEY, false));
+    }
+
+    TraceText text = new TraceText(new Trace(events, Optional.empty(), List.of(), ""), 80);
+
+    assertThat(String.join("\n", text.lines()))
+        .contains("key", "adds", "sends")
+        .doesNotContain("lesser");
   }
 
   private static void add(List<Passage> events, Row... rows) {

@@ -116,7 +116,7 @@ public final class Languages {
           Line.THREAD_END.is(
               "Exception in thread (?!\").+:|future: <(?<task>Task) finished .* exception=.+>"),
           Line.CHAIN.is("(The above exception was|During handling of the above exception).*:"),
-          Line.THREAD_ERROR.is("(?<name>[A-Za-z_][\\w.]*)(?:: (?<text>.*))?"));
+          Line.THREAD_ERROR.is("(?<name>[A-Za-z_][\\w.<>]*)(?:: (?<text>.*))?"));
 
   private static final Language JAVASCRIPT =
       new Language(
