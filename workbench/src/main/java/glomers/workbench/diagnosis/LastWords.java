@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,10 +33,11 @@ public final class LastWords {
           ".*: ((?!/)|%s/)\\S+: No such file or directory|.*: (?!/)\\S*/\\S*: not found|.*: can't cd to (?!/).*"
               .formatted(Pattern.quote(Path.of(System.getProperty("java.io.tmpdir")).toString())));
 
-  /** What Ctrl-C causes: an interrupt, or a closed STDIN or STDOUT. */
+  /** What Ctrl-C causes: an interrupt, a closed STDOUT, or a STDIN that has ended. */
   private static final Pattern STOP =
       Pattern.compile(
-          "^KeyboardInterrupt|\\bEOF(Error|Exception)|: EOF$|EOF while .* column 0|No line found"
+          "^[ |]*KeyboardInterrupt|InterruptedException|after (interpreter )?shutdown|EOFException"
+              + "|(EOFError|: EOF)$|EOF when reading|column:? 0\\b|\\(char 0\\)|: 0 bytes read|No line found"
               + "|(?i:broken ?pipe|stream closed|pipe closed)|EPIPE|on closed file|file already closed");
 
   private static final int LINES = 5;
@@ -58,7 +60,7 @@ public final class LastWords {
 
   /** The same if the program's file is not known. */
   public static String of(Stderr stderr, Optional<Language> language) {
-    List<String> quoted = quoted(stderr);
+    List<String> quoted = quoted(stderr, (lines, i) -> Languages.is(Line.ERROR, lines.get(i)));
     return Phrases.sentences(
         relativePath(stderr, language),
         stderr.first(Line.UNHANDLED).map(LastWords::unhandled).orElse(""),
@@ -111,38 +113,39 @@ public final class LastWords {
   public static Optional<LastError> error(Stderr stderr) {
     // What a node sent after an error counts: it shows that the node went on working.
     List<String> lines = beforeStop(withShortTraces(stderr, "Received"));
-    String quote = String.join("\n  ", quoted(Stderr.of(lines)));
-    return lastError(lines)
+    String quote = String.join("\n  ", quoted(Stderr.of(lines), LastWords::isAnyError));
+    return last(lines, LastWords::isAnyError)
         .map(at -> lines.get(at) + frameAbove(lines, at).orElseGet(() -> below(lines, at)))
         .map(error -> new LastError(Phrases.withoutNumbers(error), quote));
   }
 
   /** The last lines; an error that stands a little higher is quoted with what follows it. */
-  static List<String> quoted(Stderr stderr) {
+  private static List<String> quoted(Stderr stderr, BiPredicate<List<String>, Integer> isError) {
     List<String> lines = withShortTraces(stderr, "Received|Sent");
-    int last = Math.max(0, lines.size() - LINES);
-    int from = Math.min(last, lastError(lines).orElse(last));
+    int from =
+        Math.max(0, Math.min(lines.size() - LINES, last(lines, isError).orElse(lines.size())));
     Stream<String> more = from + LINES < lines.size() ? Stream.of("...") : Stream.empty();
     return Stream.concat(lines.stream().skip(from).limit(LINES), more).toList();
   }
 
-  /** The index of the last error near the end. In Python, any name below a trace is one. */
-  private static Optional<Integer> lastError(List<String> lines) {
-    for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - MOST_AFTER_ERROR); i--) {
-      String line = lines.get(i);
-      boolean endsTrace = !line.startsWith(" ") && frameAbove(lines, i).isPresent();
-      if (endsTrace || Languages.is(Line.ERROR, line) || Languages.is(Line.UNHANDLED, line)) {
-        return Optional.of(i);
-      }
-    }
-    return Optional.empty();
+  private static Optional<Integer> last(List<String> lines, BiPredicate<List<String>, Integer> is) {
+    Stream<Integer> upwards = Stream.iterate(lines.size() - 1, i -> i >= 0, i -> i - 1);
+    return upwards.limit(MOST_AFTER_ERROR).filter(i -> is.test(lines, i)).findFirst();
+  }
+
+  /** In Python, any name below a trace is an error. */
+  private static boolean isAnyError(List<String> lines, int i) {
+    return Stream.of(Line.ERROR, Line.UNHANDLED).anyMatch(kind -> Languages.is(kind, lines.get(i)))
+        || (!lines.get(i).startsWith(" ") && frameAbove(lines, i).isPresent());
   }
 
   /** Leaves out what Ctrl-C caused, with the whole chain of errors that ends in it. */
   private static List<String> beforeStop(List<String> lines) {
-    int end = (int) lines.stream().takeWhile(STOP.asPredicate().negate()).count();
-    while (end > 0 && end < lines.size() && isOneError(lines.get(end - 1), lines.get(end))) {
-      end--;
+    int end = lines.size();
+    for (int i = end - 1; i >= Math.max(0, end - MOST_AFTER_ERROR); i--) {
+      boolean leadsToStop =
+          i + 1 == end && end < lines.size() && isOneError(lines.get(i), lines.get(end));
+      end = leadsToStop || STOP.matcher(lines.get(i)).find() ? i : end;
     }
     return lines.subList(0, end);
   }
@@ -156,7 +159,7 @@ public final class LastWords {
   private static Optional<String> frameAbove(List<String> lines, int error) {
     return Stream.iterate(error - 1, i -> i >= 0 && lines.get(i).startsWith(" "), i -> i - 1)
         .map(lines::get)
-        .filter(line -> Languages.is(Line.CODE_BELOW, line))
+        .filter(line -> line.contains("\", line "))
         .findFirst();
   }
 

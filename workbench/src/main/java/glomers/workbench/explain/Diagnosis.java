@@ -36,7 +36,7 @@ final class Diagnosis {
 
   /** The records do not show whether the node was dead or blocked. */
   private static final String STOPPED =
-      "%s was on the value's way, but had stopped replying: it sent nothing after %s, although clients asked it.";
+      "%s, to which it was sent, had stopped replying: %<s sent nothing after %s, although clients asked it.";
 
   private final Question question;
   private final Calls calls;

@@ -86,9 +86,7 @@ final class JournalReader {
         default -> parser.skipChildren();
       }
     }
-    if (nodes.contains(src)) {
-      columns.lastSent.merge(src, sent, Math::max);
-    }
+    columns.lastSent.merge(src, sent, Math::max);
     if (isBetweenNodes(src, dest)) {
       columns.add(new Transmission(id, src, dest, type, sent, arrived, lostBy), bodyBegin, bodyEnd);
     }

@@ -57,7 +57,7 @@ public final class MessageColumns {
   private final Column numbers = new Column();
   private final List<NumberPath> numberPaths = new ArrayList<>();
 
-  /** By node, when it sent its last message to anybody. Complete after a pass. */
+  /** When each node or client sent its last message, to anybody. Complete after a pass. */
   public final Map<String, Long> lastSent = new TreeMap<>();
 
   private final NumberPaths paths = new NumberPaths();

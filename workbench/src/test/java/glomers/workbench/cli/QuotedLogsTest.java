@@ -94,7 +94,7 @@ class QuotedLogsTest {
         .containsSubsequence(
             "value 13 lost?",
             "Nobody sent it to n2: it got no further than n0.\n",
-            "n1 was on the value's way, but had stopped replying: it sent nothing after 1.79",
+            "n1, to which it was sent, had stopped replying: n1 sent nothing after 1.79",
             "value 17 lost?");
   }
 

@@ -20,6 +20,9 @@ class LastErrorTest {
         "Exception ignored in: <module 'threading'>~TRACE~KeyboardInterrupt: ",
         "Exception in thread Thread-1 (send):~TRACE~BrokenPipeError: [Errno 32] Broken pipe",
         "ERROR:root:could not read~TRACE~EOFError: EOF when reading a line",
+        "TRACE~json.decoder.JSONDecodeError: Expecting value: line 1 column 1 (char 0)",
+        "TRACE~asyncio.exceptions.IncompleteReadError: 0 bytes read on a total of undefined",
+        "java.lang.InterruptedException: sleep interrupted~\tat A.b(A.java:3)",
         "TRACE~ValueError: I/O operation on closed file.",
         "java.lang.IllegalStateException: no input~\tat A.b(A.java:3)~Caused by: java.io.IOException: Stream closed",
         "Exception in thread \"main\" java.util.NoSuchElementException: No line found~\tat A.b(A.java:3)",
@@ -36,12 +39,27 @@ class LastErrorTest {
   @ValueSource(
       strings = {
         "TRACE~_queue.Empty",
+        "TRACE~EOFError: Ran out of input",
+        "    |   File \"node.py\", line 3, in add~    | KeyError: 7~    +---------",
         "2026/01/02 10:00:00 No handler for {\"body\":{}}",
         "panic: send on closed channel",
         "connection closed~panic: unexpected EOF"
       })
   void these_are_errors(String log) {
     assertThat(error(log)).isPresent();
+  }
+
+  @Test
+  void a_closed_stream_long_before_the_end_hides_no_error() {
+    assertThat(error("stream closed" + "~works".repeat(20) + "~TRACE~KeyError: 7")).isPresent();
+  }
+
+  @Test
+  void a_handled_error_without_a_usual_name_does_not_displace_the_last_words_of_a_dead_node() {
+    assertThat(
+            LastWords.of(
+                stderr("TRACE~_queue.Empty" + "~works".repeat(6) + "~giving up"), Optional.empty()))
+        .endsWith("giving up");
   }
 
   @Test
@@ -70,9 +88,12 @@ class LastErrorTest {
   }
 
   private static Optional<LastError> error(String log) {
+    return LastWords.error(stderr(log));
+  }
+
+  private static Stderr stderr(String log) {
     String trace =
         "Traceback (most recent call last):~  File \"node.py\", line 7, in main~    run()";
-    return LastWords.error(
-        Stderr.of(log.replace("TRACE", trace).replace('~', '\n').lines().toList()));
+    return Stderr.of(log.replace("TRACE", trace).replace('~', '\n').lines().toList());
   }
 }

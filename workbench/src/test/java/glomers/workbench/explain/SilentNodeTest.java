@@ -36,7 +36,7 @@ class SilentNodeTest {
     assertThat(atRelay().end().unansweredRead("n1", 9000).read("n2", 9001).why(7, directory))
         .containsExactly(
             "Nobody sent it to n2: it got no further than n0, n1.",
-            "n1 was on the value's way, but had stopped replying: it sent nothing after 0.200 s, although clients asked it.");
+            "n1, to which it was sent, had stopped replying: n1 sent nothing after 0.200 s, although clients asked it.");
   }
 
   @Test

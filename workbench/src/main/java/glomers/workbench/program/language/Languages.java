@@ -109,7 +109,7 @@ public final class Languages {
           new Advice(Topic.OWN_DIRECTORY, "os.path.dirname(__file__)"),
           Line.ELSEWHERE.is(
               ".*can't open file '.*No such file or directory|FileNotFoundError: .* '(?!/).+'"),
-          Line.ERROR.is("(?i)[\\w.]*(Error|Exception)\\b.*"),
+          Line.ERROR.is("(?i)( +\\| )?[\\w.]*(Error|Exception)\\b.*"),
           Line.CODE_BELOW.is("  File \".+\", line \\d+, in .+"),
           Line.FRAME.is("  File \"(?<file>.+)\", line (?<line>\\d+), in (?<function>.+)"),
           Line.LIBRARY.is("  File \"(.*([/\\\\]lib[/\\\\]python|-packages[/\\\\])|<).*"),
