@@ -99,7 +99,7 @@ public final class Anomalies {
     boolean isPadded =
         beginsWithZeros.computeIfAbsent(node, any -> isMadeWithLength(longestReads.get(node)));
     Optional<String> zeros = isPadded ? zeros(reading) : Optional.empty();
-    // Of [0, 0], a longer read says more.
+    // [0, 0] alone can't show such a list, so a longer read is reported instead.
     if (reading.repeated().isPresent() && !(isPadded && reading.values().equals(List.of(0L, 0L)))) {
       String twice = "showed value " + reading.repeated().getAsLong() + " more than once";
       report(node, FindingKind.DUPLICATE_IN_READ, zeros.orElse(twice), read);

@@ -116,7 +116,7 @@ public final class LastWords {
     String quote = String.join("\n  ", quoted(Stderr.of(lines), LastWords::isAnyError));
     return last(lines, LastWords::isAnyError)
         .map(at -> lines.get(at) + frameAbove(lines, at).orElseGet(() -> below(lines, at)))
-        .map(error -> new LastError(Phrases.withoutNumbers(error), quote));
+        .map(error -> new LastError(Phrases.wordsAndPlace(error), quote));
   }
 
   /** The last lines; an error that stands a little higher is quoted with what follows it. */

@@ -61,7 +61,7 @@ public record Finding(FindingKind what, Optional<String> node, String message, E
    */
   public Object likeness() {
     boolean hasError = is(FindingKind.EXCEPTION) || is(FindingKind.NODE_DIED);
-    String error = hasError ? Phrases.withoutNumbers(message.split(MORE_THROWN, 2)[0]) : "";
+    String error = hasError ? Phrases.wordsAndPlace(message.split(MORE_THROWN, 2)[0]) : "";
     return node.isPresent() ? List.of(what, error) : this;
   }
 }

@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 /** Phrases that many messages have in common. */
 public final class Phrases {
   /** The place of a line, which is kept; or an address, a name such as n1, or what is no letter. */
-  private static final Pattern NUMBER =
+  private static final Pattern VARYING =
       Pattern.compile(
           "((?:\\.[a-z]+| at \\p{L}[^\\s:]*):\\d+|\", line \\d+)|(?:0x|@)\\p{XDigit}+|\\b[nc]\\d+|\\P{L}");
 
   private Phrases() {}
 
   /** What is the same if several nodes have one error at one line: its words and its place. */
-  public static String withoutNumbers(String error) {
-    return NUMBER.matcher(error).replaceAll("$1");
+  public static String wordsAndPlace(String error) {
+    return VARYING.matcher(error).replaceAll("$1");
   }
 
   /** Sentences, with a blank between two of them; empty ones are left out. */

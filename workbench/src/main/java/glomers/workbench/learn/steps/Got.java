@@ -102,7 +102,7 @@ public final class Got {
 
   /**
    * The exception that says most: one that ended a thread or a timer task for good, or else the
-   * first. The end of a task says least, because it may be intended.
+   * first. The end of a task may be intended, so its kind comes last.
    */
   private static Optional<LoggedException> first(Outcome outcome) {
     return outcome.exceptions().stream()
