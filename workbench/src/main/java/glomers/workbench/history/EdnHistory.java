@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -110,7 +110,7 @@ public final class EdnHistory {
   }
 
   private static Map<String, Object> plain(Map<?, ?> map, int depth) {
-    Map<String, Object> plain = new LinkedHashMap<>();
+    Map<String, Object> plain = new TreeMap<>(); // the parser's order differs between JVMs
     map.forEach((key, value) -> plain.put(name(key), plain(value, depth + 1)));
     return plain;
   }
