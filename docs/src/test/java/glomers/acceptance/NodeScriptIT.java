@@ -6,12 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.NodeProcess.Outcome;
+import glomers.docs.Executables;
 import java.io.BufferedReader;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -142,7 +142,7 @@ class NodeScriptIT {
         exec '%s/bin/java' "$@"
         """;
     Files.writeString(java, refuses.formatted(System.getProperty("java.home")));
-    Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executables.make(java);
     assertRuns(run(dir, Map.of("JAVA_HOME", dir.resolve("jdk").toString()), script()));
   }
 
@@ -233,7 +233,7 @@ class NodeScriptIT {
       Files.copy(Part.HOME.resolve("common").resolve(file), common.resolve(file));
     }
     Path directory = Files.createDirectory(home.resolve(part.directoryName()));
-    return Files.copy(part.script(), directory.resolve("node"));
+    return Executables.make(Files.copy(part.script(), directory.resolve("node")));
   }
 
   private static Outcome run(Path dir, Map<String, String> environment, String... command)

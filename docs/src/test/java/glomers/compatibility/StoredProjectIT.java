@@ -2,6 +2,7 @@ package glomers.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.docs.Executables;
 import glomers.workbench.program.RepeatCommand;
 import java.io.File;
 import java.nio.file.Files;
@@ -42,6 +43,7 @@ class StoredProjectIT {
     Path script = project.resolve("node");
     Files.writeString(
         script, Files.readString(script).replace("@workbook@", RepeatCommand.quoted(HOME)));
+    Executables.make(script);
     Process node =
         new ProcessBuilder(script.toString())
             .redirectInput(new File("/dev/null"))

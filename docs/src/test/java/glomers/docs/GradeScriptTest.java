@@ -65,7 +65,9 @@ class GradeScriptTest {
         Stream.of("/tmp", "/var/tmp", "/dev/shm").noneMatch(PagesTest.HOME::startsWith),
         "the workbook must not be in a directory that the script hides");
     Files.createDirectory(home.resolve("docs"));
-    Files.copy(PagesTest.HOME.resolve("docs/grade.sh"), home.resolve("docs/grade.sh"));
+    Path script = PagesTest.HOME.resolve("docs/grade.sh");
+    assertThat(script).isExecutable();
+    Executables.make(Files.copy(script, home.resolve("docs/grade.sh")));
     workbench(WORKBENCH);
     Files.createDirectories(submissions.resolve("anna/3a"));
   }
@@ -140,8 +142,7 @@ class GradeScriptTest {
 
   private void workbench(String script) throws IOException {
     Files.writeString(home.resolve("glomers"), script);
-    Files.setPosixFilePermissions(
-        home.resolve("glomers"), PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executables.make(home.resolve("glomers"));
   }
 
   private static void assumeNamespaces() throws Exception {

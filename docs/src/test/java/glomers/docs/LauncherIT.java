@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,7 +51,7 @@ class LauncherIT {
 
   private String version(Map<String, String> environment) throws Exception {
     Path mvn = Files.writeString(directory.resolve("mvn"), "#!/bin/sh\necho a build; exit 1\n");
-    Files.setPosixFilePermissions(mvn, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executables.make(mvn);
     ProcessBuilder builder =
         new ProcessBuilder(PagesTest.HOME.resolve("glomers").toString(), "--version");
     builder.environment().merge("PATH", directory + ":", (path, first) -> first + path);

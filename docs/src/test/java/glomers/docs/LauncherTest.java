@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +48,7 @@ class LauncherTest {
     home = Files.createDirectory(directory.toRealPath().resolve("my workbook"));
     Path launcher = home.resolve("glomers");
     Files.copy(PagesTest.HOME.resolve("glomers"), launcher);
-    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+    Executables.make(launcher);
     Path build = home.resolve(BUILD);
     Files.createDirectories(build.getParent());
     Files.copy(PagesTest.HOME.resolve(BUILD), build, StandardCopyOption.COPY_ATTRIBUTES);
@@ -358,6 +357,6 @@ class LauncherTest {
     Path path = home.resolve(file);
     Files.createDirectories(path.getParent());
     Files.writeString(path, "#!/bin/sh\n" + text);
-    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executables.make(path);
   }
 }

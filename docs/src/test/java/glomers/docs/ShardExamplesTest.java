@@ -32,7 +32,7 @@ class ShardExamplesTest {
     // a shell runs each machine's command, with a launcher that only records its arguments
     Path launcher = directory.resolve("glomers");
     Files.writeString(launcher, "#!/bin/sh\necho \"$*\" >>asked\n");
-    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+    Executables.make(launcher);
     for (String number : numbers) {
       run(command(example.replace("${{ matrix.shard }}", number)));
     }

@@ -3,6 +3,7 @@ package glomers.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.docs.CommandRun;
+import glomers.docs.Executables;
 import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -315,7 +316,7 @@ class ComparisonPageTest {
     Path node = directory.resolve("mine/node");
     String script = "#!/bin/sh\nexec '" + HOME.resolve("part-3b/node") + "' \"$@\"\n";
     Files.writeString(node, script);
-    assertThat(node.toFile().setExecutable(true)).isTrue();
+    Executables.make(node);
     CommandRun run =
         run("--bin", node.toString(), "--node-count", "2", "--time-limit", "0.5", "--rate", "20");
     try (Browser page = Browser.open(page())) {

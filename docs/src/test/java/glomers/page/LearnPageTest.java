@@ -3,6 +3,7 @@ package glomers.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.docs.CommandRun;
+import glomers.docs.Executables;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -176,7 +177,7 @@ class LearnPageTest {
         echo '<b>I leave' >&2
         exit 1
         """);
-    assertThat(node.toFile().setExecutable(true)).isTrue();
+    Executables.make(node);
     CommandRun.of(directory, "test", "3a", "--bin", node.toString());
     try (Browser page = Browser.open(directory.resolve("store/latest/report.html"))) {
       assertThat(page.texts("#inside .together > div:first-child div"))

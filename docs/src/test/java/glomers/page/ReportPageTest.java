@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.docs.CommandRun;
+import glomers.docs.Executables;
 import glomers.workbench.scenario.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -251,7 +251,7 @@ class ReportPageTest {
         new ProcessBuilder("sh", "-c", "python3 -c ''").start().waitFor() == 0, "it needs python3");
     Path node = directory.resolve("<b>node.py");
     Files.writeString(node, HOSTILE);
-    Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executables.make(node);
     Report report =
         Report.of("test", "--bin", node.toString(), "--node-count", "2", "--time-limit", "3");
     try (Browser page = Browser.open(report.page())) {

@@ -2,13 +2,13 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.correct.Scripts;
 import glomers.workbench.scenario.Challenge;
 import java.io.BufferedReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -277,7 +277,7 @@ class LearnCommandTest {
     for (String place : new String[] {".", "one", "two"}) {
       Path node = Files.createDirectories(directory.resolve(place)).resolve("node");
       Files.writeString(node, ENDS_EARLY);
-      Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
+      Scripts.makeExecutable(node);
       String file = place + "/node";
       CommandLineRun.of(directory, "learn", "--bin", file, "--challenge", "3a", "--once");
     }
@@ -340,7 +340,7 @@ class LearnCommandTest {
   void the_command_of_a_failing_process_repeats_the_operations_that_were_shown() throws Exception {
     Path node = directory.resolve("ends-early");
     Files.writeString(node, ENDS_EARLY);
-    Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Scripts.makeExecutable(node);
     CommandLineRun run =
         CommandLineRun.of(directory, "learn", "--bin", "ends-early", "--challenge", "3a", "--once");
     String died = "n0 died: exit status 3";

@@ -2,6 +2,7 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.correct.Scripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -18,7 +19,7 @@ class OldBinaryTest {
   @Test
   void a_program_that_is_older_than_its_source_is_named_beside_its_verdict() throws Exception {
     Path node = Files.copy(Path.of("/bin/true").toRealPath(), directory.resolve("node"));
-    assertThat(node.toFile().setExecutable(true)).isTrue();
+    Scripts.makeExecutable(node);
     Files.setLastModifiedTime(node, FileTime.fromMillis(0));
     Files.writeString(directory.resolve("main.go"), "package main");
     String remark = "node is older than main.go: if it is made from that, build it again";

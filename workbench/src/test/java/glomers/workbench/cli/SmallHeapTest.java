@@ -2,6 +2,7 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.correct.Scripts;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ class SmallHeapTest {
     try (RandomAccessFile file = new RandomAccessFile(shell.toFile(), "rw")) {
       file.setLength(100 << 20);
     }
+    Scripts.makeExecutable(shell);
     CommandLineRun run =
         test(
             "after_topology() { exec %s -c 'while read -r line; do :; done'; }%n".formatted(shell));

@@ -2,10 +2,9 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import glomers.workbench.correct.Scripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +19,7 @@ class StartableProgramTest {
     Path own = Files.createDirectory(directory.resolve("own"));
     Files.copy(NODE, own.resolve("node.sh"));
     Path source =
-        executable(
+        Scripts.executable(
             own.resolve("Starts.java"),
             "///usr/bin/env sh \"$(dirname \"$0\")/node.sh\" ; exit $?\nclass Starts {}\n");
     Files.createSymbolicLink(directory.resolve("mine"), source);
@@ -31,7 +30,7 @@ class StartableProgramTest {
 
   @Test
   void if_a_shell_ran_a_program_of_another_language_its_end_says_so() throws Exception {
-    executable(directory.resolve("python"), "values = []\nprint(values)\n");
+    Scripts.executable(directory.resolve("python"), "values = []\nprint(values)\n");
     CommandLineRun run = test("python");
     assertThat(run.out())
         .contains("node-died", "does not begin with #!, so a shell ran it. For Python,");
@@ -41,10 +40,5 @@ class StartableProgramTest {
   private CommandLineRun test(String program) throws Exception {
     return CommandLineRun.of(
         directory, "test", "--bin", program, "--challenge", "3a", "--time-limit", "1");
-  }
-
-  private static Path executable(Path file, String text) throws IOException {
-    return Files.setPosixFilePermissions(
-        Files.writeString(file, text), PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 }

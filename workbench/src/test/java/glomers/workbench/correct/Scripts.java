@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,17 +32,20 @@ public final class Scripts {
     return Python.FILE.orElseThrow();
   }
 
-  /**
-   * Makes an executable file. Another process writes it: if this one did, a child that another test
-   * starts meanwhile would inherit the open file, and running it would fail with "Text file busy".
-   */
+  /** Makes an executable file. */
   public static Path executable(Path file, String text) throws IOException {
-    Process writer =
-        new ProcessBuilder("sh", "-c", "cat > \"$0\" && chmod 755 \"$0\"", file.toString()).start();
-    try (OutputStream in = writer.getOutputStream()) {
-      in.write(text.getBytes(UTF_8));
-    }
-    assertThat(writer.onExit().join().exitValue()).as("writing %s", file).isZero();
+    return makeExecutable(Files.writeString(file, text));
+  }
+
+  /**
+   * Makes a file executable, by replacing it with a copy that another process writes. A child that
+   * another test started while this process wrote the file may still have it open, and Linux would
+   * refuse to run it: "Text file busy".
+   */
+  public static Path makeExecutable(Path file) throws IOException {
+    String replace = "cp -p \"$0\" \"$0.new\" && chmod 755 \"$0.new\" && mv -f \"$0.new\" \"$0\"";
+    Process writer = new ProcessBuilder("sh", "-c", replace, file.toString()).start();
+    assertThat(writer.onExit().join().exitValue()).as("replacing %s", file).isZero();
     return file;
   }
 

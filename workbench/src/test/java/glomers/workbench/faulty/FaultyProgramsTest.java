@@ -3,6 +3,7 @@ package glomers.workbench.faulty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.correct.Scripts;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.lines.LineCluster;
@@ -15,7 +16,6 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -226,8 +226,7 @@ class FaultyProgramsTest {
 
   @Test
   void the_error_names_a_script_whose_interpreter_is_missing() throws Exception {
-    Path script = Files.writeString(directory.resolve("script"), "#!/no/such/interpreter\n");
-    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    Path script = Scripts.executable(directory.resolve("script"), "#!/no/such/interpreter\n");
     assertNotStartable(script, "interpreter");
   }
 

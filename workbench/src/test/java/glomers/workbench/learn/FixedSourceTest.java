@@ -2,6 +2,7 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.correct.Scripts;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuildCommand;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ class FixedSourceTest {
   @Test
   void a_save_that_makes_a_script_unstartable_is_explained_in_place_of_a_climb() throws Exception {
     Path script = Files.writeString(directory.resolve("node"), "#!/bin/sh\n");
-    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Scripts.makeExecutable(script);
     Subject subject =
         new ProgramSubject(
             SystemUnderTest.executable("node", script, List.of()),
@@ -169,7 +169,7 @@ class FixedSourceTest {
 
   private Path executable(String name, String text) throws Exception {
     Path file = Files.writeString(directory.resolve(name), text);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Scripts.makeExecutable(file);
     return file;
   }
 

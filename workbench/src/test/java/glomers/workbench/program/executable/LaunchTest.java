@@ -2,6 +2,7 @@ package glomers.workbench.program.executable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.correct.Scripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -150,6 +151,6 @@ class LaunchTest {
 
   private static Path script(String name, String line) throws Exception {
     String filled = line.replace("HOME", project.directory().toString()).replace("JAVA", JAVA);
-    return project.file(name, 1, "#!/bin/sh\n" + filled + "\n").normalize();
+    return Scripts.makeExecutable(project.file(name, 1, "#!/bin/sh\n" + filled + "\n").normalize());
   }
 }
