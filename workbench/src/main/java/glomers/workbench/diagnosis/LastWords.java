@@ -36,7 +36,7 @@ public final class LastWords {
   /** What Ctrl-C causes: an interrupt, a closed STDOUT, or a STDIN that has ended. */
   private static final Pattern STOP =
       Pattern.compile(
-          "^[ |]*KeyboardInterrupt|InterruptedException|after (interpreter )?shutdown|EOFException"
+          "InterruptedException|after (interpreter )?shutdown|EOFException"
               + "|(EOFError|: EOF)$|EOF when reading|column:? 0\\b|\\(char 0\\)|: 0 bytes read|No line found"
               + "|(?i:broken ?pipe|stream closed|pipe closed)|EPIPE|on closed file|file already closed");
 
@@ -141,7 +141,7 @@ public final class LastWords {
 
   /** Leaves out what Ctrl-C caused, with the whole chain of errors that ends in it. */
   private static List<String> beforeStop(List<String> lines) {
-    int end = lines.size();
+    int end = (int) lines.stream().takeWhile(it -> !it.matches("[ |]*KeyboardInterrupt.*")).count();
     for (int i = end - 1; i >= Math.max(0, end - MOST_AFTER_ERROR); i--) {
       boolean leadsToStop =
           i + 1 == end && end < lines.size() && isOneError(lines.get(i), lines.get(end));
@@ -165,7 +165,7 @@ public final class LastWords {
 
   /** The place of an error, or the text that it announces with a colon. */
   private static String below(List<String> lines, int error) {
-    String wanted = lines.get(error).endsWith(":") ? ".*" : ".*\\.[a-z]+:\\d+.*";
+    String wanted = lines.get(error).endsWith(":") ? ".*" : ".*(\\.[a-z]+|/[\\w-]+):\\d+.*";
     return lines.stream().skip(error + 1L).filter(it -> it.matches(wanted)).findFirst().orElse("");
   }
 
@@ -184,7 +184,7 @@ public final class LastWords {
     boolean hasPlace = false; // whether a frame of the current trace was kept
     boolean inLibrary = false; // whether the line belongs to a library's frame that shows its code
     for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i);
+      String line = lines.get(i).replaceFirst("^ +\\| ", ""); // the margin of a group of errors
       boolean isPlace = i > 0 && Languages.is(Line.PLACE_BELOW, line);
       boolean isLibrary =
           Languages.is(Line.LIBRARY, isPlace ? lines.get(i - 1) + "\n" + line : line);
@@ -194,7 +194,7 @@ public final class LastWords {
         continue;
       }
       if (!isPlace && !Languages.is(Line.TRACE, line)) {
-        kept.add(line);
+        kept.add(lines.get(i));
         hasPlace = false;
       } else if (!hasPlace && !isLibrary && PLACE.matcher(line).matches()) {
         kept.add(line.strip());

@@ -164,12 +164,12 @@ public record Stderr(List<String> lines, List<Language> languages) {
   }
 
   /** The first frame of the next error, if that error is chained to the one at an index. */
-  private OptionalInt chainAfter(int error) {
-    IntStream near = IntStream.range(error, Math.min(lines.size(), error + MOST_BEFORE_ERROR));
-    int frame = near.filter(i -> event(Line.FRAME, i).isPresent()).findFirst().orElse(error);
-    boolean isChained =
-        IntStream.range(error, frame).anyMatch(i -> event(Line.CHAIN, i).isPresent());
-    return isChained ? OptionalInt.of(frame) : OptionalInt.empty();
+  private OptionalInt chainAfter(int at) {
+    IntStream near = IntStream.range(at, Math.min(lines.size(), at + MOST_BEFORE_ERROR));
+    int frame = near.filter(i -> event(Line.FRAME, i).isPresent()).findFirst().orElse(at);
+    // Below another error, a chain is that error's.
+    IntStream own = IntStream.range(at + 1, frame).takeWhile(i -> event(Line.ERROR, i).isEmpty());
+    return own.filter(i -> event(Line.CHAIN, i).isPresent()).map(chain -> frame).findFirst();
   }
 
   /** In every language, each line of a trace is indented, or stands above one that is. */

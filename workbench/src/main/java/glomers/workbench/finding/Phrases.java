@@ -11,7 +11,7 @@ public final class Phrases {
   /** The place of a line, which is kept; or an address, a name such as n1, or what is no letter. */
   private static final Pattern VARYING =
       Pattern.compile(
-          "((?:\\.[a-z]+| at \\p{L}[^\\s:]*):\\d+|\", line \\d+)|(?:0x|@)\\p{XDigit}+|\\b[nc]\\d+|\\P{L}");
+          "((?:\\.[a-z]+| at \\p{L}[^\\s:]*|/[\\w-]+(?=:\\d+:\\d)):\\d+|\", line \\d+)|(?:0x|@)\\p{XDigit}+|\\b[nc]\\d+|\\P{L}");
 
   private Phrases() {}
 

@@ -50,6 +50,30 @@ class LastErrorTest {
   }
 
   @Test
+  void nothing_after_an_interrupt_is_an_error_however_much_follows() {
+    String stop = "TRACE~KeyboardInterrupt" + "~RuntimeError: stopped".repeat(25);
+    assertThat(error(stop)).isEmpty();
+    assertThat(error("TRACE~KeyError: 7~" + stop).orElseThrow().quote()).endsWith("KeyError: 7");
+  }
+
+  @Test
+  void an_error_in_a_group_is_quoted_with_the_programs_line_instead_of_a_librarys() {
+    String log =
+        """
+            |   File "/src/node.py", line 3, in send
+            |     json.dumps(seen)
+            |   File "/usr/lib/python3.11/json/encoder.py", line 180, in default
+            |     raise TypeError(text)
+            | TypeError: a set is not JSON serializable
+            +---------
+        """;
+    LastError error = error(log).orElseThrow();
+    assertThat(error.quote()).contains("line 3", "not JSON serializable").doesNotContain("encoder");
+    assertThat(error(log.replace("line 3", "line 4")).orElseThrow().likeness())
+        .isNotEqualTo(error.likeness());
+  }
+
+  @Test
   void a_closed_stream_long_before_the_end_hides_no_error() {
     assertThat(error("stream closed" + "~works".repeat(20) + "~TRACE~KeyError: 7")).isPresent();
   }
@@ -79,6 +103,7 @@ class LastErrorTest {
           false | TRACE~KeyError: 1      | TRACE~  File "node.py", line 8, in add~KeyError: 1
           true  | java.lang.Error: 1~ at A.b(A.java:3) | java.lang.Error: 2~ at A.b(A.java:3)~bye
           false | java.lang.Error: 1~ at A.b(A.java:3) | java.lang.Error: 1~ at A.b(A.java:4)
+          false | TypeError: a~    at b (/src/node:3:2) | TypeError: a~    at b (/src/node:4:2)
           false | thread 'a' panicked at a.rs:9:5:~no peer | thread 'a' panicked at a.rs:9:5:~no value
           """)
   void errors_are_alike_if_they_differ_only_in_numbers_and_names(

@@ -51,6 +51,28 @@ class StderrTest {
   }
 
   @Test
+  void a_later_chain_whose_cause_has_no_trace_is_not_taken_for_the_end_of_the_thread() {
+    assertThat(
+            words(
+                """
+                Exception in thread Thread-1 (resend):
+                Traceback (most recent call last):
+                  File "/home/me/node.py", line 11, in resend
+                KeyError: 1
+                ValueError: never raised
+
+                The above exception was the direct cause of the following exception:
+
+                Traceback (most recent call last):
+                  File "/home/me/node.py", line 8, in read
+                OSError: handled
+                """))
+        .singleElement()
+        .asString()
+        .contains("KeyError (1) at node.py:11");
+  }
+
+  @Test
   void of_a_chain_the_last_exception_is_named_but_not_one_that_was_logged_later() {
     assertThat(
             words(
