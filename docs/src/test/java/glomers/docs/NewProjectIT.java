@@ -119,7 +119,10 @@ class NewProjectIT {
     for (Path source : List.of(outbox, project.resolve(PROGRAM))) {
       Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(3600)));
     }
+    Path lock =
+        Files.createSymbolicLink(outbox.resolveSibling(".#Outbox.java"), Path.of("me@home"));
     assertAdviceHelps(project, " is newer than its class");
+    assertThat(lock.resolveSibling("me@home")).as("where the lock of Emacs leads").doesNotExist();
   }
 
   private void assertAdviceHelps(Path project, String problem) throws Exception {
@@ -139,6 +142,9 @@ class NewProjectIT {
   private Path make(String challenge) throws Exception {
     String name = "my " + challenge;
     assertThat(CommandRun.of(directory, "new", challenge, name).status()).isZero();
+    Path script = directory.resolve(name).resolve("node");
+    assertThat(script).isExecutable();
+    Executables.make(script);
     return directory.resolve(name);
   }
 
