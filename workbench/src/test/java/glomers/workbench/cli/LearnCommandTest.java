@@ -276,8 +276,7 @@ class LearnCommandTest {
   void programs_with_equal_names_have_histories_of_their_own() throws Exception {
     for (String place : new String[] {".", "one", "two"}) {
       Path node = Files.createDirectories(directory.resolve(place)).resolve("node");
-      Files.writeString(node, ENDS_EARLY);
-      Scripts.makeExecutable(node);
+      Scripts.executable(node, ENDS_EARLY);
       String file = place + "/node";
       CommandLineRun.of(directory, "learn", "--bin", file, "--challenge", "3a", "--once");
     }
@@ -339,8 +338,7 @@ class LearnCommandTest {
   @Test
   void the_command_of_a_failing_process_repeats_the_operations_that_were_shown() throws Exception {
     Path node = directory.resolve("ends-early");
-    Files.writeString(node, ENDS_EARLY);
-    Scripts.makeExecutable(node);
+    Scripts.executable(node, ENDS_EARLY);
     CommandLineRun run =
         CommandLineRun.of(directory, "learn", "--bin", "ends-early", "--challenge", "3a", "--once");
     String died = "n0 died: exit status 3";

@@ -94,7 +94,6 @@ class UnstartableProgramTest {
   }
 
   private void script(String name, String text) throws IOException {
-    Path file = Files.writeString(directory.resolve(name), text);
-    Scripts.makeExecutable(file);
+    Scripts.executable(directory.resolve(name), text);
   }
 }

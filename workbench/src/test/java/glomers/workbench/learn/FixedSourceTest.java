@@ -27,8 +27,7 @@ class FixedSourceTest {
 
   @Test
   void a_save_that_makes_a_script_unstartable_is_explained_in_place_of_a_climb() throws Exception {
-    Path script = Files.writeString(directory.resolve("node"), "#!/bin/sh\n");
-    Scripts.makeExecutable(script);
+    Path script = executable("node", "#!/bin/sh\n");
     Subject subject =
         new ProgramSubject(
             SystemUnderTest.executable("node", script, List.of()),
@@ -168,9 +167,7 @@ class FixedSourceTest {
   }
 
   private Path executable(String name, String text) throws Exception {
-    Path file = Files.writeString(directory.resolve(name), text);
-    Scripts.makeExecutable(file);
-    return file;
+    return Scripts.executable(directory.resolve(name), text);
   }
 
   private FixedSource source(Path program, Optional<BuildCommand> build) {
