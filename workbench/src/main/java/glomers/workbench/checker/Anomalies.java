@@ -44,8 +44,7 @@ public final class Anomalies {
   private final Map<Integer, Operation> pendingReads = new LinkedHashMap<>(); // by process
   private final Map<String, RegressionTracker> shownBy = new LinkedHashMap<>(); // by node
   private final Map<String, Read> lastReads = new TreeMap<>(); // by node
-  private final Map<String, ReadSnapshot> longestReads = new TreeMap<>(); // by node
-  private final Map<String, Boolean> beginsWithZeros = new TreeMap<>(); // by node
+  private final Map<String, ReadSnapshot> padded = new TreeMap<>(); // by node: its longest read
 
   private Anomalies(
       IntFunction<String> nodeOf, Crashes crashes, boolean usesService, FindingListener listener) {
@@ -71,13 +70,14 @@ public final class Anomalies {
       FindingListener listener) {
     Anomalies anomalies = new Anomalies(nodeOf, crashes, usesService, listener);
     history.stream().filter(it -> it.byClient() && it.isOkRead()).forEach(anomalies::keepIfLongest);
+    anomalies.padded.values().removeIf(longest -> !isPadded(longest));
     history.stream().filter(Operation::byClient).forEach(anomalies::add);
     anomalies.compareLastReads(finalReads);
   }
 
   private void keepIfLongest(Operation read) {
     String node = nodeOf.apply(read.process());
-    longestReads.merge(node, read.reading(), (a, b) -> b.length() < a.length() ? a : b);
+    padded.merge(node, read.reading(), (a, b) -> b.length() < a.length() ? a : b);
   }
 
   private void add(Operation operation) {
@@ -96,8 +96,7 @@ public final class Anomalies {
   private void read(String node, Read read) {
     lastReads.put(node, read);
     ReadSnapshot reading = read.completion().reading();
-    boolean isPadded =
-        beginsWithZeros.computeIfAbsent(node, any -> isMadeWithLength(longestReads.get(node)));
+    boolean isPadded = padded.containsKey(node);
     Optional<String> zeros = isPadded ? zeros(reading) : Optional.empty();
     // [0, 0] alone can't show such a list, so a longer read is reported instead.
     if (reading.repeated().isPresent() && !(isPadded && reading.values().equals(List.of(0L, 0L)))) {
@@ -135,7 +134,7 @@ public final class Anomalies {
   }
 
   /** A short read may fit by chance, and so may one with ordinary duplicates, like [0, 0, 1, 1]. */
-  private static boolean isMadeWithLength(ReadSnapshot longest) {
+  private static boolean isPadded(ReadSnapshot longest) {
     return zeros(longest).isPresent()
         && longest.values().stream()
             .filter(value -> value != 0)
