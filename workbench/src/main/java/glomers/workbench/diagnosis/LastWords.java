@@ -24,7 +24,7 @@ public final class LastWords {
   /** A place in a file. */
   private static final Pattern PLACE = Pattern.compile(".*[^:]:\\d+.*");
 
-  /** What the usual libraries log for each message, with a verb. */
+  /** What the usual libraries log for each message; %s stands for the verbs. */
   private static final String MESSAGE = "(?i)[-\\d/:.TZ ]*(%s) \\W.*";
 
   /** How a shell says that a relative path leads nowhere; bash makes some of the paths absolute. */

@@ -167,7 +167,7 @@ public record Stderr(List<String> lines, List<Language> languages) {
   private OptionalInt chainAfter(int at) {
     IntStream near = IntStream.range(at, Math.min(lines.size(), at + MOST_BEFORE_ERROR));
     int frame = near.filter(i -> event(Line.FRAME, i).isPresent()).findFirst().orElse(at);
-    // Below another error, a chain is that error's.
+    // A chain that stands below a later error belongs to that error.
     IntStream own = IntStream.range(at + 1, frame).takeWhile(i -> event(Line.ERROR, i).isEmpty());
     return own.filter(i -> event(Line.CHAIN, i).isPresent()).map(chain -> frame).findFirst();
   }

@@ -155,7 +155,7 @@ final class CrashLosses {
             .toList();
     return again.isEmpty()
         ? isPlain ? List.of() : List.of(Fact.notSentAgain(nodes, question))
-        : again.stream().<Fact>map(Fact::sent).toList();
+        : again.stream().map(Fact::sent).toList();
   }
 
   /**

@@ -57,7 +57,8 @@ final class TraceText {
   }
 
   /**
-   * Shows a row that moves the value, if dropping rows makes room. Other events keep their keys.
+   * Shows a row that moves the value, if dropping rows makes room. Another event never loses the
+   * row for which it is told.
    */
   private void showInsteadOfOthers(Shown moving) {
     List<Shown> before = List.copyOf(shown);

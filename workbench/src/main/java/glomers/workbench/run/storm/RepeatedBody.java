@@ -25,7 +25,7 @@ final class RepeatedBody {
   final String text;
   final boolean isAcknowledgement;
   final boolean isOfOneValue;
-  final boolean isOfList; // which has values: a timer may send all that a node knows
+  final boolean isOfList; // a list of values, which a timer may send again and again
   private final Map<SentMessages.Link, OnLink> links = new LinkedHashMap<>();
   private final Map<String, Integer> received = new LinkedHashMap<>(); // by node
 
