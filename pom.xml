@@ -55,6 +55,7 @@
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
+    <axe-core.version>4.11.1</axe-core.version>
     <commonmark.version>0.33.0</commonmark.version>
     <d3.version>7.9.0</d3.version>
     <edn.version>0.7.1</edn.version>
@@ -196,6 +197,18 @@
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>selenium</artifactId>
+        <version>${axe-core.version}</version>
+        <exclusions>
+          <!-- The tests need only its script. -->
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>

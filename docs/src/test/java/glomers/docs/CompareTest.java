@@ -140,6 +140,66 @@ class CompareTest {
   }
 
   @Test
+  @Tag("slow")
+  void a_project_counts_in_the_scenarios_that_its_challenge_covers() throws Exception {
+    CommandRun run =
+        compare(
+            "--program",
+            project("a", "3a", "3a"),
+            "--program",
+            project("b", "3b", "3b"),
+            "--seed",
+            "2");
+    assertThat(run.output())
+        .contains(
+            " passes 3a; fails 3b 3c 3d; not written for 3b 3c 3d\n",
+            " passes 3a 3b 3d; fails 3c; not written for 3c\n",
+            "The verdict covers your programs: 4 of 4 valid\n")
+        .containsPattern("\nb +invalid ")
+        .doesNotContain("chapter 1");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  @Tag("slow")
+  void a_project_that_fails_what_it_is_written_for_or_names_no_challenge_is_invalid()
+      throws Exception {
+    CommandRun run =
+        compare(
+            "--no-report",
+            "--program",
+            project("b", "3b", "3a"),
+            "--program",
+            project("c", "3c", "3b"),
+            "--program",
+            project("unnamed", "", "3b"));
+    assertThat(run.output())
+        .contains("7 of 11 valid, and 4 not: b at 3b, c at 3c, unnamed at 3c, b at 3d\n");
+    assertThat(run.status()).isEqualTo(1);
+  }
+
+  @Test
+  void a_project_counts_in_any_scenario_that_the_user_chooses() throws Exception {
+    String project = project("a", "3a", "3a");
+    Files.writeString(
+        directory.resolve("two.json"), "{\"node-count\": 2, \"time-limit\": \"2 s\"}");
+    for (String flag : List.of("--challenge=3b", "--time-limit=2", "--scenario=two.json")) {
+      CommandRun run = compare("--program", project, "--no-report", flag);
+      assertThat(run.output()).contains("0 of 1 valid").doesNotContain("not written", "chapter 1");
+      assertThat(run.status()).isEqualTo(1);
+    }
+  }
+
+  /** Makes a project that names a challenge, and has the source of a part. */
+  private String project(String name, String challenge, String part) throws Exception {
+    Path project = Files.createDirectory(directory.resolve(name));
+    Path source = BrokenPart.source(Path.of("part-" + part + ".md"));
+    Files.copy(source, project.resolve(source.getFileName()));
+    Files.writeString(project.resolve("pom.xml"), "<challenge>" + challenge + "</challenge>");
+    return name;
+  }
+
+  @Test
   void several_programs_of_the_same_name_have_their_paths_as_labels() throws Exception {
     String source = Files.readString(BrokenPart.source(Path.of("part-3b.md")));
     String silent = source.replace("node.peers().forEach", "List.<String>of().forEach");

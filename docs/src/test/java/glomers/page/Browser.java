@@ -98,9 +98,14 @@ final class Browser implements AutoCloseable {
 
   /** Tells the page that its reader wants less motion. */
   void reduceMotion() {
+    prefer("reduced-motion", "reduce");
+  }
+
+  /** Tells the page what its reader prefers, such as the {@code color-scheme} {@code dark}. */
+  void prefer(String feature, String value) {
     driver.executeCdpCommand(
         "Emulation.setEmulatedMedia",
-        Map.of("features", List.of(Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
+        Map.of("features", List.of(Map.of("name", "prefers-" + feature, "value", value))));
   }
 
   /** The page draws what is not on the screen a little later. */

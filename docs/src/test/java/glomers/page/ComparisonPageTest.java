@@ -27,25 +27,19 @@ class ComparisonPageTest {
 
   private static final Path HOME = Path.of("..").toAbsolutePath().normalize();
 
-  private static final Path SINGLE =
-      HOME.resolve("part-3a/src/main/java/glomers/part3a/SingleNodeBroadcast.java");
   private static final Path MULTI =
       HOME.resolve("part-3b/src/main/java/glomers/part3b/MultiNodeBroadcast.java");
-
-  private static final String HEIGHT = ".map((line) => line.clientHeight))";
 
   @TempDir private Path directory;
 
   @Test
-  void verdicts_costs_sources_and_journeys_of_all_challenges_are_those_of_the_runs()
-      throws Exception {
+  void verdicts_costs_and_journeys_of_all_challenges_are_those_of_the_runs() throws Exception {
     List<JsonNode> rows = compare("--json");
     assertThat(rows).hasSize(16);
     try (Browser page = Browser.open(page())) {
       assertThat(page.texts(".scoreboard thead th")).isEqualTo(PROGRAMS);
       assertVerdicts(page, rows);
       assertCosts(page, rows);
-      assertSources(page);
       assertJourneys(page);
       for (int width : List.of(400, 2000)) {
         page.size(width, 900);
@@ -127,32 +121,6 @@ class ComparisonPageTest {
 
   private static String grouped(JsonNode row, String path) {
     return String.format(Locale.ROOT, "%,d", row.at(path).asLong());
-  }
-
-  private static void assertSources(Browser page) throws Exception {
-    String column = "#logic article:nth-of-type(%d) ";
-    List<String> before = Files.readAllLines(SINGLE);
-    List<String> after = Files.readAllLines(MULTI);
-    String second = column.formatted(2);
-    assertThat(page.texts(column.formatted(1) + ".text")).isEqualTo(before);
-    assertThat(page.texts(second + ".line:not(del) .text")).isEqualTo(after);
-    assertThat(page.texts(second + ".line:not(ins) .text"))
-        .as("another name of the class is no difference")
-        .isEqualTo(before.stream().map(line -> line.replace("SingleNode", "MultiNode")).toList());
-    assertThat(page.run("return Math.max(...[...document.querySelectorAll('.line')]" + HEIGHT))
-        .as("no line is in two")
-        .isEqualTo(18L);
-    assertThat(page.texts(second + "ins .text"))
-        .isNotEmpty()
-        .contains("    if (!node.peers().contains(request.src())) {");
-    assertThat(page.texts(second + "ins .sign")).containsOnly("+");
-    assertThat(page.texts(second + "del .sign")).isNotEmpty().containsOnly("−");
-    assertThat(page.texts(column.formatted(4) + "p").get(0))
-        .isEqualTo("The same source as 3c flood, started with --relay origin.");
-    String imports = "return document.querySelector('#logic .aside').clientHeight > 0";
-    assertThat((boolean) page.run(imports)).isFalse();
-    page.one("#logic .controls button").click();
-    assertThat((boolean) page.run(imports)).isTrue();
   }
 
   private void assertJourneys(Browser page) throws Exception {
@@ -321,8 +289,8 @@ class ComparisonPageTest {
         run("--bin", node.toString(), "--node-count", "2", "--time-limit", "0.5", "--rate", "20");
     try (Browser page = Browser.open(page())) {
       assertThat(page.texts(".scoreboard thead th")).as(run.output()).hasSize(5).startsWith("mine");
-      assertThat(page.texts("#logic article:nth-of-type(1) .line:not(del) .text"))
-          .isEqualTo(Files.readAllLines(own));
+      page.one("#show-asides").click();
+      assertThat(page.texts("#code article:first-child .text")).isEqualTo(Files.readAllLines(own));
       assertThat(page.texts("#parting li")).hasSize(4).first().asString().contains("mine");
       assertThat(page.complaints()).isEmpty();
     }
@@ -337,7 +305,9 @@ class ComparisonPageTest {
           .contains("lost in 3a, 3b, 3c flood, 3c origin")
           .doesNotContain("never read");
       assertThat(page.texts("#other-faults").get(0)).endsWith("until its node runs a handler.");
-      assertThat(page.texts("#logic article:nth-of-type(5) p").get(0)).contains("3c origin");
+      page.one("#next-pair").click();
+      page.one("#next-pair").click();
+      assertThat(page.texts("#code option:checked")).containsExactly("3c origin", "disk");
       assertThat(page.complaints()).isEmpty();
     }
   }

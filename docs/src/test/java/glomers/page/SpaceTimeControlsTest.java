@@ -136,9 +136,9 @@ class SpaceTimeControlsTest {
         .toList();
   }
 
-  /** Presses the button of the diagram whose label begins so. */
+  /** Presses the button of the diagram whose title begins so. */
   private static void press(Browser page, String label) {
-    page.run("document.querySelector(`#diagram [aria-label^='${arguments[0]}']`).click()", label);
+    page.run("document.querySelector(`#diagram [title^='${arguments[0]}']`).click()", label);
   }
 
   private static List<Double> window(Browser page) {

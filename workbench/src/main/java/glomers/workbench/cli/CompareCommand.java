@@ -1,14 +1,18 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.cli.Comparison.Entry;
+import glomers.workbench.page.ComparedProgram;
 import glomers.workbench.page.ComparedRun;
+import glomers.workbench.page.ComparisonPage;
 import glomers.workbench.page.ComparisonPage.Heading;
+import glomers.workbench.page.Lineup;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuiltFile;
 import glomers.workbench.report.ComparisonTable;
 import glomers.workbench.report.ComparisonTable.Row;
 import glomers.workbench.report.Results;
+import glomers.workbench.report.Store;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
@@ -44,7 +48,8 @@ import picocli.CommandLine.ParentCommand;
           + " A simulation with crashes also runs our program with a disk.",
       "The exit status is 0 if the runs that count are valid, and 1 if not. If you name programs of"
           + " your own, only their runs count. Otherwise all runs count if there is one scenario,"
-          + " and else each solution's run in its own challenge.",
+          + " and else each solution's run in its own challenge. Unless you choose a scenario, a"
+          + " project counts only in those that it is written for.",
       "The default seed is 1, or the scenario file's, so simulations always give the same output."
     },
     customSynopsis = "glomers compare [--bin FILE|--program DIR]... [flags] [-- node args]",
@@ -88,24 +93,16 @@ final class CompareCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     store.check(flags, Optional.empty());
     Map<String, Scenario> scenarios = scenarios();
-    boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
-    List<SystemUnderTest> exercises = hasCrashes ? Programs.withDisk(!isReal()) : List.of();
-    List<SystemUnderTest> own = own(exercises);
-    if (!glomers.nodeArgs().isEmpty() && own.isEmpty()) {
-      throw flags.bad(
-          "the words after -- are for the program of --bin or --program, and there is none");
-    }
-    List<SystemUnderTest> systems = new ArrayList<>(Programs.parts());
-    systems.addAll(exercises);
-    systems.addAll(own);
+    Lineup lineup = lineup(scenarios);
+    List<SystemUnderTest> own = lineup.own().stream().map(ComparedProgram::system).toList();
     List<Entry> entries = new ArrayList<>();
     scenarios.forEach(
-        (settings, scenario) ->
-            systems.forEach(
-                system -> {
-                  String command = command(system, scenario, own);
-                  entries.add(new Entry(settings, system, scenario, command));
-                }));
+        (settings, scenario) -> {
+          for (ComparedProgram program : lineup.all()) {
+            String command = command(program.system(), scenario, own);
+            entries.add(new Entry(settings, program, scenario, command));
+          }
+        });
     try {
       List<ComparedRun> runs = new Comparison(entries, isReal()).run(flags, store, glomers.stop());
       List<Row> rows = runs.stream().map(ComparedRun::row).toList();
@@ -114,12 +111,13 @@ final class CompareCommand implements Callable<Integer> {
       Optional<Path> page = Optional.empty();
       if (store.wantsPage() && !stopped) {
         Heading heading = new Heading(summary.verdict(), summary.toString(), command());
-        page = Optional.of(Comparison.writePage(store, heading, systems, own, runs));
+        page = Optional.of(Store.createComparison(store.store()));
+        ComparisonPage.write(page.get(), heading, lineup, runs);
       }
       StringBuilder lesson = new StringBuilder(ComparisonTable.LEGEND);
-      for (SystemUnderTest system : systems) {
-        List<Row> its = summary("", entries, rows, entry -> entry.system().equals(system)).rows();
-        lesson.append(new Lesson(system, !own.contains(system), its).line()).append("\n");
+      for (ComparedProgram program : lineup.all()) {
+        List<Row> its = summary("", entries, rows, entry -> entry.program().equals(program)).rows();
+        lesson.append(new Lesson(program, its).line()).append("\n");
       }
       show(runs, lesson.toString(), summary, page, stopped);
       store.open(page);
@@ -144,14 +142,33 @@ final class CompareCommand implements Callable<Integer> {
       bins.forEach(bin -> BuiltFile.remark(bin).map(Lines::wrapped).ifPresent(System.out::println));
       System.out.println(summary);
       page.ifPresent(file -> System.out.println("The page is " + file));
-      String next = page.isPresent() ? "Next, open that page, and read" : "Next, read";
-      System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
+      if (bins.isEmpty() && directories.isEmpty()) {
+        String next = page.isPresent() ? "Next, open that page, and read" : "Next, read";
+        System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
+      }
       System.out.println(stopped ? paint.stopped() : paint.lastLine(summary.verdict()));
     }
   }
 
   private boolean isReal() {
     return real || !bins.isEmpty();
+  }
+
+  private Lineup lineup(Map<String, Scenario> scenarios) throws UserException {
+    boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
+    List<SystemUnderTest> exercises = hasCrashes ? Programs.withDisk(!isReal()) : List.of();
+    List<SystemUnderTest> own = own(exercises);
+    if (!glomers.nodeArgs().isEmpty() && own.isEmpty()) {
+      throw flags.bad(
+          "the words after -- are for the program of --bin or --program, and there is none");
+    }
+    Map<String, Scenario> unasked = isOneScenario() ? Map.of() : scenarios;
+    return new Lineup(
+        Stream.concat(Programs.parts().stream(), exercises.stream())
+            .map(ComparedProgram::ours)
+            .toList(),
+        own.stream().map(system -> ComparedProgram.own(system, unasked)).toList(),
+        flags.value(Settings.CHALLENGE));
   }
 
   /** The user's own programs, under labels that differ from each other and from the exercises'. */
@@ -234,7 +251,7 @@ final class CompareCommand implements Callable<Integer> {
           own.size() > 1
               ? "your programs"
               : "the program of " + (bins.isEmpty() ? "--program" : "--bin");
-      return summary(about, entries, rows, entry -> own.contains(entry.system()));
+      return summary(about, entries, rows, Entry::countsForUser);
     }
     return isOneScenario()
         ? summary("all rows", entries, rows, entry -> true)

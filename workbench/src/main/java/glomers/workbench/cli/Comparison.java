@@ -5,17 +5,14 @@ import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.RetransmissionCounter;
+import glomers.workbench.page.ComparedProgram;
 import glomers.workbench.page.ComparedRun;
-import glomers.workbench.page.ComparisonPage;
-import glomers.workbench.page.ComparisonPage.Heading;
-import glomers.workbench.page.ComparisonPage.Program;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ComparisonTable;
 import glomers.workbench.report.ComparisonTable.Row;
 import glomers.workbench.report.Results;
-import glomers.workbench.report.Store;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
@@ -25,13 +22,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * Runs of every program in every scenario, in virtual time or as real processes. Immutable.
@@ -46,10 +41,19 @@ record Comparison(List<Entry> entries, boolean real) {
    * @param settings the name of the scenario
    * @param command repeats it
    */
-  record Entry(String settings, SystemUnderTest system, Scenario scenario, String command) {
+  record Entry(String settings, ComparedProgram program, Scenario scenario, String command) {
+    SystemUnderTest system() {
+      return program.system();
+    }
+
     /** Whether a part runs in its own challenge. */
     boolean isAtHome() {
-      return system.isPart() && system.name().equals(settings);
+      return system().isPart() && system().name().equals(settings);
+    }
+
+    /** Whether a program of the user's runs in a scenario where it must be valid. */
+    boolean countsForUser() {
+      return !program.isOurs() && !program.notWrittenFor().contains(settings);
     }
   }
 
@@ -63,9 +67,9 @@ record Comparison(List<Entry> entries, boolean real) {
     List<ComparedRun> runs = new ArrayList<>();
     for (Entry entry : entries) {
       if (!stop.isRequested()) {
-        String command = RepeatCommand.of("test", entry.system, entry.scenario);
+        String command = RepeatCommand.of("test", entry.system(), entry.scenario);
         ProcessTest test =
-            ProcessTest.run(entry.system, entry.scenario, command, store, new LogFlags(), stop);
+            ProcessTest.run(entry.system(), entry.scenario, command, store, new LogFlags(), stop);
         runs.add(compared(entry, test.stored().recording()));
       }
     }
@@ -81,11 +85,11 @@ record Comparison(List<Entry> entries, boolean real) {
   }
 
   private static ComparedRun simulate(Entry entry, ScenarioFlags flags, StoreFlags store) {
-    Supplier<NodeProgram> node = Programs.inProcess(entry.system, flags);
+    Supplier<NodeProgram> node = Programs.inProcess(entry.system(), flags);
     LoadedProgram.stopPooling(node); // one run gains little from it
     Recording.Run<RuntimeException> run =
         journal ->
-            Simulation.run(entry.scenario, node, entry.system.args(), operation -> {}, journal);
+            Simulation.run(entry.scenario, node, entry.system().args(), operation -> {}, journal);
     try {
       if (!store.wantsPage()) {
         RetransmissionCounter messages = new RetransmissionCounter(Journal.NONE);
@@ -118,41 +122,14 @@ record Comparison(List<Entry> entries, boolean real) {
 
   private static ComparedRun compared(
       Entry entry, Outcome outcome, RetransmissionCounter messages, Optional<Path> journal) {
-    Row row = new Row(entry.settings, entry.system.label(), outcome, messages.counts());
+    Row row = new Row(entry.settings, entry.system().label(), outcome, messages.counts());
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("challenge", entry.settings);
-    map.put("node", entry.system.label());
+    map.put("node", entry.system().label());
     map.put("retries", row.retries().retries());
     map.put("retries-complete?", row.retries().complete());
     map.put("why", ComparisonTable.why(row));
     map.put("results", Results.of(outcome, List.of(), entry.command));
     return new ComparedRun(row, map, messages.traffic(), journal);
-  }
-
-  /** Writes the page into the store. The user's own programs have the first columns. */
-  static Path writePage(
-      StoreFlags store,
-      Heading heading,
-      List<SystemUnderTest> systems,
-      List<SystemUnderTest> own,
-      List<ComparedRun> runs)
-      throws IOException {
-    List<Program> programs =
-        systems.stream()
-            .sorted(Comparator.comparing(system -> !own.contains(system)))
-            .map(system -> new Program(system.label(), system.origin(), system.args()))
-            .toList();
-    int columns = systems.size();
-    List<ComparedRun> sorted =
-        IntStream.range(0, runs.size())
-            .boxed()
-            .sorted(
-                Comparator.comparing((Integer i) -> i / columns)
-                    .thenComparing(i -> !own.contains(systems.get(i % columns))))
-            .map(runs::get)
-            .toList();
-    Path file = Store.createComparison(store.store());
-    ComparisonPage.write(file, heading, programs, sorted);
-    return file;
   }
 }

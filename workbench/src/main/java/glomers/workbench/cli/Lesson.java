@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.page.ComparedProgram;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ComparisonTable.Row;
 import glomers.workbench.run.TargetsResult.Status;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** What the rows of one program in a comparison show: its idea, and what it passes. Immutable. */
-record Lesson(SystemUnderTest system, boolean isOurs, List<Row> rows) {
+record Lesson(ComparedProgram program, List<Row> rows) {
   String line() {
     Map<String, String> names = new LinkedHashMap<>(); // of the scenarios, by result
     // A single scenario is not named, because flags may have changed the challenge's settings.
@@ -18,17 +19,20 @@ record Lesson(SystemUnderTest system, boolean isOurs, List<Row> rows) {
       names.merge(result(row), rows.size() == 1 ? "" : " " + row.settings(), String::concat);
     }
     List<String> results = names.keySet().stream().map(it -> it.formatted(names.get(it))).toList();
-    String idea = isOurs ? solves().idea(system.args()) : "your program";
-    return "%-42s %s"
+    SystemUnderTest system = program.system();
+    String idea = program.isOurs() ? solves().idea(system.args()) : "your program";
+    String others = String.join(" ", program.notWrittenFor());
+    return "%-42s %s%s"
         .formatted(
             "%-9s %s".formatted(system.label(), idea),
-            results.isEmpty() ? "did not run" : String.join("; ", results));
+            results.isEmpty() ? "did not run" : String.join("; ", results),
+            others.isEmpty() ? "" : "; not written for " + others);
   }
 
   private String result(Row row) {
     Status targets = row.outcome().targets().map(it -> it.status()).orElse(Status.MET);
     if (row.outcome().verdict() == Verdict.INVALID) {
-      return isOurs && rows.stream().noneMatch(this::isSurprise)
+      return program.isOurs() && rows.stream().noneMatch(this::isSurprise)
           ? "fails%s as intended"
           : "fails%s";
     }
@@ -42,8 +46,7 @@ record Lesson(SystemUnderTest system, boolean isOurs, List<Row> rows) {
     return row.outcome().verdict() == Verdict.INVALID && solves().covers(row.outcome().scenario());
   }
 
-  /** Our only program that is not a part is the one with a disk. */
   private Challenge solves() {
-    return Challenge.of(system.name()).orElse(Challenge.CRASH);
+    return program.challenge().orElseThrow();
   }
 }

@@ -2,8 +2,6 @@ package glomers.workbench.page;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.journal.TrafficSeries;
-import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Targets;
@@ -16,19 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The page of a comparison: {@code comparison.html} in its directory of the store. */
 public final class ComparisonPage {
   private ComparisonPage() {}
-
-  /**
-   * A program that is compared.
-   *
-   * @param label its name in the table
-   * @param origin where its source is
-   */
-  public record Program(String label, SystemUnderTest.Origin origin, List<String> args) {}
 
   /**
    * What the page says first.
@@ -41,95 +30,80 @@ public final class ComparisonPage {
   /**
    * Writes the page.
    *
-   * @param runs the runs of all programs in one scenario, in the order of the programs, then those
-   *     in the next
+   * @param runs the runs of all programs in one scenario, in the order of {@link Lineup#all}, then
+   *     those in the next
    */
-  public static void write(
-      Path file, Heading heading, List<Program> programs, List<ComparedRun> runs)
+  public static void write(Path file, Heading heading, Lineup lineup, List<ComparedRun> runs)
       throws IOException {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("format", 1);
     data.put("valid?", heading.verdict.toJson());
     data.put("text", heading.text);
     data.put("command", heading.command);
-    data.put("programs", programs(programs));
-    data.put("scenarios", scenarios(runs));
-    String names = String.join(", ", programs.stream().map(Program::label).toList());
-    HtmlPage.write(file, "Comparison of " + names, "comparison.js", data);
+    data.put("programs", programs(lineup));
+    data.put("scenarios", scenarios(lineup, runs));
+    List<String> names = lineup.columns().stream().map(it -> it.system().label()).toList();
+    HtmlPage.write(file, "Comparison of " + String.join(", ", names), "comparison.js", data);
   }
 
-  private static List<Object> programs(List<Program> programs) throws IOException {
+  private static List<Object> programs(Lineup lineup) throws IOException {
+    List<ComparedProgram> columns = lineup.columns();
     List<Optional<ProgramSource>> sources = new ArrayList<>();
-    for (Program program : programs) {
-      sources.add(ProgramSource.of(program.origin));
+    for (ComparedProgram program : columns) {
+      sources.add(ProgramSource.of(program.system().origin()));
     }
     List<Object> maps = new ArrayList<>();
-    for (int i = 0; i < programs.size(); i++) {
-      Program program = programs.get(i);
-      Optional<ProgramSource> source = sources.get(i);
-      int before = before(programs, i);
+    for (ComparedProgram program : columns) {
       Map<String, Object> map = new LinkedHashMap<>();
-      map.put("label", program.label);
-      map.put("args", program.args);
-      map.put("before", before);
+      map.put("label", program.system().label());
+      map.put("args", program.system().args());
+      map.put("isOurs", program.isOurs());
+      map.put("notWrittenFor", program.notWrittenFor());
+      map.put("before", lineup.reference(program).map(columns::indexOf).orElse(-1));
+      Optional<ProgramSource> source = sources.get(maps.size());
       if (source.isPresent()) {
-        Optional<ProgramSource> other =
-            before < 0
-                ? Optional.empty()
-                : sources.get(before).filter(source.get()::isInLanguageOf);
-        List<String> lines = source.get().lines();
         map.put("file", source.get().name());
-        map.put("compared", other.isPresent());
-        map.put(
-            "lines",
-            other
-                .map(ProgramSource::lines)
-                .map(others -> SourceLine.compare(others, lines))
-                .orElseGet(() -> SourceLine.of(lines))
-                .stream()
-                .map(ComparisonPage::line)
-                .toList());
+        map.put("lines", source.get().lines().stream().map(ComparisonPage::line).toList());
+        map.put("changes", changes(source.get(), columns, sources));
       }
       maps.add(map);
     }
     return maps;
   }
 
-  /**
-   * The program that another one is compared with: the part before it, or for the user's own
-   * program the part that solves the same challenge, or else the last other program.
-   *
-   * @return its index; -1 if there is none
-   */
-  private static int before(List<Program> programs, int index) {
-    SystemUnderTest.Origin origin = programs.get(index).origin;
-    if (origin instanceof SystemUnderTest.Part) {
-      return index > 0 && programs.get(index - 1).origin instanceof SystemUnderTest.Part
-          ? index - 1
-          : -1;
-    }
-    String challenge =
-        origin instanceof SystemUnderTest.FromSource own
-            ? new JavaProject(own.directory()).challenge().orElse("")
-            : "";
-    return IntStream.range(0, programs.size())
-        .filter(i -> i != index && programs.get(i).label.split(" ")[0].equals(challenge))
-        .findFirst()
-        .orElse(programs.size() - (index == programs.size() - 1 ? 2 : 1));
-  }
-
   private static List<Object> line(SourceLine line) {
-    return List.of(line.mark().toString(), line.aside() ? 1 : 0, line.number(), line.text());
+    return List.of(line.aside(), line.number(), line.text());
   }
 
-  private static List<Object> scenarios(List<ComparedRun> runs) throws IOException {
+  /**
+   * How a source differs from each of ours in its language, by column. The user's programs are not
+   * compared with each other, because the page would grow with the square of their number.
+   */
+  private static Map<Integer, Object> changes(
+      ProgramSource source, List<ComparedProgram> columns, List<Optional<ProgramSource>> sources) {
+    Map<Integer, Object> changes = new LinkedHashMap<>();
+    for (int i = 0; i < columns.size(); i++) {
+      Optional<ProgramSource> older = sources.get(i).filter(source::isInLanguageOf);
+      if (columns.get(i).isOurs() && older.isPresent()) {
+        changes.put(
+            i,
+            SourceChange.between(older.get().lines(), source.lines()).stream()
+                .map(change -> List.of(change.start(), change.gone(), change.added()))
+                .toList());
+      }
+    }
+    return changes;
+  }
+
+  private static List<Object> scenarios(Lineup lineup, List<ComparedRun> runs) throws IOException {
     Map<String, List<ComparedRun>> byScenario = new LinkedHashMap<>();
     for (ComparedRun run : runs) {
       byScenario.computeIfAbsent(run.row().settings(), name -> new ArrayList<>()).add(run);
     }
+    List<Integer> order = lineup.columns().stream().map(lineup.all()::indexOf).toList();
     List<Object> maps = new ArrayList<>();
     for (Map.Entry<String, List<ComparedRun>> entry : byScenario.entrySet()) {
-      List<ComparedRun> own = entry.getValue();
+      List<ComparedRun> own = order.stream().map(entry.getValue()::get).toList();
       Scenario scenario = own.get(0).row().outcome().scenario();
       Map<String, Object> map = new LinkedHashMap<>();
       map.put("name", entry.getKey());

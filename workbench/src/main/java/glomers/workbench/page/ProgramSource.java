@@ -3,8 +3,10 @@ package glomers.workbench.page;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.text.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +20,7 @@ import java.util.Optional;
  * @param name the name of the file, after that of its project
  * @param lines all lines; of several files, one after the other, each after a line with its name
  */
-record ProgramSource(String name, List<String> lines) {
+record ProgramSource(String name, List<SourceLine> lines) {
   /** The longest file that is shown, in bytes. */
   private static final long MAX_BYTES = 256 << 10;
 
@@ -40,19 +42,21 @@ record ProgramSource(String name, List<String> lines) {
     Path file = ((SystemUnderTest.Executable) origin).executable();
     return Files.isDirectory(file.resolveSibling("src/main/java"))
         ? ofProject(file.getParent())
-        : text(file).map(lines -> new ProgramSource(file.getFileName().toString(), cut(lines)));
+        : text(file)
+            .map(SourceLine::of)
+            .map(lines -> new ProgramSource(file.getFileName().toString(), cut(lines)));
   }
 
   private static Optional<ProgramSource> ofProject(Path directory) throws IOException {
     try {
       JavaProject project = JavaProject.of(directory);
       List<Path> files = logic(project.files());
-      List<String> lines = new ArrayList<>();
+      List<SourceLine> lines = new ArrayList<>();
       for (Path file : files) {
         if (files.size() > 1) {
-          lines.add("// " + file.getFileName());
+          lines.add(SourceLine.note(file.getFileName().toString()));
         }
-        text(file).ifPresent(lines::addAll);
+        text(file).map(SourceLine::of).ifPresent(lines::addAll);
       }
       String named = files.size() == 1 ? files.get(0).getFileName().toString() : "*.java";
       return Optional.of(new ProgramSource(project.name() + ": " + named, cut(lines)));
@@ -91,16 +95,20 @@ record ProgramSource(String name, List<String> lines) {
     if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
       return Optional.empty();
     }
-    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    StringWriter read = new StringWriter();
+    try (Reader in = TextFile.open(file)) {
+      in.transferTo(read);
+    }
+    String text = read.toString().replaceFirst("^\uFEFF", "");
     return text.indexOf('\0') >= 0 ? Optional.empty() : Optional.of(text.lines().toList());
   }
 
-  private static List<String> cut(List<String> lines) {
+  private static List<SourceLine> cut(List<SourceLine> lines) {
     if (lines.size() <= MAX_LINES) {
       return lines;
     }
-    List<String> first = new ArrayList<>(lines.subList(0, MAX_LINES));
-    first.add("… " + (lines.size() - MAX_LINES) + " more lines");
+    List<SourceLine> first = new ArrayList<>(lines.subList(0, MAX_LINES));
+    first.add(SourceLine.note("… " + (lines.size() - MAX_LINES) + " more lines"));
     return first;
   }
 }

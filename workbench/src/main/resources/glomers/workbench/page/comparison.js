@@ -2,8 +2,9 @@
 //
 //   format     the version of this format: 1
 //   valid?     the verdict; text says what it is about; command repeats the comparison
-//   programs   {label, args, before, file, compared, lines}; before is the index of the program that it is compared with, or -1; a line is
-//              [sign, aside, number, text]: the sign is "+" for a line that the other program has not, "-" for a line that only that has, else " "; aside is 1 for comments and imports; the number of a "-" is 0
+//   programs   {label, args, isOurs, notWrittenFor, before, file, lines, changes}, the user's first; notWrittenFor names the scenarios in which it
+//              does not count; before is the index of the program that it is compared with, or -1; changes say how its lines differ from those of
+//              each of our programs in its language, by index; split.js describes a line and a change; without source, the last three are missing
 //   scenarios  {name, settings, seed, nodes, targets, runs, journeys}; nodes is their number; runs are what --json prints, one a program, and "messages" with the number of
 //              messages of each kind; journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
 //              the values and no others; "followed" in them is the time to which messages were read, if not all were
@@ -12,23 +13,29 @@ import { soon } from "glomers/parts";
 import { verdictOf } from "glomers/verdict";
 import { scoreboard } from "glomers/scoreboard";
 import { costs } from "glomers/costs";
-import { logic } from "glomers/logic";
+import { code } from "glomers/code";
 import { sameValue } from "glomers/samevalue";
 
 const data = JSON.parse(document.getElementById("data").textContent);
 const names = data.programs.map((program) => program.label);
 
-function heading() {
+function heading(sections) {
   const [type, word] = verdictOf(data["valid?"]);
   return h(
     "header",
     { id: "verdict" },
     h("h1", {}, `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}, compared`),
     h("p", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", { class: "said" }, data.text)),
+    h("nav", { class: "controls", "aria-label": "Sections" }, sections.map((section) => h("a", { href: `#${section.id}` }, section.querySelector("h2").textContent))),
     commandLine(data.command, "To repeat it"),
   );
 }
 
 const value = sameValue(data);
-document.getElementById("page").append(heading(), scoreboard(data), ...(value ? [value.element] : []), costs(data), logic(data));
+const sections = [...(value ? [value.element] : []), costs(data), code(data)];
+// The chapters ask readers to write a program before they read ours, so the code comes first only for those whose own program works.
+if (!data.programs[0].isOurs && data["valid?"] === true) {
+  sections.reverse();
+}
+document.getElementById("page").append(heading(sections), scoreboard(data), ...sections);
 soon(() => value?.draw());

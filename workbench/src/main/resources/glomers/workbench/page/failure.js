@@ -41,7 +41,7 @@ export function excerpts(source = []) {
       "figure",
       { class: "excerpt" },
       h("figcaption", {}, file),
-      h("div", { class: "listing" }, lines.map(({ number, text, isNamed }) => h(isNamed ? "mark" : "div", { class: "line" }, h("span", { class: "number" }, String(number)), h("span", { class: "text" }, text)))),
+      h("div", { class: "listing", tabindex: 0 }, lines.map(({ number, text, isNamed }) => h(isNamed ? "mark" : "div", { class: "line" }, h("span", { class: "number" }, String(number)), h("span", { class: "text" }, text)))),
     ),
   );
 }

@@ -95,7 +95,7 @@ function heading(name, challenge, statuses, isBroken) {
     h(
       "header",
       { id: "climb" },
-      h("p", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", {}, `${name}: ${passed} of ${statuses.length} steps to challenge ${challenge}`)),
+      h("h1", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", {}, `${name}: ${passed} of ${statuses.length} steps to challenge ${challenge}`)),
       h("progress", { max: statuses.length, value: passed, "aria-label": "steps that pass" }),
     ),
   ];

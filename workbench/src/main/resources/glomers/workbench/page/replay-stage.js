@@ -14,7 +14,7 @@ export class Stage {
     this.box = h("div", { class: "stage" });
     this.layouts = { circle: circle(run.nodes), topology: inTopology(run.nodes, run.topology) };
     this.layout = "circle";
-    const svg = d3.select(this.box).append("svg").attr("role", "img");
+    const svg = d3.select(this.box).append("svg").attr("role", "img").attr("aria-label", "The nodes");
     this.svg = svg;
     [this.links, this.cuts, this.nodes, this.moving] = ["links", "cuts", "nodes", "moving"].map((name) => svg.append("g").attr("class", name));
   }

@@ -19,7 +19,7 @@ export function replay(run, selection) {
     faults: h("ul", { class: "in-force" }),
     counts: h("dl", { class: "counts" }),
     note: h("p", { class: "note" }),
-    play: h("button", { type: "button", class: "play", click: () => player().toggle() }),
+    play: h("button", { type: "button", class: "play", click: () => player().toggle() }, "Play"),
     stage: stage.box,
   };
   const view = new View(run, selection, stage, parts);

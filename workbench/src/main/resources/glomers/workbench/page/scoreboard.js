@@ -18,7 +18,7 @@ export function scoreboard({ programs, scenarios }) {
         h(
           "tbody",
           {},
-          scenarios.map((scenario) => h("tr", {}, h("th", { scope: "row" }, h("a", { href: `#${blockId(scenario)}` }, scenario.name)), scenario.runs.map(cell))),
+          scenarios.map((scenario) => h("tr", {}, h("th", { scope: "row" }, h("a", { href: `#${blockId(scenario)}` }, scenario.name)), scenario.runs.map((run, p) => cell(run, programs[p].notWrittenFor.includes(scenario.name))))),
         ),
       ),
     ),
@@ -30,7 +30,7 @@ export function blockId(scenario) {
   return `scenario-${scenario.name.replace(/[^\w]/g, "-")}`;
 }
 
-function cell(run) {
+function cell(run, isNotWrittenFor) {
   const [type, word] = verdictOf(run.results["valid?"]);
   const lost = run.results.workload["lost-count"] ?? 0;
   const { targets } = run.results;
@@ -40,5 +40,6 @@ function cell(run) {
     h("span", { class: "badge" }, word),
     lost > 0 ? h("span", { class: "losses" }, `lost ${lost} of ${count(run.results.workload["attempt-count"], "value")}`) : null,
     targets ? h("span", { class: `targets ${targets.status.replace(/ /g, "-")}` }, `targets ${targets.status}`) : null,
+    isNotWrittenFor ? h("span", { class: "note" }, "not written for it") : null,
   );
 }

@@ -19,7 +19,7 @@ export function verdict(run) {
   return h(
     "header",
     { id: "verdict" },
-    h("p", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", {}, run.title)),
+    h("h1", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", {}, run.title)),
     lines(run, isTold ? told : [...run.lines, ...everywhere(run)]),
     links(run),
     isTold ? null : findings(results),

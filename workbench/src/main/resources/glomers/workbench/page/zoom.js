@@ -44,7 +44,7 @@ export function windowControls(run, selection, drawn) {
   };
   selection.onChange(show);
   show();
-  const button = (text, title, click) => h("button", { type: "button", title, "aria-label": title, click }, text);
+  const button = (text, title, click) => h("button", { type: "button", title, "aria-label": text.length === 1 ? title : null, click }, text);
   return h(
     "form",
     { class: "controls times", submit: (event) => event.preventDefault(), "aria-label": "The period that the diagram shows" },

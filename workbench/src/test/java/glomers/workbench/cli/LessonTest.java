@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.journal.RetransmissionCounter.Counts;
+import glomers.workbench.page.ComparedProgram;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ComparisonTable.Row;
 import glomers.workbench.run.RelayNode;
@@ -47,7 +48,8 @@ class LessonTest {
 
   private static String line(Challenge solves, Row... rows) {
     return new Lesson(
-            SystemUnderTest.part(solves.id(), Path.of("node"), List.of()), true, List.of(rows))
+            ComparedProgram.ours(SystemUnderTest.part(solves.id(), Path.of("node"), List.of())),
+            List.of(rows))
         .line();
   }
 

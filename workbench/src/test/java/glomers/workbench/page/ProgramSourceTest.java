@@ -3,6 +3,8 @@ package glomers.workbench.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.SystemUnderTest.Executable;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +19,7 @@ class ProgramSourceTest {
     Path script = Files.writeString(directory.resolve("node.py"), "print(1)\n");
     Path binary = Files.write(directory.resolve("node"), new byte[] {0x7f, 'E', 'L', 'F', 0, 1});
     assertThat(ProgramSource.of(new Executable(script)))
-        .contains(new ProgramSource("node.py", List.of("print(1)")));
+        .contains(new ProgramSource("node.py", SourceLine.of(List.of("print(1)"))));
     assertThat(ProgramSource.of(new Executable(binary))).isEmpty();
   }
 
@@ -32,10 +34,20 @@ class ProgramSourceTest {
     Files.writeString(sources.resolve("Main.java"), "static void main(String[] args) {}\n");
     ProgramSource source = ProgramSource.of(new Executable(script)).orElseThrow();
     assertThat(source.lines())
-        .containsExactly("// A.java", "class A {}", "// B.java", "class B {}");
+        .extracting(line -> line.number() + " " + line.text())
+        .containsExactly("0 A.java", "1 class A {}", "0 B.java", "1 class B {}");
     assertThat(source.name()).isEqualTo(directory.getFileName() + ": *.java");
     assertThat(source.isInLanguageOf(new ProgramSource("x: X.java", List.of()))).isTrue();
     assertThat(source.isInLanguageOf(new ProgramSource("node.py", List.of()))).isFalse();
+  }
+
+  @Test
+  void a_byte_order_mark_and_utf_16_change_nothing() throws Exception {
+    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      Path file = Files.writeString(directory.resolve("A.java"), "\uFEFFpackage a;\r\n", charset);
+      assertThat(ProgramSource.of(new Executable(file)).orElseThrow().lines())
+          .containsExactly(new SourceLine(true, 1, "package a;"));
+    }
   }
 
   /** As a new project has it: the program starts itself. */
@@ -49,6 +61,7 @@ class ProgramSourceTest {
     Files.writeString(
         sources.resolve("Lambda.java"), "void main() { run(n -> n.on(R.class, r)); }");
     assertThat(ProgramSource.of(new Executable(directory.resolve("node"))).orElseThrow().lines())
+        .extracting(SourceLine::text)
         .contains(program, "class Values {}", "void main() { run(n -> n.on(R.class, r)); }");
   }
 }

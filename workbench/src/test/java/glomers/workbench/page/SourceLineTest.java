@@ -7,18 +7,6 @@ import org.junit.jupiter.api.Test;
 
 class SourceLineTest {
   @Test
-  void lines_that_only_one_source_has_are_marked_where_they_are() {
-    List<SourceLine> lines =
-        SourceLine.compare(List.of("a", "b", "c"), List.of("a", "x", "c", "d"));
-    assertThat(lines)
-        .extracting(line -> line.mark() + line.text() + line.number())
-        .containsExactly(" a1", "-b0", "+x2", " c3", "+d4");
-    assertThat(SourceLine.of(List.of("a", "b")))
-        .extracting(line -> line.mark() + line.text() + line.number())
-        .containsExactly(" a1", " b2");
-  }
-
-  @Test
   void comments_imports_and_the_empty_lines_after_them_stand_aside() {
     List<String> source =
         List.of(
@@ -41,19 +29,10 @@ class SourceLineTest {
   }
 
   @Test
-  void another_name_of_the_program_s_class_is_no_difference() {
-    List<String> one =
-        List.of("final class One implements NodeProgram {", "  One() {}", "  new Two();", "}");
-    List<String> two =
-        List.of("final class Mine", "    implements NodeProgram {", "  Mine() {}", "}");
-    assertThat(SourceLine.compare(one, two))
-        .extracting(line -> line.mark() + line.text())
-        .containsExactly(
-            "-final class One implements NodeProgram {",
-            "+final class Mine",
-            "+    implements NodeProgram {",
-            "   Mine() {}",
-            "-  new Two();",
-            " }");
+  void code_after_a_comment_in_its_line_is_not_hidden_and_neither_is_the_next_line() {
+    assertThat(SourceLine.of(List.of("/* why */ int x;", "int y;", "/* a", "b */ int z;", "}")))
+        .filteredOn(line -> !line.aside())
+        .extracting(SourceLine::number)
+        .containsExactly(1, 2, 4, 5);
   }
 }

@@ -1,0 +1,136 @@
+// The source of two programs that the reader chooses, in two panes. comparison.js describes the data.
+// @ts-check
+import { h, section } from "glomers/dom";
+import { count } from "glomers/format";
+import { split } from "glomers/split";
+
+/**
+ * @typedef {import("glomers/split").Line} Line
+ * @typedef {import("glomers/split").Change} Change
+ * @typedef {{label: string, args: string[], isOurs: boolean, before: number, file?: string, lines?: Line[], changes?: Record<number, Change[]>}} Program
+ */
+
+/** A wrapped line continues below its own indentation, but no further right than this, in characters. */
+const MOST_INDENT = 20;
+
+/** @param {{programs: Program[]}} data */
+export function code({ programs }) {
+  const hasOwn = !programs[0].isOurs;
+  const steps = programs.flatMap((program, p) => (program.before >= 0 && program.changes?.[program.before]?.length ? [[program.before, p]] : []));
+  const panes = (hasOwn ? [0, programs[0].before] : [0, 1]).map((chosen, side) => pane(programs, chosen, side, draw));
+  const nextPair = () => steps.find(([, newer]) => newer > panes[1].pick.selectedIndex) ?? steps[0];
+  const showPair = (/** @type {number[]} */ pair) => {
+    panes.forEach(({ pick }, side) => (pick.selectedIndex = pair[side]));
+    draw();
+  };
+  const next = hasOwn || steps.length === 0 ? null : h("button", { type: "button", id: "next-pair", click: () => showPair(nextPair()) });
+  const asides = toggle("show-asides", "comments and imports", draw);
+  const marks = toggle("show-differences", "the differences", draw);
+  const element = h("div", { class: "panes" }, panes.map(({ article }) => article));
+
+  function draw() {
+    const chosen = panes.map(({ pick }) => pick.selectedIndex);
+    // The user's lines are the new ones, whichever pane shows them.
+    const sides = !programs[chosen[0]].isOurs && programs[chosen[1]].isOurs ? [1, 0] : [0, 1];
+    const [older, newer] = sides.map((side) => programs[chosen[side]]);
+    const changes = newer.changes?.[chosen[sides[0]]];
+    const isShown = (/** @type {Line} */ [isAside]) => !isAside || asides.isOn();
+    const rows = changes && (newer.isOurs || marks.isOn()) ? split(older.lines ?? [], newer.lines ?? [], changes, isShown) : null;
+    [older, newer].forEach((program, age) => {
+      const lines = rows
+        ? rows.map((row) => lineOf(row.lines[age], row.isChanged ? ["del", "ins"][age] : "div"))
+        : program.lines?.filter(isShown).map((line) => lineOf(line, "div"));
+      panes[sides[age]].show(program, age === 0 ? "" : difference(older, newer, changes, rows), lines);
+    });
+    element.classList.toggle("split", rows !== null);
+    element.style.setProperty("--rows", String(rows?.length || 1));
+    marks.button.hidden = !changes || newer.isOurs;
+    next?.replaceChildren(`Next pair: ${nextPair().map((p) => programs[p].label).join(" and ")}`);
+  }
+
+  draw();
+  return section("code", "The code", h("p", { class: "controls" }, asides.button, marks.button, next), element);
+}
+
+/**
+ * @param {string} id
+ * @param {string} what
+ * @param {() => void} onChange
+ */
+function toggle(id, what, onChange) {
+  let isOn = false;
+  const click = () => {
+    isOn = !isOn;
+    button.textContent = `${isOn ? "Hide" : "Show"} ${what}`;
+    onChange();
+  };
+  const button = h("button", { type: "button", id, click }, `Show ${what}`);
+  return { button, isOn: () => isOn };
+}
+
+/**
+ * @param {Program[]} programs
+ * @param {number} chosen
+ * @param {number} side
+ * @param {() => void} onChange
+ */
+function pane(programs, chosen, side, onChange) {
+  const options = programs.map(({ label }, p) => h("option", { selected: p === chosen }, label));
+  const pick = h("select", { id: ["pick-left", "pick-right"][side], "aria-label": ["First program", "Second program"][side], change: onChange }, options);
+  const about = h("span", { class: "hint" });
+  const said = h("p", { class: "difference" });
+  const listing = h("div", { class: "listing" });
+  const show = (/** @type {Program} */ program, /** @type {string} */ sentence, /** @type {HTMLElement[]|undefined} */ lines) => {
+    about.replaceChildren(program.isOurs ? "ours " : "yours ", program.file ? h("code", {}, program.file) : "");
+    said.textContent = lines ? sentence : `There is no source file beside its executable${startedWith(program)}.`;
+    listing.replaceChildren(...(lines ?? []));
+  };
+  return { pick, show, article: h("article", {}, h("div", {}, h("p", { class: "controls" }, pick, about), said), listing) };
+}
+
+/**
+ * How the newer program differs from the older one, in a sentence; empty if there is nothing to say.
+ *
+ * @param {Program} older
+ * @param {Program} newer
+ * @param {Change[]|undefined} changes
+ * @param {import("glomers/split").Row[]|null} rows
+ */
+function difference(older, newer, changes, rows) {
+  if (older === newer) {
+    return "";
+  }
+  if (changes ? changes.length === 0 : JSON.stringify(older.lines) === JSON.stringify(newer.lines)) {
+    return `The same source as ${older.label}${startedWith(newer)}.`;
+  }
+  if (rows === null) {
+    return "";
+  }
+  const isCode = (/** @type {Line|undefined} */ line) => line && !line[0] && line[1] > 0 && line[2].trim() !== "";
+  const [gone, added] = [0, 1].map((age) => rows.filter((row) => row.isChanged && isCode(row.lines[age])).length);
+  return `${count(added, "line")} of code new (+) and ${gone} gone (−) since ${older.label}${startedWith(newer)}.`;
+}
+
+/** @param {Program} program */
+function startedWith({ args }) {
+  return args.length ? `, started with ${args.join(" ")}` : "";
+}
+
+/**
+ * @param {Line|undefined} line missing if only the other pane has a line in this row
+ * @param {string} tag
+ */
+function lineOf(line, tag) {
+  if (line === undefined) {
+    return h("div", { class: "filler" });
+  }
+  const [, number, text] = line;
+  const indent = Math.min(text.length - text.trimStart().length, MOST_INDENT);
+  return h(
+    tag,
+    { class: number ? "line" : "line file" },
+    h("span", { class: "number", "aria-hidden": "true" }, number ? String(number) : ""),
+    h("span", { class: "sign" }, { ins: "+", del: "−" }[tag] ?? ""),
+    h("span", { class: "text", style: `--indent: ${indent + 4}ch` }, text),
+  );
+}

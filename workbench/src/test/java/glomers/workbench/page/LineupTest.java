@@ -1,0 +1,58 @@
+package glomers.workbench.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.ScenarioBuilder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LineupTest {
+  private static final List<ComparedProgram> OURS =
+      Stream.of("3a", "3b", "3c")
+          .map(name -> ComparedProgram.ours(SystemUnderTest.part(name, Path.of("node"), List.of())))
+          .toList();
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource({
+    "3b,    3c, mine 3b 3a 3c",
+    "'',    3b, mine 3b 3a 3c",
+    "'',    '', mine 3c 3a 3b",
+    "3d,    3a, mine 3c 3a 3b",
+    "crash, 3a, mine 3a 3b 3c",
+    "crash, '', mine 3c 3a 3b"
+  })
+  void beside_the_users_program_is_ours_for_its_challenge_or_the_compared_one_or_3c(
+      String written, String compared, String columns) throws Exception {
+    ComparedProgram mine = executableInProjectFor(written);
+    Lineup lineup = new Lineup(OURS, List.of(mine), Challenge.of(compared));
+    assertThat(lineup.columns())
+        .extracting(program -> program.system().label())
+        .containsExactly(columns.split(" "));
+    assertThat(lineup.reference(mine)).contains(lineup.columns().get(1));
+    assertThat(lineup.reference(OURS.get(0))).isEmpty();
+    assertThat(lineup.reference(OURS.get(2))).contains(OURS.get(1));
+  }
+
+  @Test
+  void an_executable_counts_everywhere_even_if_it_is_in_a_project() throws Exception {
+    assertThat(executableInProjectFor("3a").notWrittenFor()).isEmpty();
+  }
+
+  private ComparedProgram executableInProjectFor(String challenge) throws Exception {
+    Files.writeString(directory.resolve("pom.xml"), "<challenge>" + challenge + "</challenge>");
+    return ComparedProgram.own(
+        SystemUnderTest.executable("mine", directory.resolve("node"), List.of()),
+        Map.of("3c", ScenarioBuilder.of(Challenge.C3C).build()));
+  }
+}
