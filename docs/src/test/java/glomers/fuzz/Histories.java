@@ -141,7 +141,9 @@ final class Histories {
     List<Finding> reasons =
         Reasons.of(history, result, Failures.withoutCrashes(process -> "n" + process));
     List<Explanation> explanations = Explainer.explain(history, result.workload());
-    assertThat(VerdictText.block(ResultRows.of(result), reasons, result.verdict(), explanations))
+    assertThat(
+            VerdictText.block(
+                ResultRows.of(result), reasons, result.verdict(), explanations, VerdictText.STRICT))
         .isNotBlank();
     Map<String, Object> results = Results.of(result, reasons, explanations, "repeat");
     Object printed =

@@ -1,21 +1,13 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.checker.Anomalies;
-import glomers.workbench.checker.CheckResult;
-import glomers.workbench.checker.Reasons;
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Explainer;
-import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
-import glomers.workbench.finding.Findings;
-import glomers.workbench.history.Failures;
 import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
-import glomers.workbench.maelstrom.Conversion;
 import glomers.workbench.maelstrom.MaelstromStore;
 import glomers.workbench.page.HistoryPage;
 import glomers.workbench.page.RunPage;
@@ -26,7 +18,6 @@ import glomers.workbench.report.Results;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.Store;
 import glomers.workbench.report.VerdictText;
-import glomers.workbench.run.Outcome;
 import glomers.workbench.text.FileError;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
@@ -38,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -88,23 +78,13 @@ final class AnalyzeCommand implements Callable<Integer> {
 
   @Mixin private StoreFlags store;
 
-  private final List<Operation> history = new ArrayList<>();
-  private final List<Finding> findings = new ArrayList<>();
-  private long finalReads = Long.MAX_VALUE;
-  private Optional<Recording> run = Optional.empty();
-  private Optional<Path> page = Optional.empty();
-  private MaelstromStore beside;
-  private boolean hasCause; // whether logs or messages show a mistake
-  private String lastErrors = ""; // in the logs of silent nodes
-  private String strictly = "--strict";
-  private String test = RepeatCommand.launcher() + " test --bin FILE";
-
   @Override
   public Integer call() throws UserException {
     if (!glomers.nodeArgs().isEmpty()) {
       throw bad("the words after -- are for a node, but analyze runs none");
     }
-    return VerdictText.exitStatus(analyze());
+    String test = RepeatCommand.launcher() + " test --bin FILE";
+    return VerdictText.exitStatus(show(test, VerdictText.STRICT).verdict());
   }
 
   /**
@@ -114,122 +94,61 @@ final class AnalyzeCommand implements Callable<Integer> {
    * @param status Maelstrom's exit status
    */
   void summarize(String test, int status) throws UserException {
-    this.test = test;
-    strictly =
+    String strictly =
         RepeatCommand.launcher() + " analyze --strict " + RepeatCommand.quoted(file.toString());
-    boolean agrees = VerdictText.exitStatus(analyze()) == status;
-    boolean crashed = status == Glomers.INTERNAL_ERROR && has(FindingKind.UNFINISHED);
-    if (!agrees && !crashed) {
-      boolean isPlot = beside.lacksGnuplot() && status == VerdictText.exitStatus(Verdict.UNKNOWN);
+    AnalyzedRun run = show(test, strictly);
+    boolean crashed =
+        status == Glomers.INTERNAL_ERROR
+            && run.findings().stream().anyMatch(finding -> finding.is(FindingKind.UNFINISHED));
+    if (VerdictText.exitStatus(run.verdict()) != status && !crashed) {
+      boolean isPlot = run.lacksGnuplot() && status == VerdictText.exitStatus(Verdict.UNKNOWN);
       String why = isPlot ? ", because it could not run gnuplot." : ": see its output above.";
       System.out.println("But Maelstrom's exit status is " + status + why);
     }
   }
 
-  private Verdict analyze() throws UserException {
-    readHistory();
-    beside = new MaelstromStore(file, !history.isEmpty());
-    findings.addAll(beside.causes());
+  /**
+   * Analyzes the run, and stores and prints the result.
+   *
+   * @param test the command that tests the program in the workbench
+   * @param strictly what the reader must type for a strict verdict
+   */
+  private AnalyzedRun show(String test, String strictly) throws UserException {
+    List<Operation> history = new ArrayList<>();
+    long finalReads = readHistory(history);
     try {
-      return analyze(CheckResult.of(history));
+      Analyzer analyzer = new Analyzer(file, history, finalReads);
+      Optional<Path> storedPage = analyzer.storedPage();
+      boolean writes = store.wantsPage() && storedPage.isEmpty() && !history.isEmpty();
+      Optional<Store> directory =
+          Optional.ofNullable(writes ? Store.create(store.store(), "analyzed") : null);
+      AnalyzedRun run =
+          analyzer.analyze(
+              strict, () -> directory.map(Store::messages).orElseGet(Comparison::temporaryFile));
+      Map<String, Object> results = results(run);
+      if (directory.isPresent()) {
+        write(directory.get(), run, results);
+      }
+      Optional<Path> page = directory.map(Store::report).or(() -> storedPage);
+      if (store.json()) {
+        System.out.println(Results.json(results));
+      } else {
+        print(run, page, test, strictly);
+      }
+      store.open(page);
+      return run;
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e.getMessage() + " --no-report writes nothing.");
     }
   }
 
-  private Verdict analyze(CheckResult checked) throws IOException {
-    Path source = HistoryReader.file(file);
-    Optional<List<Explanation>> stored = Results.explanationsBeside(source, checked);
-    page = stored.map(any -> source.resolveSibling("report.html")).filter(Files::exists);
-    boolean writes = store.wantsPage() && page.isEmpty() && !history.isEmpty();
-    Optional<Store> directory =
-        Optional.ofNullable(writes ? Store.create(store.store(), "analyzed") : null);
-    if (!history.isEmpty() && Conversion.isInStore(source)) {
-      Path messages = directory.map(Store::messages).orElseGet(Comparison::temporaryFile);
-      readMessages(source, checked, messages);
-    }
-    run.ifPresent(it -> findings.addAll(it.outcome().findings()));
-    hasCause = beside.hasCrash() || findings.stream().anyMatch(Finding::isAgainstProgram);
-    check(checked, !isMaelstroms());
-    Verdict verdict = verdict(checked);
-    List<Explanation> explanations =
-        run.isPresent()
-            ? run.get().explanations()
-            : stored.orElseGet(() -> Explainer.explain(history, checked.workload()));
+  private Map<String, Object> results(AnalyzedRun run) throws IOException {
     String again = RepeatCommand.launcher() + " analyze " + RepeatCommand.quoted(lastingName());
-    Map<String, Object> results = Results.of(checked, findings, explanations, again);
-    results.put("valid?", verdict.toJson());
-    run.ifPresent(it -> Results.addNetwork(it.outcome(), results));
-    if (directory.isPresent()) {
-      write(directory.get(), checked, results);
-    }
-    if (store.json()) {
-      System.out.println(Results.json(results));
-    } else {
-      print(checked, verdict, explanations);
-    }
-    store.open(page);
-    return verdict;
-  }
-
-  private void readMessages(Path source, CheckResult checked, Path messages) throws IOException {
-    try {
-      Conversion conversion = new Conversion(source, history, finalReads);
-      run = Optional.of(conversion.record(checked, beside, messages));
-    } catch (IOException | IllegalArgumentException e) {
-      Files.deleteIfExists(messages);
-      String why =
-          e instanceof IOException io
-              ? FileError.text(io)
-              : "net-journal is not a journal of Maelstrom";
-      findings.add(new Finding(FindingKind.NO_MESSAGES, "the messages are left out: " + why));
-    }
-  }
-
-  /** Nodes may rightly forget values in our own runs, whose crashes a history does not show. */
-  private void check(CheckResult checked, boolean mayForget) {
-    Optional<Outcome> outcome = run.map(Recording::outcome);
-    Failures failures =
-        outcome.map(Outcome::failures).orElse(Failures.withoutCrashes(process -> "nodes"));
-    if (!history.isEmpty()) {
-      findings.addAll(Reasons.of(history, checked, failures));
-    }
-    Reasons.malformedReplies(history, checked.stats()).ifPresent(findings::add);
-    Reasons.unfinished(history).ifPresent(findings::add);
-    Reasons.SilentEnd silent = Reasons.silentEnd(history, failures);
-    // Without the messages, the finding is about all nodes together.
-    boolean isAll = history.isEmpty() || (run.isEmpty() && silent.text().isPresent());
-    lastErrors = beside.lastErrors(node -> isAll || silent.nodes().contains(node));
-    silent
-        .text()
-        .ifPresent(it -> findings.add(new Finding(FindingKind.NO_ANSWER, it + lastErrors)));
-    if (beside.isUnavailable()) {
-      findings.add(Reasons.unavailable(history, checked.stats(), beside.availability(), failures));
-    }
-    IntFunction<String> nodeOf =
-        run.isPresent() ? failures.nodeOf() : process -> "the node of process " + process;
-    Findings found = new Findings();
-    boolean mayUseService = outcome.filter(it -> it.net().services().isEmpty()).isEmpty();
-    List<Operation> operations = outcome.map(Outcome::history).orElse(history);
-    Anomalies.find(operations, nodeOf, finalReads, failures.crashes(), mayUseService, found::add);
-    findings.addAll(found.list());
-    findings.removeIf(finding -> mayForget && finding.is(FindingKind.FORGOTTEN_VALUE));
-  }
-
-  private Verdict verdict(CheckResult checked) {
-    Optional<MaelstromStore.Failure> failure = beside.failure(!history.isEmpty());
-    String quotes = has(FindingKind.NO_ANSWER) ? "" : lastErrors;
-    failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text() + quotes)));
-    if (failure.filter(MaelstromStore.Failure::isInvalid).isPresent()
-        || beside.isUnavailable()
-        || (strict && findings.stream().anyMatch(Finding::isAgainstProgram))) {
-      return Verdict.INVALID;
-    }
-    return checked.verdict().and(has(FindingKind.UNFINISHED) ? Verdict.UNKNOWN : Verdict.VALID);
-  }
-
-  private boolean has(FindingKind kind) {
-    return findings.stream().anyMatch(finding -> finding.is(kind));
+    Map<String, Object> results =
+        Results.of(run.checked(), run.findings(), run.explanations(), again);
+    results.put("valid?", run.verdict().toJson());
+    run.recording().ifPresent(it -> Results.addNetwork(it.outcome(), results));
+    return results;
   }
 
   /** The path that was given, but without links such as store/latest, which move. */
@@ -242,30 +161,30 @@ final class AnalyzeCommand implements Callable<Integer> {
     return (real.getParent().startsWith(here) ? here.relativize(real) : real).toString();
   }
 
-  private void write(Store directory, CheckResult checked, Map<String, Object> results)
+  private void write(Store directory, AnalyzedRun run, Map<String, Object> results)
       throws IOException {
     directory.writeResults(results);
-    if (run.isPresent()) {
+    if (run.recording().isPresent()) {
+      Recording recording = run.recording().get();
       String title = "under Maelstrom: " + lastingName();
-      Pictures.write(run.get(), Optional.empty(), title, directory.picture());
-      RunPage.write(directory.report(), RunPage.data(title, run.get(), results, List.of()));
+      Pictures.write(recording, Optional.empty(), title, directory.picture());
+      RunPage.write(directory.report(), RunPage.data(title, recording, results, List.of()));
     } else {
-      HistoryPage.write(
-          directory.report(), "the history " + lastingName(), history, checked, results);
+      String title = "the history " + lastingName();
+      HistoryPage.write(directory.report(), title, run.history(), run.checked(), results);
     }
-    page = Optional.of(directory.report());
   }
 
-  private void print(CheckResult checked, Verdict verdict, List<Explanation> explanations) {
-    List<Row> rows = history.isEmpty() ? List.of() : ResultRows.of(checked);
-    rows = run.map(Recording::outcome).map(ResultRows::of).orElse(rows);
-    String block =
-        VerdictText.block(rows, findings, verdict, explanations)
-            .replace("With --strict,", "With " + strictly + ",");
+  private static void print(AnalyzedRun run, Optional<Path> page, String test, String strictly) {
+    List<Finding> findings = run.findings();
+    Verdict verdict = run.verdict();
+    List<Row> rows = run.history().isEmpty() ? List.of() : ResultRows.of(run.checked());
+    rows = run.recording().map(Recording::outcome).map(ResultRows::of).orElse(rows);
+    String block = VerdictText.block(rows, findings, verdict, run.explanations(), strictly);
     Paint paint = Paint.stdout();
     System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
-    if (!hasCause && isMaelstroms() && lacksReplies(checked)) {
-      String none = lastErrors.isEmpty() ? "We found no cause for the missing replies. " : "";
+    if (run.lacksCause()) {
+      String none = run.quotesError() ? "" : "We found no cause for the missing replies. ";
       System.out.println(new Row("", none + WATCH));
       System.out.println(Row.exact("", test));
     }
@@ -278,23 +197,15 @@ final class AnalyzeCommand implements Callable<Integer> {
     System.out.println(paint.lastLine(verdict));
   }
 
-  private boolean lacksReplies(CheckResult checked) {
-    boolean timedOut = history.stream().anyMatch(Operation::timedOut);
-    return beside.endedInTimeout()
-        || has(FindingKind.NO_ANSWER)
-        || (timedOut && checked.stats().verdict() == Verdict.INVALID);
-  }
-
-  private boolean isMaelstroms() {
-    return !HistoryReader.file(file).endsWith("history.jsonl");
-  }
-
-  /** A test of the real Maelstrom that came to no operation has only a log. */
-  private void readHistory() {
+  /**
+   * Fills a list with the operations, and returns when the final reads began. A test of the real
+   * Maelstrom that came to no operation has only a log.
+   */
+  private long readHistory(List<Operation> history) {
     try {
-      if (!MaelstromStore.hasOnlyLog(file)) {
-        finalReads = HistoryReader.read(file, history::add);
-      }
+      return MaelstromStore.hasOnlyLog(file)
+          ? Long.MAX_VALUE
+          : HistoryReader.read(file, history::add);
     } catch (MalformedHistoryException e) {
       Optional<Path> other = history.isEmpty() ? HistoryReader.beside(file) : Optional.empty();
       throw bad(

@@ -22,14 +22,18 @@ public final class VerdictText {
   private static final Set<String> BRIEF =
       Set.of("values", "stable after", "messages", "targets", "lost", "never read");
 
+  /** The flag that lets findings make a run invalid. */
+  public static final String STRICT = "--strict";
+
   /** What the last line of a valid test leaves out. */
-  private static final String ACCEPTED = "With --strict, the test would be invalid.";
+  private static final String ACCEPTED = "With %s, the test would be invalid.";
 
   private VerdictText() {}
 
   /** The block of text, without the last line. */
   public static String block(Outcome outcome, List<Explanation> explanations) {
-    return block(ResultRows.of(outcome), outcome.findings(), outcome.verdict(), explanations);
+    return block(
+        ResultRows.of(outcome), outcome.findings(), outcome.verdict(), explanations, STRICT);
   }
 
   /**
@@ -42,38 +46,47 @@ public final class VerdictText {
         ResultRows.of(outcome).stream().filter(row -> BRIEF.contains(row.name())).toList();
     boolean lost = outcome.completed() && !outcome.workload().lost().isEmpty();
     List<Explanation> lacking = explanations.stream().filter(Explanation::isLost).toList();
-    return block(rows, lost ? List.of() : rows(outcome.findings(), outcome.verdict()), lacking, 1);
+    return block(
+        rows, lost ? "" : findings(outcome.findings(), outcome.verdict(), STRICT), lacking, 1);
   }
 
   /**
    * The block of a stored run.
    *
    * @param summary the rows before the findings
+   * @param strictly what the reader must type for a strict verdict
    */
   public static String block(
-      List<Row> summary, List<Finding> findings, Verdict verdict, List<Explanation> explanations) {
+      List<Row> summary,
+      List<Finding> findings,
+      Verdict verdict,
+      List<Explanation> explanations,
+      String strictly) {
     boolean lost = explanations.stream().anyMatch(one -> one.outcome().equals("lost"));
-    return block(summary, rows(findings, verdict), explanations, lost ? EXPLANATIONS_SHOWN : 1);
+    return block(
+        summary,
+        findings(findings, verdict, strictly),
+        explanations,
+        lost ? EXPLANATIONS_SHOWN : 1);
   }
 
-  private static List<Row> rows(List<Finding> findings, Verdict verdict) {
-    List<Row> rows = new ArrayList<>(Row.folded(findings));
-    if (verdict == Verdict.VALID && findings.stream().anyMatch(Finding::isAgainstProgram)) {
-      rows.add(new Row("", ACCEPTED));
-    }
-    return rows;
+  private static String findings(List<Finding> findings, Verdict verdict, String strictly) {
+    boolean isAccepted =
+        verdict == Verdict.VALID && findings.stream().anyMatch(Finding::isAgainstProgram);
+    // It may have a command, which must stay on one line.
+    String accepted = isAccepted ? Row.exact("", ACCEPTED.formatted(strictly)) + "\n" : "";
+    return Row.block(Row.folded(findings)) + accepted;
   }
 
   private static String block(
-      List<Row> summary, List<Row> findings, List<Explanation> explanations, int explained) {
-    List<Row> lines = new ArrayList<>(summary);
-    lines.addAll(findings);
+      List<Row> summary, String findings, List<Explanation> explanations, int explained) {
+    List<Row> lines = new ArrayList<>();
     for (Explanation explanation : explanations.stream().limit(explained).toList()) {
       lines.add(
           new Row("why was", "value " + explanation.value() + " " + explanation.outcome() + "?"));
       explanation.sentences().forEach(sentence -> lines.add(new Row("", sentence)));
     }
-    return Row.block(lines);
+    return Row.block(summary) + findings + Row.block(lines);
   }
 
   /** The last line, word for word as Maelstrom prints it. */

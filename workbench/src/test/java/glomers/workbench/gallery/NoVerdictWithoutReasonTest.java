@@ -186,7 +186,8 @@ class NoVerdictWithoutReasonTest {
                 ResultRows.of(checkResult),
                 Reasons.of(history, checkResult, Failures.withoutCrashes(process -> "n" + process)),
                 checkResult.verdict(),
-                Explainer.explain(history, checkResult.workload()));
+                Explainer.explain(history, checkResult.workload()),
+                VerdictText.STRICT);
         assertThat(reasons(block)).as("seed " + seed + "\n" + block).isNotEmpty();
       }
     }

@@ -1,0 +1,29 @@
+package glomers.workbench.cli;
+
+import glomers.workbench.checker.CheckResult;
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.explain.Explanation;
+import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.history.Operation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the {@link Analyzer} found in a stored run. Immutable.
+ *
+ * @param recording the run with its messages, if Maelstrom's journal could be read
+ * @param lacksCause whether replies are missing under Maelstrom, and no finding shows a mistake
+ * @param quotesError whether a finding quotes the error at the end of a silent node's log
+ * @param lacksGnuplot whether Maelstrom could not draw its plots
+ */
+record AnalyzedRun(
+    List<Operation> history,
+    CheckResult checked,
+    Optional<Recording> recording,
+    List<Finding> findings,
+    Verdict verdict,
+    List<Explanation> explanations,
+    boolean lacksCause,
+    boolean quotesError,
+    boolean lacksGnuplot) {}
