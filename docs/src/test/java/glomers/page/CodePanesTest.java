@@ -105,6 +105,9 @@ class CodePanesTest {
     project("ben", Files.readString(MULTI));
     try (Browser page = compare("--program", "anna", "--program", "ben", "--challenge", "3c")) {
       assertSections(page, "journeys", "costs", "code");
+      assertThat(page.texts("#pick-value option:checked").get(0))
+          .as("the diagram begins with a loss, whatever the order of the columns")
+          .contains("lost in anna, ben, 3b, 3a");
       assertThat(page.texts(LEFT + ".difference")).containsExactly("The same source as 3b.");
       page.select("pick-right", "3a");
       page.one("#show-differences").click();
@@ -113,6 +116,21 @@ class CodePanesTest {
       assertThat(page.count(MARKS)).isZero();
       assertThat(page.one("#show-differences").isDisplayed()).isFalse();
       assertThat(page.texts(RIGHT + ".difference")).containsExactly("The same source as anna.");
+    }
+  }
+
+  @Test
+  void listings_that_are_cut_are_not_called_the_same() throws Exception {
+    String beginning = Files.readString(MULTI) + "\n".repeat(1500);
+    project("anna", beginning + "class Anna {}");
+    project("ben", beginning + "class Ben {}");
+    try (Browser page = compare("--program", "anna", "--program", "ben", "--challenge", "3a")) {
+      page.select("pick-right", "ben");
+      assertThat(page.texts(RIGHT + ".file .text"))
+          .singleElement()
+          .asString()
+          .endsWith(" more lines");
+      assertThat(page.texts("#code .difference")).containsOnly("");
     }
   }
 

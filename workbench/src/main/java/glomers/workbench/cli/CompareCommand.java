@@ -49,7 +49,7 @@ import picocli.CommandLine.ParentCommand;
       "The exit status is 0 if the runs that count are valid, and 1 if not. If you name programs of"
           + " your own, only their runs count. Otherwise all runs count if there is one scenario,"
           + " and else each solution's run in its own challenge. Unless you choose a scenario, a"
-          + " project counts only in those that it is written for.",
+          + " project counts only in the challenges that it is written for.",
       "The default seed is 1, or the scenario file's, so simulations always give the same output."
     },
     customSynopsis = "glomers compare [--bin FILE|--program DIR]... [flags] [-- node args]",

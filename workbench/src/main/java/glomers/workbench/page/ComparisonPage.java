@@ -60,7 +60,7 @@ public final class ComparisonPage {
       map.put("isOurs", program.isOurs());
       map.put("notWrittenFor", program.notWrittenFor());
       map.put("before", lineup.reference(program).map(columns::indexOf).orElse(-1));
-      Optional<ProgramSource> source = sources.get(maps.size());
+      Optional<ProgramSource> source = sources.get(columns.indexOf(program));
       if (source.isPresent()) {
         map.put("file", source.get().name());
         map.put("lines", source.get().lines().stream().map(ComparisonPage::line).toList());

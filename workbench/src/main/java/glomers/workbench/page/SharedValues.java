@@ -13,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 
 /**
  * The values that were broadcast in all runs of a scenario, and which of them show most about the
@@ -22,6 +21,9 @@ import java.util.function.BiPredicate;
 final class SharedValues {
   /** How many values of each kind are chosen. */
   private static final int OF_A_KIND = 3;
+
+  /** The page has each chosen value once for each program, so more programs must not add more. */
+  private static final int MOST = 16;
 
   private final List<Outcome> outcomes;
   private final List<Map<Long, ValueFate>> fates = new ArrayList<>(); // by run, then by value
@@ -54,8 +56,8 @@ final class SharedValues {
 
   /**
    * The values that show most: first those that a program whose nodes send messages lost, and that
-   * the next program kept; then those that the next program spread in another time; then those that
-   * a program without messages lost; and the first that were broadcast.
+   * another program kept; then those that each program spread most slowly; then those that a
+   * program without messages lost; and the first that were broadcast.
    */
   Set<Long> telling() {
     Set<Long> telling = new LinkedHashSet<>();
@@ -63,10 +65,10 @@ final class SharedValues {
     addLatest(telling);
     addLostAndKept(telling, false);
     values.stream().limit(OF_A_KIND).forEach(telling::add);
-    return telling;
+    return new LinkedHashSet<>(telling.stream().limit(MOST).toList());
   }
 
-  /** Whether a program whose nodes send messages lost a value that the next program kept. */
+  /** Whether a program whose nodes send messages lost a value that another program kept. */
   boolean areSomeLostAndKept() {
     Set<Long> some = new LinkedHashSet<>();
     addLostAndKept(some, true);
@@ -74,18 +76,16 @@ final class SharedValues {
   }
 
   private void addLostAndKept(Set<Long> telling, boolean sends) {
-    for (int run = 0; run + 1 < outcomes.size(); run++) {
+    for (int run = 0; run < outcomes.size(); run++) {
+      Map<Long, ValueFate> ofRun = fates.get(run);
       if ((outcomes.get(run).net().servers().sent() > 0) == sends) {
-        add(telling, run, (one, next) -> one.fate() == Fate.LOST && isKept(next));
+        values.stream()
+            .filter(value -> ofRun.get(value).fate() == Fate.LOST)
+            .filter(value -> fates.stream().anyMatch(other -> isKept(other.get(value))))
+            .limit(OF_A_KIND)
+            .forEach(telling::add);
       }
     }
-  }
-
-  private void add(Set<Long> telling, int run, BiPredicate<ValueFate, ValueFate> condition) {
-    values.stream()
-        .filter(value -> condition.test(fates.get(run).get(value), fates.get(run + 1).get(value)))
-        .limit(OF_A_KIND)
-        .forEach(telling::add);
   }
 
   private void addLatest(Set<Long> telling) {

@@ -2,6 +2,8 @@ package glomers.workbench.page;
 
 import com.github.difflib.DiffUtils;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,13 +29,19 @@ record SourceChange(int start, int gone, int added) {
         .toList();
   }
 
-  /** A comment never equals code, so the page can hide comments without breaking up a row. */
-  private static List<String> comparable(List<SourceLine> lines) {
+  /**
+   * The lines without their numbers and the program's name. A comment never equals code, so the
+   * page can hide comments without breaking up a row.
+   */
+  private static List<SourceLine> comparable(List<SourceLine> lines) {
     Matcher program =
         PROGRAM.matcher(lines.stream().map(SourceLine::text).collect(Collectors.joining("\n")));
-    Pattern name = Pattern.compile(program.find() ? "\\b" + program.group(1) + "\\b" : "^");
+    Optional<Pattern> name =
+        program.results().findFirst().map(it -> Pattern.compile("\\b" + it.group(1) + "\\b"));
+    UnaryOperator<String> unnamed =
+        text -> name.map(it -> it.matcher(text).replaceAll("")).orElse(text);
     return lines.stream()
-        .map(line -> line.aside() + name.matcher(line.text()).replaceAll(""))
+        .map(it -> new SourceLine(it.aside(), 0, unnamed.apply(it.text())))
         .toList();
   }
 }

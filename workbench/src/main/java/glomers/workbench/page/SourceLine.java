@@ -2,6 +2,7 @@ package glomers.workbench.page;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A line of a program's listing. Immutable.
@@ -10,19 +11,18 @@ import java.util.List;
  * @param number its number in its file, from 1; 0 if it is not source, such as a file's name
  */
 record SourceLine(boolean aside, int number, String text) {
+  private static final Pattern LEADING_COMMENTS = Pattern.compile("^(?:/\\*.*?\\*/\\s*)++");
+
   /** The lines of a file. */
   static List<SourceLine> of(List<String> file) {
     List<SourceLine> lines = new ArrayList<>();
     boolean inComment = false;
     boolean aside = true;
     for (String text : file) {
-      String line = text.strip();
-      if (inComment || line.startsWith("/*")) {
-        inComment = !line.contains("*/");
-        aside = inComment || line.indexOf("*/") == line.length() - 2; // or else code follows
-      } else if (!line.isEmpty()) {
-        aside = isAside(line);
-      }
+      String line = (inComment ? "/*" : "") + text.strip();
+      String rest = LEADING_COMMENTS.matcher(line).replaceFirst("");
+      inComment = rest.startsWith("/*");
+      aside = line.isEmpty() ? aside : rest.isEmpty() || inComment || isAside(rest);
       lines.add(new SourceLine(aside, lines.size() + 1, text));
     }
     return lines;

@@ -76,7 +76,7 @@ public record JavaProject(Path directory) {
   private Optional<String> inPom(String pattern) {
     try {
       return Pattern.compile(pattern)
-          .matcher(TextFile.read(directory.resolve("pom.xml")))
+          .matcher(TextFile.read(directory.resolve("pom.xml")).replaceAll("(?s)<!--.*?-->", ""))
           .results()
           .map(found -> found.group(1))
           .findFirst();

@@ -100,7 +100,8 @@ function difference(older, newer, changes, rows) {
   if (older === newer) {
     return "";
   }
-  if (changes ? changes.length === 0 : JSON.stringify(older.lines) === JSON.stringify(newer.lines)) {
+  const isWhole = newer.lines?.at(-1)?.[1] !== 0; // a long listing ends with a note on what is left out
+  if (isWhole && (changes ? changes.length === 0 : JSON.stringify(older.lines) === JSON.stringify(newer.lines))) {
     return `The same source as ${older.label}${startedWith(newer)}.`;
   }
   if (rows === null) {

@@ -30,7 +30,9 @@ class SourceLineTest {
 
   @Test
   void code_after_a_comment_in_its_line_is_not_hidden_and_neither_is_the_next_line() {
-    assertThat(SourceLine.of(List.of("/* why */ int x;", "int y;", "/* a", "b */ int z;", "}")))
+    assertThat(
+            SourceLine.of(
+                List.of("/* why */ int x;", "int y;", "/* a", "b */ int z;", "}", "/* a */ // b")))
         .filteredOn(line -> !line.aside())
         .extracting(SourceLine::number)
         .containsExactly(1, 2, 4, 5);

@@ -60,6 +60,14 @@ class JavaProjectTest {
     assertThat(project.problemForMaven().orElseThrow()).startsWith("pom.xml names Java 999, and");
   }
 
+  @Test
+  void a_challenge_in_a_comment_does_not_count() throws Exception {
+    Files.writeString(
+        directory.resolve("pom.xml"),
+        "<!--\n<challenge>3a</challenge> --><challenge>3c</challenge><!-- end -->");
+    assertThat(new JavaProject(directory).challenge()).contains("3c");
+  }
+
   private static void assertError(Path path, String message) {
     assertThatThrownBy(() -> JavaProject.of(path))
         .isInstanceOf(ProgramException.class)
