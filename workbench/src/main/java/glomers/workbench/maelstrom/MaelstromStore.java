@@ -1,8 +1,8 @@
 package glomers.workbench.maelstrom;
 
 import glomers.workbench.cluster.LoggedException;
+import glomers.workbench.diagnosis.LastError;
 import glomers.workbench.diagnosis.LastWords;
-import glomers.workbench.diagnosis.LastWords.LastError;
 import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -144,7 +144,7 @@ public final class MaelstromStore {
     Map<String, List<String>> alike = new LinkedHashMap<>();
     StringBuilder text = new StringBuilder();
     for (String node : Stream.concat(crashed.stream(), silent).distinct().toList()) {
-      for (LastError error : LastWords.error(Stderr.end(nodeLog(node))).stream().toList()) {
+      for (LastError error : LastError.of(Stderr.end(nodeLog(node))).stream().toList()) {
         if (!alike.containsKey(error.likeness()) && !crashed.contains(node)) {
           text.append("\nThe log of " + node + " ends with an error:\n  " + error.quote());
         }

@@ -2,7 +2,6 @@ package glomers.workbench.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.diagnosis.LastWords.LastError;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,7 +112,7 @@ class LastErrorTest {
   }
 
   private static Optional<LastError> error(String log) {
-    return LastWords.error(stderr(log));
+    return LastError.of(stderr(log));
   }
 
   private static Stderr stderr(String log) {

@@ -9,8 +9,10 @@ import glomers.workbench.program.language.Trait.Main;
 import glomers.workbench.program.language.Trait.Manifest;
 import glomers.workbench.program.language.Trait.Quirk;
 import glomers.workbench.program.language.Trait.Topic;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The table of programming languages. A new language is one entry more. */
 public final class Languages {
@@ -55,6 +57,7 @@ public final class Languages {
               "go: (go\\.mod file not found|cannot find main module).*|no Go files in .*"
                   + "|.*\\bopen (?!/)\\S+: no such file or directory.*"),
           Line.UNHANDLED.is(".*No handler for (?<message>\\{.*)"),
+          stopped(": EOF$|file already closed"),
           Line.RACE.is("WARNING: DATA RACE"),
           ACCESS,
           Line.ERROR.is("(?i)panic: .+|fatal error: .+"),
@@ -84,6 +87,9 @@ public final class Languages {
               "Error: Unable to access jarfile .*"
                   + "|.*\\b(FileNotFound|NoSuchFile)Exception: (?!/)\\S.*"),
           Line.ERROR.is("(?i)Exception in thread .+|[\\w.$]*(Error|Exception)\\b.*"),
+          Line.CAUSE.is("Caused by:.*"),
+          stopped(
+              "InterruptedException|EOFException|No line found|column:? 0\\b|(?i:stream closed|pipe closed)"),
           Line.TRACE.is("\\s+at .+|\\s+\\.\\.\\. \\d+ more"),
           Line.FRAME.is(
               "\\s+at (?:.*/)?(?<function>[\\w.$]+\\.[\\w$<>]+)"
@@ -110,6 +116,12 @@ public final class Languages {
           Line.ELSEWHERE.is(
               ".*can't open file '.*No such file or directory|FileNotFoundError: .* '(?!/).+'"),
           Line.ERROR.is("(?i)( +\\| )?[\\w.]*(Error|Exception)\\b.*"),
+          Line.INTERRUPT.is("[ |]*KeyboardInterrupt.*"),
+          stopped(
+              "after (interpreter )?shutdown|EOFError$|EOF when reading|\\(char 0\\)|: 0 bytes read|on closed file|(?i:broken ?pipe)"),
+          Line.PREAMBLE.is("(ERROR\\b|Exception ignored |future: <).*"),
+          Line.ABOVE_ERROR.is(".*\", line .*"),
+          Line.IN_GROUP.is(" +\\| (?<text>.*)"),
           Line.CODE_BELOW.is("  File \".+\", line \\d+, in .+"),
           Line.FRAME.is("  File \"(?<file>.+)\", line (?<line>\\d+), in (?<function>.+)"),
           Line.LIBRARY.is("  File \"(.*([/\\\\]lib[/\\\\]python|-packages[/\\\\])|<).*"),
@@ -132,6 +144,7 @@ public final class Languages {
               "Error: Cannot find module '/.*"
                   + "|.*\\bENOENT: no such file or directory, .* '(?!/).+'.*"),
           Line.ERROR.is("(?i)[\\w.$]*(Error|Exception|Rejection)\\b.*"),
+          stopped("EPIPE"),
           Line.TRACE.is("\\s+at .+"),
           Line.LIBRARY.is(".*(\\bat |\\()node:.*"));
 
@@ -219,11 +232,29 @@ public final class Languages {
           Line.ERROR.is("(?i)Unhandled exception.+"),
           Line.TRACE.is("\\s+at .+"));
 
+  /**
+   * What starts programs in any language, so it is not among {@link #ALL}. Bash makes some relative
+   * paths absolute.
+   */
+  public static final Language SHELL =
+      new Language(
+          "Shell",
+          ".sh",
+          Line.ELSEWHERE.is(
+              ".*: ((?!/)|%s/)\\S+: No such file or directory|.*: (?!/)\\S*/\\S*: not found|.*: can't cd to (?!/).*"
+                  .formatted(
+                      Pattern.quote(Path.of(System.getProperty("java.io.tmpdir")).toString()))));
+
   /** A line of STDERR belongs to the first language that knows it, so C++ needs none of C's. */
   public static final List<Language> ALL =
       List.of(GO, RUST, PYTHON, JAVASCRIPT, TYPESCRIPT, JAVA, C, CPP, RUBY, PERL, ELIXIR, CSHARP);
 
   private Languages() {}
+
+  /** Words anywhere in a line. Those that several languages write are listed for only one. */
+  private static Trait stopped(String words) {
+    return Line.STOPPED.is(".*(?:" + words + ").*");
+  }
 
   /** Whether a line is of a kind in any language. */
   public static boolean is(Line kind, String line) {

@@ -75,6 +75,18 @@ public sealed interface Trait {
     ELSEWHERE,
     /** Says that the program ends because it has no handler for the {@code message}. */
     UNHANDLED,
+    /** Says that Ctrl-C interrupted the program. */
+    INTERRUPT,
+    /**
+     * Has an error that Ctrl-C can cause: an interrupted wait, a closed STDOUT, or an ended STDIN.
+     */
+    STOPPED,
+    /** Introduces the error below it. */
+    PREAMBLE,
+    /** A line of a stack trace that has a place; the error stands below the trace. */
+    ABOVE_ERROR,
+    /** A line in the trace of a group of errors, with the {@code text} after its margin. */
+    IN_GROUP,
     /** Any line of a stack trace. */
     TRACE,
     /** A line of a stack trace that has only a place; what was called stands above it. */
@@ -100,6 +112,8 @@ public sealed interface Trait {
     THREAD_ERROR,
     /** Says that the error above led to another one, whose trace follows. */
     CHAIN,
+    /** Names the error that led to the one above it. */
+    CAUSE,
     /** The first line of a report of a race. */
     RACE,
     /** The line above the stack trace of an access there, with {@code what}: read or write. */

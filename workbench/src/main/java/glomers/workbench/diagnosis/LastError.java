@@ -1,0 +1,67 @@
+package glomers.workbench.diagnosis;
+
+import glomers.workbench.finding.Phrases;
+import glomers.workbench.program.language.Languages;
+import glomers.workbench.program.language.Trait.Line;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The error with which a log ends. Immutable.
+ *
+ * @param likeness equal for the same error at the same line
+ */
+public record LastError(String likeness, String quote) {
+  /** Empty if the log does not end with an error, apart from what Ctrl-C caused. */
+  public static Optional<LastError> of(Stderr stderr) {
+    // What a node sent after an error counts: it shows that the node went on working.
+    List<String> lines = beforeStop(ShortLog.withSent(stderr.lines()).lines());
+    return new ShortLog(lines)
+        .last(LastError::isError)
+        .map(
+            at -> new LastError(likeness(lines, at), ShortLog.of(lines).quote(LastError::isError)));
+  }
+
+  private static String likeness(List<String> lines, int error) {
+    String place = frameAbove(lines, error).orElseGet(() -> below(lines, error));
+    return Phrases.wordsAndPlace(lines.get(error) + place);
+  }
+
+  /** Any name below a trace is an error, too. */
+  private static boolean isError(List<String> lines, int i) {
+    return Stream.of(Line.ERROR, Line.UNHANDLED).anyMatch(kind -> Languages.is(kind, lines.get(i)))
+        || (!lines.get(i).startsWith(" ") && frameAbove(lines, i).isPresent());
+  }
+
+  /** Leaves out what Ctrl-C caused, with the whole chain of errors that ends in it. */
+  private static List<String> beforeStop(List<String> lines) {
+    int end = (int) lines.stream().takeWhile(it -> !Languages.is(Line.INTERRUPT, it)).count();
+    for (int i = end - 1; i >= Math.max(0, end - ShortLog.MOST_AFTER_ERROR); i--) {
+      boolean leadsToStop =
+          i + 1 == end && end < lines.size() && isOneError(lines.get(i), lines.get(end));
+      end = leadsToStop || Languages.is(Line.STOPPED, lines.get(i)) ? i : end;
+    }
+    return lines.subList(0, end);
+  }
+
+  private static boolean isOneError(String line, String next) {
+    return line.matches(".*:|\\s.*")
+        || Languages.is(Line.PREAMBLE, line)
+        || next.startsWith("at ")
+        || Stream.of(Line.CAUSE, Line.CHAIN).anyMatch(kind -> Languages.is(kind, next));
+  }
+
+  private static Optional<String> frameAbove(List<String> lines, int error) {
+    return Stream.iterate(error - 1, i -> i >= 0 && lines.get(i).startsWith(" "), i -> i - 1)
+        .map(lines::get)
+        .filter(line -> Languages.is(Line.ABOVE_ERROR, line))
+        .findFirst();
+  }
+
+  /** The place of an error, or the text that it announces with a colon. */
+  private static String below(List<String> lines, int error) {
+    String wanted = lines.get(error).endsWith(":") ? ".*" : ".*(\\.[a-z]+|/[\\w-]+):\\d+.*";
+    return lines.stream().skip(error + 1L).filter(it -> it.matches(wanted)).findFirst().orElse("");
+  }
+}
