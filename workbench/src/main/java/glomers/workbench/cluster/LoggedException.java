@@ -2,6 +2,7 @@ package glomers.workbench.cluster;
 
 import glomers.common.node.LogEntry;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.guard.ProgramFrames;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +79,11 @@ public record LoggedException(
             exception,
             place.map(line -> " at " + line).orElse(""),
             ended ? ", and never ran again" : "");
+  }
+
+  /** What is equal if several nodes threw the same error at the same line. */
+  public String likeness() {
+    return List.of(source, Phrases.wordsAndPlace(exception), place, ended).toString();
   }
 
   /** Whether a number stands in the message that a handler failed on. */

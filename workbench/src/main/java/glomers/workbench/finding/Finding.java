@@ -1,7 +1,6 @@
 package glomers.workbench.finding;
 
 import glomers.workbench.text.Printable;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,19 +10,23 @@ import java.util.Optional;
  * @param node the node that it is about, if there is a single one
  * @param message a description for people
  * @param excuse the delay that would explain it
+ * @param error what tells the program's error from other errors; empty if it names none
  */
-public record Finding(FindingKind what, Optional<String> node, String message, Excuse excuse) {
+public record Finding(
+    FindingKind what, Optional<String> node, String message, Excuse excuse, String error) {
   /**
    * The maximum length of a message, in characters. It is limited because a message may quote a
    * node's output.
    */
   private static final int MAX_CHARS = 4000;
 
-  /** Stands between a node's first exception and the number of its others. */
-  public static final String MORE_THROWN = "; its code threw ";
-
   public Finding {
     message = Printable.text(message, MAX_CHARS);
+  }
+
+  /** A finding that names no error of the program. */
+  public Finding(FindingKind what, Optional<String> node, String message, Excuse excuse) {
+    this(what, node, message, excuse, "");
   }
 
   /** A finding with the excuse that its kind has. */
@@ -34,6 +37,11 @@ public record Finding(FindingKind what, Optional<String> node, String message, E
   /** A finding that is about no single node. */
   public Finding(FindingKind what, String message) {
     this(what, Optional.empty(), message);
+  }
+
+  /** The same finding about an error of the program: it is alike only if the error is. */
+  public Finding withError(String error) {
+    return new Finding(what, node, message, excuse, error);
   }
 
   /** The identifier of its kind, such as {@code not-flushed}. */
@@ -55,13 +63,11 @@ public record Finding(FindingKind what, Optional<String> node, String message, E
     return !has(FindingKind.Trait.NOTE) && !has(FindingKind.Trait.UNKNOWN);
   }
 
-  /**
-   * What it has in common with the same finding of other nodes. For an exception or a death, that
-   * includes the error and its line, but not how many more exceptions followed.
-   */
-  public Object likeness() {
-    boolean hasError = is(FindingKind.EXCEPTION) || is(FindingKind.NODE_DIED);
-    String error = hasError ? Phrases.wordsAndPlace(message.split(MORE_THROWN, 2)[0]) : "";
-    return node.isPresent() ? List.of(what, error) : this;
+  /** What findings must have in common to be said once for all their nodes. */
+  public record Likeness(FindingKind what, String detail) {}
+
+  /** What it has in common with the same finding of other nodes. */
+  public Likeness likeness() {
+    return new Likeness(what, node.isPresent() ? error : message);
   }
 }

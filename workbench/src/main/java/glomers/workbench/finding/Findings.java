@@ -35,7 +35,11 @@ public final class Findings {
           String times = more == 0 ? "" : " (and " + Phrases.count(more, "more time") + ")";
           list.add(
               new Finding(
-                  finding.what(), finding.node(), finding.message() + times, finding.excuse()));
+                  finding.what(),
+                  finding.node(),
+                  finding.message() + times,
+                  finding.excuse(),
+                  finding.error()));
         });
     if (left > 0) {
       String text = left + " more findings, of other kinds and nodes, are left out";

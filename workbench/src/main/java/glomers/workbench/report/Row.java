@@ -35,7 +35,7 @@ public record Row(String name, String text) {
 
   /** The first of each group of alike findings, with the names of the other nodes in the group. */
   public static List<Row> folded(List<Finding> findings) {
-    Map<Object, List<Finding>> alike = new LinkedHashMap<>();
+    Map<Finding.Likeness, List<Finding>> alike = new LinkedHashMap<>();
     for (Finding finding : findings) {
       alike.computeIfAbsent(finding.likeness(), first -> new ArrayList<>()).add(finding);
     }

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
 
@@ -98,8 +99,10 @@ public record Analysis(Scenario scenario, Findings findings) {
     for (List<LoggedException> thrown : alike.values()) {
       LoggedException first = thrown.get(0);
       int more = thrown.size() - 1; // perhaps of other code
-      String others = more == 0 ? "" : Finding.MORE_THROWN + more + " more";
-      findings.add(first.node(), first.kind(), first.words() + others);
+      String others = more == 0 ? "" : "; its code threw " + more + " more";
+      Finding finding =
+          new Finding(first.kind(), Optional.of(first.node()), first.words() + others);
+      findings.add(finding.withError(first.likeness()));
     }
   }
 

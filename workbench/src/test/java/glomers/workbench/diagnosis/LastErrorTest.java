@@ -102,6 +102,7 @@ class LastErrorTest {
           false | TRACE~KeyError: 1      | TRACE~  File "node.py", line 8, in add~KeyError: 1
           true  | java.lang.Error: 1~ at A.b(A.java:3) | java.lang.Error: 2~ at A.b(A.java:3)~bye
           false | java.lang.Error: 1~ at A.b(A.java:3) | java.lang.Error: 1~ at A.b(A.java:4)
+          true  | panic: index 3~main.f()~ main.go:7 +0x1a | panic: index 12~main.f()~ main.go:7 +0x2b
           false | TypeError: a~    at b (/src/node:3:2) | TypeError: a~    at b (/src/node:4:2)
           false | thread 'a' panicked at a.rs:9:5:~no peer | thread 'a' panicked at a.rs:9:5:~no value
           """)

@@ -2,10 +2,17 @@ package glomers.workbench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.cluster.LoggedException;
+import glomers.workbench.cluster.LoggedException.Source;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Findings;
+import glomers.workbench.run.Analysis;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,29 +47,49 @@ class RowTest {
       delimiter = '|',
       textBlock =
           """
-          EXCEPTION      | 2 | n0 threw ArithmeticException at A.java:7 | n1 threw IndexOutOfBoundsException at A.java:7
-          EXCEPTION      | 2 | n0 threw KeyError at node.py:7           | n1 threw KeyError at node.py:8
-          EXCEPTION      | 2 | n0 threw KeyError ('peers') at a.py:7    | n1 threw KeyError ('values') at a.py:7
-          EXCEPTION      | 1 | n0 threw KeyError ('n1', -3) at a.py:7   | n10 threw KeyError ('c2', 40) at a.py:7
-          EXCEPTION      | 1 | n0 threw Error ([1] at 0x7f) at a.py:7   | n1 threw Error ([1, 2] at 0xa3) at a.py:7
-          EXCEPTION      | 1 | n0 threw Error at a.py:7                 | n1 threw Error at a.py:7; its code threw 3 more
-          EXCEPTION      | 1 | n0 threw Error (['n1']) at a.py:7        | n1 threw Error (['n0', 'n2', ...) at a.py:7
-          EXCEPTION      | 2 | n0 threw Error at my-node:7              | n1 threw Error at my-node:8
-          NODE_DIED      | 2 | n0 died: File "a.py", line 7, in read    | n1 died: File "a.py", line 8, in read
-          NODE_DIED      | 1 | n0 died: index 3, main.go:7 +0x1a        | n1 died: index 12, main.go:7 +0x2b
-          MALFORMED_LINE | 1 | n0 printed: got a read                   | n1 printed: got a broadcast
+          2 | ArithmeticException  | A.java:7  | IndexOutOfBoundsException | A.java:7  | 1
+          2 | KeyError             | node.py:7 | KeyError                  | node.py:8 | 1
+          2 | KeyError ('peers')   | a.py:7    | KeyError ('values')       | a.py:7    | 1
+          1 | KeyError ('n1', -3)  | a.py:7    | KeyError ('c2', 40)       | a.py:7    | 1
+          1 | Error ([1] at 0x7f)  | a.py:7    | Error ([1, 2] at 0xa3)    | a.py:7    | 1
+          1 | Error                | a.py:7    | Error                     | a.py:7    | 4
+          1 | Error (['n1'])       | a.py:7    | Error (['n0', 'n2', ...)  | a.py:7    | 1
+          2 | Error                | my-node:7 | Error                     | my-node:8 | 1
           """)
-  void exceptions_and_deaths_are_folded_only_if_they_have_the_same_error_at_the_same_line(
-      FindingKind kind, int rows, String first, String second) {
-    List<Finding> findings =
-        List.of(
-            new Finding(kind, Optional.of("n0"), first),
-            new Finding(kind, Optional.of("n1"), second));
-    assertThat(Row.folded(findings))
+  void exceptions_are_folded_only_if_they_have_the_same_error_at_the_same_line(
+      int rows, String first, String firstPlace, String second, String secondPlace, int times) {
+    List<LoggedException> thrown = new ArrayList<>(List.of(thrown("n0", first, firstPlace)));
+    thrown.addAll(Collections.nCopies(times, thrown("n1", second, secondPlace)));
+    Findings findings = new Findings();
+    Analysis.reportExceptions(thrown, findings);
+    List<String> messages = findings.list().stream().map(Finding::message).toList();
+    assertThat(Row.folded(findings.list()))
         .extracting(Row::text)
         .isEqualTo(
             rows == 2
-                ? List.of(first, second)
-                : List.of(first + "\nOther nodes with this finding: n1"));
+                ? messages
+                : List.of(messages.get(0) + "\nOther nodes with this finding: n1"));
+  }
+
+  @Test
+  void other_findings_of_one_kind_are_folded_if_each_is_about_a_node() {
+    FindingKind kind = FindingKind.MALFORMED_LINE;
+    List<Finding> findings =
+        List.of(
+            new Finding(kind, Optional.of("n0"), "n0 printed: got a read"),
+            new Finding(kind, Optional.of("n1"), "n1 printed: got a broadcast"),
+            new Finding(kind, "one line"),
+            new Finding(kind, "another line"));
+    assertThat(Row.folded(findings))
+        .extracting(Row::text)
+        .containsExactly(
+            "n0 printed: got a read\nOther nodes with this finding: n1",
+            "one line",
+            "another line");
+  }
+
+  private static LoggedException thrown(String node, String error, String place) {
+    return new LoggedException(
+        node, OptionalLong.empty(), Source.THREAD, "", error, Optional.of(place), true);
   }
 }
