@@ -3,13 +3,11 @@ package glomers.workbench.cluster;
 import glomers.common.node.LogEntry;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
-import glomers.workbench.guard.ProgramFrames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -20,6 +18,7 @@ import java.util.regex.Pattern;
  * @param message the body of the message that a handler failed on; otherwise empty
  * @param exception the simple name of its class
  * @param place the innermost line of the program's source, such as {@code Node.java:12}
+ * @param cause the last cause of a Java exception, with its place
  * @param ended whether it ended a thread, a task, or a timer task that had not set the next timer
  */
 public record LoggedException(
@@ -29,6 +28,7 @@ public record LoggedException(
     String message,
     String exception,
     Optional<String> place,
+    Optional<String> cause,
     boolean ended) {
 
   /** The code of a program that threw an exception. */
@@ -55,14 +55,11 @@ public record LoggedException(
           LogEntry.HandlerFailed.class,
           Source.HANDLER);
 
-  private static final Pattern FRAME =
-      Pattern.compile("\\s+at (?:.*/)?([\\w.$]+)\\.([\\w$<>]+)\\((.+?)(?::(\\d+))?\\)");
-
   /** The same exception on a clock that began later. */
   public LoggedException since(long began) {
     OptionalLong since =
         time.isPresent() ? OptionalLong.of(time.getAsLong() - began) : OptionalLong.empty();
-    return new LoggedException(node, since, source, message, exception, place, ended);
+    return new LoggedException(node, since, source, message, exception, place, cause, ended);
   }
 
   /** The kind of finding that reports it. */
@@ -72,18 +69,19 @@ public record LoggedException(
 
   /** What threw it, what it is, and where, as a part of a sentence. */
   public String words() {
-    return "%s's %s threw %s%s%s"
+    return "%s's %s threw %s%s%s%s"
         .formatted(
             node,
             source.words,
             exception,
             place.map(line -> " at " + line).orElse(""),
+            cause.map(it -> ", caused by " + it).orElse(""),
             ended ? ", and never ran again" : "");
   }
 
   /** What is equal if several nodes threw the same error at the same line. */
   public String likeness() {
-    return List.of(source, Phrases.wordsAndPlace(exception), place, ended).toString();
+    return List.of(source, Phrases.wordsAndPlace(exception), place, cause, ended).toString();
   }
 
   /** Whether a number stands in the message that a handler failed on. */
@@ -95,30 +93,19 @@ public record LoggedException(
   public static List<LoggedException> in(List<String> log, String node, OptionalLong time) {
     List<LoggedException> exceptions = new ArrayList<>();
     for (int i = 0; i + 1 < log.size(); i++) {
-      LogEntry entry = LogEntry.parse(log.get(i)).orElse(null);
+      // All three entries begin like this, and parsing each line of a long log is slow.
+      LogEntry entry = log.get(i).startsWith("a ") ? LogEntry.parse(log.get(i)).orElse(null) : null;
       Source source = entry == null ? null : SOURCES.get(entry.getClass());
       if (source != null) {
         String message = entry instanceof LogEntry.HandlerFailed failed ? failed.body() : "";
         boolean ended = entry instanceof LogEntry.TimerFailed timer && timer.wasLast();
         String name = log.get(i + 1).split(":", 2)[0].replaceFirst(".*[.$]", "");
-        Optional<String> place = place(log.subList(i + 2, log.size()));
-        exceptions.add(new LoggedException(node, time, source, message, name, place, ended));
+        JavaTrace trace = new JavaTrace(log.subList(i + 2, log.size()));
+        exceptions.add(
+            new LoggedException(
+                node, time, source, message, name, trace.place(), trace.cause(), ended));
       }
     }
     return exceptions;
-  }
-
-  /** The innermost line of the program's source in the frames of a Java stack trace. */
-  private static Optional<String> place(List<String> trace) {
-    List<StackTraceElement> frames = new ArrayList<>();
-    for (String line : trace) {
-      Matcher frame = FRAME.matcher(line);
-      if (!frame.matches()) {
-        break;
-      }
-      int number = frame.group(4) == null ? -1 : Integer.parseInt(frame.group(4));
-      frames.add(new StackTraceElement(frame.group(1), frame.group(2), frame.group(3), number));
-    }
-    return ProgramFrames.line(frames.toArray(StackTraceElement[]::new));
   }
 }

@@ -10,22 +10,43 @@ import java.util.stream.Stream;
 /**
  * The error with which a log ends. Immutable.
  *
- * @param likeness equal for the same error at the same line
+ * @param likeness equal for the same error at the same line, with the same last cause
  */
 public record LastError(String likeness, String quote) {
   /** Empty if the log does not end with an error, apart from what Ctrl-C caused. */
   public static Optional<LastError> of(Stderr stderr) {
-    // What a node sent after an error counts: it shows that the node went on working.
-    List<String> lines = beforeStop(ShortLog.withSent(stderr.lines()).lines());
-    return new ShortLog(lines)
-        .last(LastError::isError)
+    ShortLog end = withoutStop(stderr.lines());
+    return end.last(LastError::isError)
         .map(
-            at -> new LastError(likeness(lines, at), ShortLog.of(lines).quote(LastError::isError)));
+            at ->
+                new LastError(
+                    likeness(end, at), ShortLog.of(end.lines()).quote(LastError::isError)));
   }
 
-  private static String likeness(List<String> lines, int error) {
-    String place = frameAbove(lines, error).orElseGet(() -> below(lines, error));
-    return Phrases.wordsAndPlace(lines.get(error) + place);
+  /** What a node sent after an error is kept: it shows that the node went on working. */
+  private static ShortLog withoutStop(List<String> log) {
+    List<String> untilInterrupt = log.subList(0, Math.min(log.size(), interrupt(log) + 1));
+    for (int most = ShortLog.USUAL_LINES; ; most *= 10) { // Ctrl-C may have caused many lines
+      List<String> end = ShortLog.withSent(untilInterrupt, most).lines();
+      List<String> lines = beforeStop(end);
+      if (end.size() < most || lines.size() > ShortLog.USUAL_LINES / 2) {
+        return new ShortLog(lines);
+      }
+    }
+  }
+
+  private static String likeness(ShortLog log, int error) {
+    String cause = log.cause(error).map(at -> withPlace(log.lines(), at)).orElse("");
+    return Phrases.wordsAndPlace(withPlace(log.lines(), error) + cause);
+  }
+
+  private static String withPlace(List<String> lines, int error) {
+    return lines.get(error) + frameAbove(lines, error).orElseGet(() -> below(lines, error));
+  }
+
+  /** The number of lines before the first interrupt. */
+  private static int interrupt(List<String> lines) {
+    return (int) lines.stream().takeWhile(line -> !Languages.is(Line.INTERRUPT, line)).count();
   }
 
   /** Any name below a trace is an error, too. */
@@ -36,7 +57,7 @@ public record LastError(String likeness, String quote) {
 
   /** Leaves out what Ctrl-C caused, with the whole chain of errors that ends in it. */
   private static List<String> beforeStop(List<String> lines) {
-    int end = (int) lines.stream().takeWhile(it -> !Languages.is(Line.INTERRUPT, it)).count();
+    int end = interrupt(lines);
     for (int i = end - 1; i >= Math.max(0, end - ShortLog.MOST_AFTER_ERROR); i--) {
       boolean leadsToStop =
           i + 1 == end && end < lines.size() && isOneError(lines.get(i), lines.get(end));

@@ -3,7 +3,10 @@ package glomers.workbench.diagnosis;
 import glomers.workbench.program.language.Languages;
 import glomers.workbench.program.language.Trait.Line;
 import glomers.workbench.text.Printable;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -11,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A log as we quote it: without the frames of libraries. If a trace stands below its error, only
- * its first place in the program's own code is kept, so that the error is among the last lines.
- * Immutable.
+ * The end of a log as we quote it: without the frames of libraries. If a trace stands below its
+ * error, only its first place in the program's own code is kept, so that the error is among the
+ * last lines. Immutable.
  *
  * @param lines they are safe to print
  */
@@ -31,64 +34,97 @@ record ShortLog(List<String> lines) {
   private static final Pattern RECEIVED_OR_SENT =
       Pattern.compile(MESSAGE.formatted("Received|Sent"));
 
+  /** Enough lines to find an error near the end, with its trace. */
+  static final int USUAL_LINES = 100;
+
   private static final int QUOTED_LINES = 5;
+  private static final String LEFT_OUT = "...";
   private static final int LINE_CHARS = 300;
 
   /** Shortens a log, and leaves out the messages that a library logged. */
   static ShortLog of(List<String> log) {
-    return of(log, RECEIVED_OR_SENT);
+    return of(log, RECEIVED_OR_SENT, USUAL_LINES);
   }
 
   /** The same, but with the messages that the node sent. */
-  static ShortLog withSent(List<String> log) {
-    return of(log, RECEIVED);
+  static ShortLog withSent(List<String> log, int mostLines) {
+    return of(log, RECEIVED, mostLines);
   }
 
-  private static ShortLog of(List<String> log, Pattern leftOut) {
-    List<String> lines =
-        log.stream()
+  /** Reads upwards from the end, so that a long log costs no more than what is needed of it. */
+  private static ShortLog of(List<String> log, Pattern leftOut, int mostLines) {
+    Iterator<String> upwards =
+        upwards(log)
+            .map(log::get)
             .filter(line -> !line.isBlank() && !leftOut.matcher(line).matches())
-            .map(line -> Printable.text(line, LINE_CHARS))
-            .toList();
-    List<String> kept = new ArrayList<>();
-    boolean hasPlace = false; // whether a frame of the current trace was kept
-    boolean inLibrary = false; // whether the line belongs to a library's frame that shows its code
-    for (int i = 0; i < lines.size(); i++) {
-      String line = withoutMargin(lines.get(i));
-      boolean isPlace = i > 0 && Languages.is(Line.PLACE_BELOW, line);
-      boolean isLibrary =
-          Languages.is(Line.LIBRARY, isPlace ? lines.get(i - 1) + "\n" + line : line);
-      inLibrary =
-          Languages.is(Line.CODE_BELOW, line) ? isLibrary : inLibrary && line.startsWith("    ");
-      if (inLibrary || (i + 1 < lines.size() && Languages.is(Line.PLACE_BELOW, lines.get(i + 1)))) {
-        continue;
-      }
-      if (!isPlace && !Languages.is(Line.TRACE, line)) {
-        kept.add(lines.get(i));
-        hasPlace = false;
-      } else if (!hasPlace && !isLibrary && PLACE.matcher(line).matches()) {
-        kept.add(line.strip());
-        hasPlace = true;
+            .map(line -> line.substring(0, Math.min(line.length(), LINE_CHARS + 1)))
+            .iterator();
+    Deque<String> kept = new ArrayDeque<>();
+    Deque<String> trace = new ArrayDeque<>(); // the frames between the current line and those kept
+    while (upwards.hasNext() && kept.size() < mostLines) {
+      String next = upwards.next();
+      String line = withoutMargin(next);
+      if (Languages.is(Line.PLACE_BELOW, line) && upwards.hasNext()) {
+        trace.push(upwards.next() + "\n" + line);
+      } else if (Languages.is(Line.TRACE, line)) {
+        trace.push(line);
+      } else if (Languages.is(Line.CODE_BELOW, line) && Languages.is(Line.LIBRARY, line)) {
+        while (!kept.isEmpty() && withoutMargin(kept.peek()).startsWith("    ")) {
+          kept.pop(); // the code that the frame shows
+        }
+      } else {
+        firstOwnPlace(trace).ifPresent(kept::push);
+        trace.clear();
+        kept.push(next);
       }
     }
-    return new ShortLog(kept);
+    firstOwnPlace(trace).ifPresent(kept::push);
+    return new ShortLog(kept.stream().map(line -> Printable.text(line, LINE_CHARS)).toList());
+  }
+
+  private static Stream<Integer> upwards(List<String> lines) {
+    return Stream.iterate(lines.size() - 1, i -> i >= 0, i -> i - 1);
   }
 
   private static String withoutMargin(String line) {
-    return Languages.PYTHON.match(Line.IN_GROUP, line).map(it -> it.group("text")).orElse(line);
+    return ErrorGroups.text(line).orElse(line);
+  }
+
+  private static Optional<String> firstOwnPlace(Deque<String> trace) {
+    return trace.stream()
+        .filter(frame -> !Languages.is(Line.LIBRARY, frame))
+        .map(frame -> frame.substring(frame.indexOf('\n') + 1).strip())
+        .filter(PLACE.asMatchPredicate())
+        .findFirst();
   }
 
   /** The index of the last error, if it is near the end. */
   Optional<Integer> last(BiPredicate<List<String>, Integer> isError) {
-    Stream<Integer> upwards = Stream.iterate(lines.size() - 1, i -> i >= 0, i -> i - 1);
-    return upwards.limit(MOST_AFTER_ERROR).filter(i -> isError.test(lines, i)).findFirst();
+    return upwards(lines).limit(MOST_AFTER_ERROR).filter(i -> isError.test(lines, i)).findFirst();
   }
 
-  /** The last lines; an error that stands a little higher is quoted with what follows it. */
+  /** The index of the last cause of the error at an index. */
+  Optional<Integer> cause(int error) {
+    return last((all, i) -> i > error && Languages.is(Line.CAUSE, all.get(i)));
+  }
+
+  /**
+   * The last lines. An error that stands a little higher is quoted with what follows it, and with
+   * its last cause.
+   */
   String quote(BiPredicate<List<String>, Integer> isError) {
-    int from =
-        Math.max(0, Math.min(lines.size() - QUOTED_LINES, last(isError).orElse(lines.size())));
-    String more = from + QUOTED_LINES < lines.size() ? "\n  ..." : "";
-    return String.join("\n  ", lines.stream().skip(from).limit(QUOTED_LINES).toList()) + more;
+    Optional<Integer> error = last(isError);
+    int from = Math.max(0, Math.min(lines.size() - QUOTED_LINES, error.orElse(lines.size())));
+    int to = Math.min(lines.size(), from + QUOTED_LINES);
+    int causeEnd = error.flatMap(this::cause).map(at -> Math.min(lines.size(), at + 2)).orElse(0);
+    List<String> quoted = new ArrayList<>(lines.subList(from, causeEnd > to ? from + 2 : to));
+    if (causeEnd > to) {
+      quoted.add(LEFT_OUT);
+      quoted.addAll(lines.subList(causeEnd - 2, causeEnd));
+    }
+    if (Math.max(to, causeEnd) < lines.size()) {
+      quoted.add(LEFT_OUT);
+    }
+    return String.join("\n  ", quoted);
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.diagnosis;
 
+import glomers.workbench.cluster.JavaTrace;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.LoggedException.Source;
 import glomers.workbench.finding.Finding;
@@ -78,6 +79,9 @@ public record Stderr(List<String> lines, List<Language> languages) {
       List<Frame> frames = new ArrayList<>();
       String above = "";
       for (String next : trace.lines) {
+        if (language.match(Line.CAUSE, next).isPresent()) {
+          break; // the other frames are those of the cause
+        }
         String frame =
             language.match(Line.PLACE_BELOW, next).isPresent() ? above + "\n" + next : next;
         boolean isOwn = language.match(Line.LIBRARY, frame).isEmpty();
@@ -137,7 +141,10 @@ public record Stderr(List<String> lines, List<Language> languages) {
 
   /** The lines of a kind, in their order. */
   Stream<Event> events(Line kind) {
-    return IntStream.range(0, lines.size()).mapToObj(i -> event(kind, i)).flatMap(Optional::stream);
+    return IntStream.range(0, lines.size())
+        .mapToObj(i -> event(kind, i))
+        .filter(Optional::isPresent)
+        .map(Optional::get);
   }
 
   Optional<Event> first(Line kind) {
@@ -193,7 +200,9 @@ public record Stderr(List<String> lines, List<Language> languages) {
    */
   public List<LoggedException> exceptions(String node) {
     return Stream.concat(
-            events(Line.THREAD_END).flatMap(end -> thrown(end, node).stream()),
+            new Stderr(ErrorGroups.flattened(lines), languages)
+                .events(Line.THREAD_END)
+                .flatMap(end -> thrown(end, node).stream()),
             LoggedException.in(lines, node, OptionalLong.empty()).stream())
         .toList();
   }
@@ -209,10 +218,14 @@ public record Stderr(List<String> lines, List<Language> languages) {
             .or(() -> error.orElse(end).places().stream().findFirst());
     String text = group.apply("text").map(words -> " (" + words + ")").orElse("");
     Source source = end.group("task").isPresent() ? Source.TASK : Source.THREAD;
+    Optional<String> cause =
+        end.language == Languages.JAVA ? new JavaTrace(end.rest.lines).cause() : Optional.empty();
     return (end.language.has(Quirk.PANICS) ? Optional.of("a panic") : group.apply("name"))
         .map(name -> Printable.text(name + text, MOST_QUOTED))
         .map(
-            what -> new LoggedException(node, OptionalLong.empty(), source, "", what, place, true));
+            what ->
+                new LoggedException(
+                    node, OptionalLong.empty(), source, "", what, place, cause, true));
   }
 
   /** The first race that the program's own detector reported, such as that of Go. */

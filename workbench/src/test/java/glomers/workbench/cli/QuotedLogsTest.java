@@ -88,6 +88,25 @@ class QuotedLogsTest {
   }
 
   @Test
+  void wrapped_errors_share_a_row_only_if_they_have_the_same_cause() throws Exception {
+    String wrapped =
+        """
+        Exception in thread "main" java.lang.RuntimeException: could not handle it
+        \tat Node.main(Node.java:18)
+        Caused by: java.lang.%s
+        \tat Node.store(Node.java:27)
+        """;
+    unpack("sigint");
+    Path logs = run().resolve("node-logs");
+    Files.writeString(logs.resolve("n0.log"), wrapped.formatted("ArithmeticException"));
+    Files.writeString(logs.resolve("n1.log"), wrapped.formatted("NullPointerException"));
+    Files.writeString(logs.resolve("n2.log"), wrapped.formatted("ArithmeticException"));
+    assertThat(analyze().out())
+        .containsSubsequence("n0", "ArithmeticException", "n1", "NullPointerException")
+        .contains("same error as n0's: n2\n");
+  }
+
+  @Test
   void an_explanation_says_that_a_node_on_the_way_had_stopped_replying() throws Exception {
     unpack("relay-crashes");
     assertThat(analyze().out())

@@ -8,7 +8,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whether a log ends with an error. In the logs, ~ ends a line, and TRACE is one of Python. */
+/**
+ * Whether a log ends with an error. In the logs, ~ ends a line, TRACE is a trace of Python, and
+ * WRAPPER is a Java exception with its trace.
+ */
 class LastErrorTest {
   @ParameterizedTest
   @ValueSource(
@@ -53,6 +56,21 @@ class LastErrorTest {
     String stop = "TRACE~KeyboardInterrupt" + "~RuntimeError: stopped".repeat(25);
     assertThat(error(stop)).isEmpty();
     assertThat(error("TRACE~KeyError: 7~" + stop).orElseThrow().quote()).endsWith("KeyError: 7");
+  }
+
+  @Test
+  void a_long_chain_that_ends_in_an_interrupt_hides_no_error() {
+    String link =
+        "~TRACE~asyncio.exceptions.CancelledError~During handling of the above exception, another exception occurred:";
+    String log = "TRACE~KeyError: 7" + link.repeat(60) + "~TRACE~KeyboardInterrupt";
+    assertThat(error(log).orElseThrow().quote()).endsWith("KeyError: 7");
+  }
+
+  @Test
+  void a_panic_is_found_above_a_long_dump_of_goroutines() {
+    String goroutine = "~~goroutine 7 [select]:~main.resend()~\t/src/main.go:9 +0x1";
+    assertThat(error("panic: no peer" + goroutine.repeat(20_000)).orElseThrow().quote())
+        .isEqualTo("panic: no peer\n  /src/main.go:9 +0x1");
   }
 
   @Test
@@ -102,6 +120,11 @@ class LastErrorTest {
           false | TRACE~KeyError: 1      | TRACE~  File "node.py", line 8, in add~KeyError: 1
           true  | java.lang.Error: 1~ at A.b(A.java:3) | java.lang.Error: 2~ at A.b(A.java:3)~bye
           false | java.lang.Error: 1~ at A.b(A.java:3) | java.lang.Error: 1~ at A.b(A.java:4)
+          true  | WRAPPER~Caused by: java.lang.Error: 1~ at A.c(A.java:8) | WRAPPER~Caused by: java.lang.Error: 2~ at A.c(A.java:8)
+          false | WRAPPER~Caused by: java.lang.Error: 1~ at A.c(A.java:8) | WRAPPER~Caused by: java.lang.Error: 1~ at A.c(A.java:9)
+          false | WRAPPER~Caused by: a.Late~ at A.c(A.java:8) | WRAPPER~Caused by: a.Lost~ at A.c(A.java:8)
+          false | WRAPPER~Caused by: a.Late~ at A.c(A.java:8) | WRAPPER
+          false | WRAPPER~Caused by: WRAPPER~Caused by: a.Late | WRAPPER~Caused by: WRAPPER~Caused by: a.Lost
           true  | panic: index 3~main.f()~ main.go:7 +0x1a | panic: index 12~main.f()~ main.go:7 +0x2b
           false | TypeError: a~    at b (/src/node:3:2) | TypeError: a~    at b (/src/node:4:2)
           false | thread 'a' panicked at a.rs:9:5:~no peer | thread 'a' panicked at a.rs:9:5:~no value
@@ -119,6 +142,8 @@ class LastErrorTest {
   private static Stderr stderr(String log) {
     String trace =
         "Traceback (most recent call last):~  File \"node.py\", line 7, in main~    run()";
-    return Stderr.of(log.replace("TRACE", trace).replace('~', '\n').lines().toList());
+    String wrapper = "java.lang.RuntimeException: failed~ at A.b(A.java:3)";
+    String text = log.replace("TRACE", trace).replace("WRAPPER", wrapper);
+    return Stderr.of(text.replace('~', '\n').lines().toList());
   }
 }

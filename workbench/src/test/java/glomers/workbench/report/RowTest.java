@@ -90,6 +90,13 @@ class RowTest {
 
   private static LoggedException thrown(String node, String error, String place) {
     return new LoggedException(
-        node, OptionalLong.empty(), Source.THREAD, "", error, Optional.of(place), true);
+        node,
+        OptionalLong.empty(),
+        Source.THREAD,
+        "",
+        error,
+        Optional.of(place),
+        Optional.empty(),
+        true);
   }
 }

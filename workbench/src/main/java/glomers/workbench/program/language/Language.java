@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +26,7 @@ public final class Language {
   private final String name;
   private final List<String> endings;
   private final List<Trait> traits;
-  private final Map<Line, Pattern> syntax = new EnumMap<>(Line.class);
+  private final Map<Line, LinePattern> syntax = new EnumMap<>(Line.class);
 
   /**
    * @param endings how the names of source files end, with blanks between them
@@ -36,7 +35,7 @@ public final class Language {
     this.name = name;
     this.endings = List.of(endings.split(" "));
     this.traits = List.of(traits);
-    all(Syntax.class).forEach(one -> syntax.put(one.line(), one.pattern()));
+    all(Syntax.class).forEach(one -> syntax.put(one.line(), new LinePattern(one.pattern())));
   }
 
   /** The language of a program; empty if neither its file nor those beside it show it. */
@@ -83,7 +82,8 @@ public final class Language {
 
   /** The match of a line with the syntax of a kind; empty if the line is not of that kind. */
   public Optional<Matcher> match(Line kind, String line) {
-    return Optional.ofNullable(syntax.get(kind)).map(p -> p.matcher(line)).filter(Matcher::matches);
+    LinePattern pattern = syntax.get(kind);
+    return pattern == null ? Optional.empty() : pattern.match(line);
   }
 
   /** A group of a match; empty if its pattern has no such group, or if it matched nothing. */

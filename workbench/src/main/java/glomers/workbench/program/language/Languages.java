@@ -87,7 +87,7 @@ public final class Languages {
               "Error: Unable to access jarfile .*"
                   + "|.*\\b(FileNotFound|NoSuchFile)Exception: (?!/)\\S.*"),
           Line.ERROR.is("(?i)Exception in thread .+|[\\w.$]*(Error|Exception)\\b.*"),
-          Line.CAUSE.is("Caused by:.*"),
+          Line.CAUSE.is("Caused by:(?: (?:[\\w.$]*[.$])?(?<name>\\w+))?.*"),
           stopped(
               "InterruptedException|EOFException|No line found|column:? 0\\b|(?i:stream closed|pipe closed)"),
           Line.TRACE.is("\\s+at .+|\\s+\\.\\.\\. \\d+ more"),
@@ -121,7 +121,10 @@ public final class Languages {
               "after (interpreter )?shutdown|EOFError$|EOF when reading|\\(char 0\\)|: 0 bytes read|on closed file|(?i:broken ?pipe)"),
           Line.PREAMBLE.is("(ERROR\\b|Exception ignored |future: <).*"),
           Line.ABOVE_ERROR.is(".*\", line .*"),
+          Line.GROUP.is("  \\+ Exception Group Traceback .*"),
           Line.IN_GROUP.is(" +\\| (?<text>.*)"),
+          Line.FIRST_IN_GROUP.is(" +\\+-\\+-+ 1 -+"),
+          Line.NEXT_IN_GROUP.is(" +\\+-{16}.*"),
           Line.CODE_BELOW.is("  File \".+\", line \\d+, in .+"),
           Line.FRAME.is("  File \"(?<file>.+)\", line (?<line>\\d+), in (?<function>.+)"),
           Line.LIBRARY.is("  File \"(.*([/\\\\]lib[/\\\\]python|-packages[/\\\\])|<).*"),
@@ -258,6 +261,11 @@ public final class Languages {
 
   /** Whether a line is of a kind in any language. */
   public static boolean is(Line kind, String line) {
-    return ALL.stream().anyMatch(language -> language.match(kind, line).isPresent());
+    for (Language language : ALL) { // not a stream: this runs for each line of a long log
+      if (language.match(kind, line).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -85,8 +85,14 @@ public sealed interface Trait {
     PREAMBLE,
     /** A line of a stack trace that has a place; the error stands below the trace. */
     ABOVE_ERROR,
-    /** A line in the trace of a group of errors, with the {@code text} after its margin. */
+    /** The first line in the trace of a group of errors that is not inside another group. */
+    GROUP,
+    /** A line in that trace, with the {@code text} after its margin. */
     IN_GROUP,
+    /** Stands above the first error of a group. */
+    FIRST_IN_GROUP,
+    /** Stands below each error of a group. */
+    NEXT_IN_GROUP,
     /** Any line of a stack trace. */
     TRACE,
     /** A line of a stack trace that has only a place; what was called stands above it. */
@@ -112,7 +118,7 @@ public sealed interface Trait {
     THREAD_ERROR,
     /** Says that the error above led to another one, whose trace follows. */
     CHAIN,
-    /** Names the error that led to the one above it. */
+    /** Has the {@code name} of the error that led to the one above it. */
     CAUSE,
     /** The first line of a report of a race. */
     RACE,

@@ -70,7 +70,14 @@ class StepJudgeTest {
             .map(
                 it ->
                     new LoggedException(
-                        "n0", OptionalLong.empty(), it, "", "Error", Optional.empty(), true))
+                        "n0",
+                        OptionalLong.empty(),
+                        it,
+                        "",
+                        "Error",
+                        Optional.empty(),
+                        Optional.empty(),
+                        true))
             .toList();
     Findings findings = new Findings();
     Analysis.reportExceptions(thrown, findings);

@@ -1,0 +1,92 @@
+package glomers.workbench.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.cluster.LoggedException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Threads and tasks that died of an {@code ExceptionGroup}, as Python 3.11 prints it. */
+class ErrorGroupsTest {
+  private static final String THREAD = "Exception in thread Thread-1 (run):\n";
+  private static final String LATER = "received: {'type': 'read'}\n";
+
+  private static final String GROUP =
+      """
+        + Exception Group Traceback (most recent call last):
+        |   File "/home/me/node.py", line 5, in push_all
+        |     async with asyncio.TaskGroup() as group:
+        |   File "/usr/lib/python3.11/asyncio/taskgroups.py", line 145, in __aexit__
+        |     raise me from None
+        | ExceptionGroup: unhandled errors in a TaskGroup (2 sub-exceptions)
+        +-+---------------- 1 ----------------
+      %s
+          +---------------- 2 ----------------
+          | Traceback (most recent call last):
+          |   File "/home/me/node.py", line 4, in push
+          | ValueError: 2
+          +------------------------------------
+      """;
+
+  private static final String FIRST =
+      """
+          | Traceback (most recent call last):
+          |   File "/home/me/node.py", line 3, in push
+          |     send(near[peer])
+          | KeyError: 1\
+      """;
+
+  @Test
+  void the_first_error_is_named_instead_of_a_later_line_of_the_log() {
+    assertThat(words(THREAD + GROUP.formatted(FIRST) + LATER))
+        .containsExactly("n0's thread threw KeyError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
+  void a_task_is_read_like_a_thread() {
+    String task =
+        "Task exception was never retrieved\nfuture: <Task finished name='Task-8' exception=ExceptionGroup()>\n";
+    assertThat(words(task + GROUP.formatted(FIRST) + LATER))
+        .containsExactly("n0's task threw KeyError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
+  void the_first_error_may_be_in_a_group_inside_the_group() {
+    String inner = GROUP.formatted(FIRST).replace("+ Exception", "| Exception").indent(2);
+    assertThat(words(THREAD + GROUP.formatted(inner.stripTrailing()) + LATER))
+        .containsExactly("n0's thread threw KeyError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
+  void an_error_that_was_never_raised_has_the_place_of_its_group() {
+    assertThat(words(THREAD + GROUP.formatted("    | KeyError: 1") + LATER))
+        .containsExactly("n0's thread threw KeyError (1) at node.py:5, and never ran again");
+  }
+
+  @Test
+  void what_another_thread_logs_in_the_middle_of_the_trace_is_not_the_error() {
+    String mixed = GROUP.formatted(FIRST).replace("    | KeyError", LATER + "    | KeyError");
+    assertThat(words(THREAD + mixed))
+        .containsExactly("n0's thread threw KeyError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
+  void a_group_that_the_program_caught_and_logged_ended_nothing() {
+    assertThat(words("ERROR:root:I try again\n" + GROUP.formatted(FIRST) + LATER)).isEmpty();
+  }
+
+  @Test
+  void an_ordinary_trace_after_a_group_is_read_as_usual() {
+    String ordinary = FIRST.replace("    | ", "").replace("KeyError", "OSError");
+    assertThat(words(THREAD + GROUP.formatted(FIRST) + THREAD + ordinary))
+        .containsExactly(
+            "n0's thread threw KeyError (1) at node.py:3, and never ran again",
+            "n0's thread threw OSError (1) at node.py:3, and never ran again");
+  }
+
+  private static List<String> words(String log) {
+    return Stderr.of(log.lines().toList()).exceptions("n0").stream()
+        .map(LoggedException::words)
+        .toList();
+  }
+}

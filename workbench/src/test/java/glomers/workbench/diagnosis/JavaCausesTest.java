@@ -1,0 +1,84 @@
+package glomers.workbench.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.node.LogEntry;
+import glomers.workbench.cluster.LoggedException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The last {@code Caused by:} of a Java trace belongs to its exception. */
+class JavaCausesTest {
+  private static final String THREAD = "Exception in thread \"resend\" ";
+
+  private static final String WRAPPER =
+      """
+      java.lang.RuntimeException
+      \tat Node.resend(Node.java:10)
+      """;
+
+  private static final String CAUSE =
+      """
+      Caused by: java.lang.NullPointerException: no peer
+      \tat java.base/java.util.Objects.requireNonNull(Objects.java:209)
+      \tat Node.send(Node.java:30)
+      \t... 1 more
+      """;
+
+  private static final String WORDS =
+      "n0's thread threw RuntimeException at Node.java:10, caused by NullPointerException at"
+          + " Node.java:30, and never ran again";
+
+  @Test
+  void the_last_cause_is_named_with_its_line() {
+    String middle = "Caused by: java.io.IOException\n\tat Node.write(Node.java:20)\n";
+    assertThat(words(THREAD + WRAPPER + middle + CAUSE)).containsExactly(WORDS);
+  }
+
+  @Test
+  void the_message_of_a_cause_may_have_several_lines() {
+    assertThat(words(THREAD + WRAPPER + CAUSE.replace("no peer", "no peer\nin the topology")))
+        .containsExactly(WORDS);
+  }
+
+  @Test
+  void a_handler_that_our_library_logged_has_its_cause_too() {
+    String entry = new LogEntry.HandlerFailed("{}", "c1").text() + "\n";
+    assertThat(words(entry + WRAPPER + CAUSE))
+        .singleElement()
+        .asString()
+        .endsWith(
+            "RuntimeException at Node.java:10, caused by NullPointerException at Node.java:30");
+  }
+
+  @Test
+  void the_cause_of_a_later_or_a_suppressed_exception_is_not_named() {
+    String suppressed = "\tSuppressed: java.io.IOException\n" + CAUSE.replaceAll("(?m)^", "\t");
+    for (String rest : List.of("I try again\n" + WRAPPER + CAUSE, WRAPPER + CAUSE, suppressed)) {
+      assertThat(words(THREAD + WRAPPER + rest))
+          .containsExactly(
+              "n0's thread threw RuntimeException at Node.java:10, and never ran again");
+    }
+  }
+
+  @Test
+  void exceptions_are_alike_only_if_their_causes_are() {
+    assertThat(likeness(CAUSE))
+        .isEqualTo(likeness(CAUSE))
+        .isNotEqualTo(likeness(CAUSE.replace("NullPointer", "Arithmetic")))
+        .isNotEqualTo(likeness(CAUSE.replace("java:30", "java:31")))
+        .isNotEqualTo(likeness(""));
+  }
+
+  private static String likeness(String cause) {
+    return exceptions(THREAD + WRAPPER + cause).get(0).likeness();
+  }
+
+  private static List<String> words(String log) {
+    return exceptions(log).stream().map(LoggedException::words).toList();
+  }
+
+  private static List<LoggedException> exceptions(String log) {
+    return Stderr.of(log.lines().toList()).exceptions("n0");
+  }
+}
