@@ -23,7 +23,7 @@ public final class LastWords {
     Optional<Language> language = Language.of(program);
     return Phrases.sentences(
         ProgramFile.namesNoInterpreter(program)
-            ? runByShell(language.orElse(Languages.PYTHON))
+            ? runByShell(program, language.orElse(Languages.PYTHON))
             : "",
         of(stderr, language));
   }
@@ -40,13 +40,16 @@ public final class LastWords {
             : "The last it wrote on STDERR:\n  " + quote);
   }
 
-  private static String runByShell(Language language) {
-    String advice = " For %s, write #!/usr/bin/env %s.";
-    return "Its first line does not begin with #!, so a shell ran it."
-        + language
-            .get(Interpreter.class)
-            .map(one -> advice.formatted(language, one.name()))
-            .orElse("");
+  private static String runByShell(Path program, Language language) {
+    String write = "For %s, write #!/usr/bin/env %s.";
+    String advice =
+        ProgramFile.namesInterpreterTooLate(program)
+            ? "#! must begin the file, with nothing before it."
+            : language
+                .get(Interpreter.class)
+                .map(one -> write.formatted(language, one.name()))
+                .orElse("");
+    return Phrases.sentences("Its first line does not begin with #!, so a shell ran it.", advice);
   }
 
   private static String relativePath(Stderr stderr, Optional<Language> language) {
@@ -68,6 +71,9 @@ public final class LastWords {
     try {
       Packet packet = Packet.parse(event.line().group("message").getBytes(StandardCharsets.UTF_8));
       String type = packet.type();
+      if (type.isEmpty()) {
+        return "It got a message whose body has no type, so its library ended it.";
+      }
       return packet.inReplyTo().orElse(0) == 0 && type.endsWith("_ok")
           ? "It got a reply to a message without a msg_id, which nobody should answer: "
               + type

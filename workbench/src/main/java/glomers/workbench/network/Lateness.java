@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Lateness {
   /** The largest lateness that is recorded, in milliseconds. Larger ones count as this. */
-  private static final int MAX_MILLIS = 10_000;
+  public static final int MAX_MILLIS = 10_000;
 
   private final int[] counts = new int[MAX_MILLIS + 1]; // by whole milliseconds, rounded up
   private final Delays deliveries = new Delays();

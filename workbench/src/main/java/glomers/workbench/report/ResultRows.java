@@ -143,13 +143,15 @@ public final class ResultRows {
             injected.stream().mapToLong(InjectedFault::affected).sum(), fault.touches());
   }
 
-  private static String lateness(Lateness lateness) {
+  static String lateness(Lateness lateness) {
+    long most = lateness.quantileMillis(1);
     return String.format(
         Locale.ROOT,
-        "1%% of the messages came more than %d ms late, one %d ms: this machine was too busy;"
+        "1%% of the messages came more than %d ms late, one %s%d ms: this machine was too busy;"
             + " latencies and targets are in doubt",
         lateness.quantileMillis(0.99),
-        lateness.quantileMillis(1));
+        most == Lateness.MAX_MILLIS ? "at least " : "",
+        most);
   }
 
   private static String targets(Outcome outcome, TargetsResult result) {

@@ -53,9 +53,13 @@ public final class TextFile {
 
   /** The first line of any file, or its beginning, in ISO 8859-1; empty if it can't be read. */
   public static String firstLine(Path file) {
+    return beginning(file, MAX_FIRST_LINE).split("\n", 2)[0];
+  }
+
+  /** The first bytes of any file, in ISO 8859-1; empty if it can't be read. */
+  public static String beginning(Path file, int bytes) {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(MAX_FIRST_LINE), StandardCharsets.ISO_8859_1)
-          .split("\n", 2)[0];
+      return new String(in.readNBytes(bytes), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       return "";
     }

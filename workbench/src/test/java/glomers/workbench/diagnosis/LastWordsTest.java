@@ -147,6 +147,24 @@ class LastWordsTest {
             "Caused by: java.lang.NullPointerException",
             "at broadcast.Node.store(Node.java:20)"),
         crash(
+            "Java, with a long chain of causes",
+            """
+            Exception in thread "main" java.lang.RuntimeException: can't handle
+            \tat Node.main(Node.java:3)
+            Caused by: java.lang.RuntimeException: can't store
+            \tat Node.handle(Node.java:10)
+            Caused by: java.lang.RuntimeException: can't parse
+            \tat Node.store(Node.java:20)
+            Caused by: java.lang.NullPointerException
+            \tat Node.parse(Node.java:30)
+            \t... 3 more
+            """,
+            "Exception in thread \"main\" java.lang.RuntimeException: can't handle",
+            "at Node.main(Node.java:3)",
+            "...",
+            "Caused by: java.lang.NullPointerException",
+            "at Node.parse(Node.java:30)"),
+        crash(
             "Python",
             """
             Traceback (most recent call last):
@@ -257,6 +275,9 @@ class LastWordsTest {
           node.rb | a.rb:1:in 'read': No such file or directory @ rb_sysopen - config.json (Errno::ENOENT) | __dir__
           node.go | 2026/12/22 11:00:00 open config.json: no such file or directory       | os.Executable()
           node.go | panic: open /data/config.json: no such file or directory              |
+          run.sh  | Error: Unable to access jarfile target/node.jar                       | dirname
+          run.sh  | Error: Unable to access jarfile /nowhere/node.jar                     |
+          node.py | python3: can't open file '/tmp/node.py': [Errno 2] No such file or directory | __file__
           node    | java.nio.file.NoSuchFileException: config.json                        | dirname
           run.sh  | /home/me/run.sh: line 2: ./node: No such file or directory            | dirname
           node.py | /home/me/run.sh: line 2: ./node: No such file or directory            | $0
@@ -286,6 +307,7 @@ class LastWordsTest {
       textBlock =
           """
       "type":"topology","msg_id":1       | It has no handler for topology, so its library ended it.
+      "message":1                        | It got a message whose body has no type, so its library ended it.
       "type":"gossip_ok","in_reply_to":0 | It got a reply to a message without a msg_id, which nobody should answer: gossip_ok.
       """)
   void a_missing_handler_is_named(String body, String words) throws IOException {
@@ -294,6 +316,28 @@ class LastWordsTest {
             + body
             + "}}";
     assertThat(describe(Files.writeString(directory.resolve("log"), line))).startsWith(words);
+  }
+
+  /** In the scripts, ~ ends a line. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ' #!/bin/bash~exit 1'           | #! must begin the file, with nothing before it.
+          '~#!/bin/bash~exit 1'           | #! must begin the file, with nothing before it.
+          '# My node~#!/bin/bash~exit 1'  | #! must begin the file, with nothing before it.
+          'print(1)'                      | For Python, write #!/usr/bin/env python3.
+          'text = \"""~#!/bin/sh~\"""'    | For Python, write #!/usr/bin/env python3.
+          """)
+  void a_script_that_a_shell_ran_is_told_where_to_name_its_interpreter_or_how(
+      String script, String advice) throws IOException {
+    Files.writeString(directory.resolve("program"), script.replace('~', '\n'));
+    assertThat(describe(Files.createFile(directory.resolve("log"))))
+        .isEqualTo(
+            "Its first line does not begin with #!, so a shell ran it. "
+                + advice
+                + " It wrote nothing on STDERR.");
   }
 
   private String describe(Path log) {

@@ -20,6 +20,9 @@ public final class ProgramFile {
   /** The bytes that some editors write at the beginning of a text in UTF-8. */
   private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
 
+  /** Enough bytes for a licence in comments. */
+  private static final int MOST_BEFORE_INTERPRETER = 4096;
+
   private ProgramFile() {}
 
   /**
@@ -67,6 +70,15 @@ public final class ProgramFile {
         && isText(line)
         && !line.startsWith("#!")
         && !line.startsWith("//");
+  }
+
+  /** Whether such a file has a {@code #!} after blanks, empty lines or comments. */
+  public static boolean namesInterpreterTooLate(Path program) {
+    return TextFile.beginning(program, MOST_BEFORE_INTERPRETER)
+        .lines()
+        .map(String::strip)
+        .takeWhile(line -> line.isEmpty() || line.startsWith("#"))
+        .anyMatch(line -> line.startsWith("#!"));
   }
 
   /** Whether a file is a program that a compiler made, and no script. */

@@ -84,7 +84,7 @@ public final class Languages {
               "flush() of a PrintWriter or BufferedWriter"),
           new Advice(Topic.CONCURRENCY, "handlers, timers and callbacks run on several threads"),
           Line.ELSEWHERE.is(
-              "Error: Unable to access jarfile .*"
+              "Error: Unable to access jarfile (?!/).*"
                   + "|.*\\b(FileNotFound|NoSuchFile)Exception: (?!/)\\S.*"),
           Line.ERROR.is("(?i)Exception in thread .+|[\\w.$]*(Error|Exception)\\b.*"),
           Line.CAUSE.is("Caused by:(?: (?:[\\w.$]*[.$])?(?<name>\\w+))?.*"),

@@ -26,16 +26,16 @@ record StormText(boolean realTime) {
     if (received >= most.sent / 2 || isSentAgainWhenAnswered(body)) {
       return ofLoop(body, seconds);
     }
+    String times = received == 1 ? "once" : received + " times";
     return String.format(
         Locale.ROOT,
-        "%s sends %s the same message again and again, at least %d times in %.1f s, though it"
-            + " received it only %d times: %s. Between"
+        "%s sends %s the same message again and again, at least %d times in %.1f s%s: %s. Between"
             + " two attempts, a node must wait, for example 500 ms",
         most.src,
         most.dest,
         most.sent,
         seconds,
-        received,
+        received == 0 ? "" : ", though it received it only " + times,
         body.text);
   }
 

@@ -100,8 +100,20 @@ class MessageStormDetectorTest {
     }
     assertThat(storm.orElseThrow())
         .startsWith("n0 sends n1 the same message again and again, at least ")
-        .contains(" though it received it only 0 times: ")
-        .doesNotContain("round");
+        .contains(" s: {")
+        .doesNotContain("received", "round");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, once", "2, 2 times"})
+  void a_node_that_got_the_message_is_said_to_have_got_it_less_often(int times, String words) {
+    for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
+      send("n0", "n1", 3);
+      if (i >= 900 && i < 900 + times) {
+        send("n2", "n0", 3);
+      }
+    }
+    assertThat(storm.orElseThrow()).contains(" s, though it received it only " + words + ": {");
   }
 
   @Test
@@ -249,8 +261,7 @@ class MessageStormDetectorTest {
       }
       assertThat(storm.isPresent()).isEqualTo(strict);
     }
-    assertThat(storm.orElseThrow())
-        .contains("at least 201 times in 0.4 s, though it received it only 0");
+    assertThat(storm.orElseThrow()).contains("at least 201 times in 0.4 s: {");
   }
 
   @Test
