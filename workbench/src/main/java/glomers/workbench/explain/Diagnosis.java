@@ -34,10 +34,6 @@ final class Diagnosis {
   /** Maximum number of nodes without a value that are reported. */
   private static final int NODES_REPORTED = 5;
 
-  /** The records do not show whether the node was dead or blocked. */
-  private static final String STOPPED =
-      "%s, to which it was sent, had stopped replying: %<s sent nothing after %s, although clients asked it.";
-
   private final Question question;
   private final Calls calls;
   private final Map<String, Long> lastSent; // by node
@@ -112,7 +108,7 @@ final class Diagnosis {
     suspects.stream()
         .filter(node -> hasStopped(node, question.before()))
         .limit(NODES_REPORTED)
-        .forEach(node -> say(STOPPED.formatted(node, seconds(Math.max(0, lastSent.get(node))))));
+        .forEach(this::reportStopped);
     inStore.forEach(this::say);
     if (!inStore.isEmpty()) {
       advice.removeIf(guess -> guess.kind() != Advice.Kind.HANDLER); // they are about its memory
@@ -296,6 +292,19 @@ final class Diagnosis {
         && !outcome.net().unread().containsKey(node)
         && calls.all().stream()
             .anyMatch(it -> it.node().equals(node) && it.begin().time() > last && !it.worked());
+  }
+
+  /** The records do not show whether the node was dead or blocked. */
+  private void reportStopped(String node) {
+    boolean cameTooLate =
+        dissemination.pathTo(node).stream()
+            .anyMatch(hop -> hop.dest().equals(node) && hasStopped(node, hop.arrived()));
+    String stopped =
+        cameTooLate
+            ? ", to which it was sent, had stopped replying: " + node
+            : " stopped replying: it";
+    String last = seconds(Math.max(0, lastSent.get(node)));
+    say(node + stopped + " sent nothing after " + last + ", although clients asked it.");
   }
 
   /** Reports the pauses of a node that had the value. */

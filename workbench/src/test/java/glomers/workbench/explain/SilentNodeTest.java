@@ -36,7 +36,38 @@ class SilentNodeTest {
     assertThat(atRelay().end().unansweredRead("n1", 9000).read("n2", 9001).why(7, directory))
         .containsExactly(
             "Nobody sent it to n2: it got no further than n0, n1.",
-            "n1, to which it was sent, had stopped replying: n1 sent nothing after 0.200 s, although clients asked it.");
+            "n1 stopped replying: it sent nothing after 0.200 s, although clients asked it.");
+  }
+
+  @Test
+  void a_node_had_stopped_if_it_sent_nothing_after_a_peers_message_with_the_value_arrived()
+      throws Exception {
+    HandMade run =
+        HandMade.nodes(3)
+            .delivered("n1", "n0", 50, 60, "{'type':'ping'}")
+            .broadcast(7, "n0", 100, 110)
+            .delivered("n0", "n1", 105, 150, VALUE)
+            .end()
+            .unansweredRead("n1", 9000)
+            .read("n2", 9001);
+
+    assertThat(run.why(7, directory))
+        .endsWith(
+            "n1, to which it was sent, had stopped replying: n1 sent nothing after 0.050 s, although clients asked it.");
+  }
+
+  @Test
+  void a_node_that_got_the_value_from_a_client_is_only_said_to_have_stopped() throws Exception {
+    HandMade run =
+        HandMade.nodes(2)
+            .broadcast(7, "n0", 100, 110)
+            .delivered("n0", "n1", 110, 120, "{'type':'ping'}")
+            .end()
+            .unansweredRead("n0", 9000)
+            .read("n1", 9001);
+
+    assertThat(run.why(7, directory))
+        .endsWith("n0 stopped replying: it sent nothing after 0.110 s, although clients asked it.");
   }
 
   @Test
