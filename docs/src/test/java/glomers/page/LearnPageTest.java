@@ -125,6 +125,20 @@ class LearnPageTest {
   }
 
   @Test
+  void only_a_learner_at_3a_reads_that_maelstrom_would_miss_a_race() throws Exception {
+    String race =
+        solution()
+            .replace("copy = List.copyOf(values);\n    }", "}\n    copy = List.copyOf(values);");
+    climb(race);
+    try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
+      assertThat(page.texts("#page").get(0)).contains("no lock").doesNotContain("would pass");
+      climb(race, "--challenge", "3a");
+      until(page, "Attempt 2.");
+      assertThat(page.texts("#page").get(0)).contains("would pass this program in challenge 3a");
+    }
+  }
+
+  @Test
   void a_line_of_the_program_that_a_failure_names_is_shown_once_among_its_neighbours()
       throws Exception {
     climb(solution().replace(TOPOLOGY, "throw new IllegalStateException();"));

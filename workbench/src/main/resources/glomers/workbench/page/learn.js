@@ -8,6 +8,7 @@
 //   steps      what `learn --json` prints of each step
 //   broken     why there was no climb: the lines of the compiler; missing if there was one
 //   task       what the step that did not pass asks for; edit is the file to edit; missing if no step failed
+//   optional   why Maelstrom would not notice the failure; missing if it would, or if that says nothing about this challenge
 //   source     lines of the program that the failure names: {file, lines}; a line is {number, text, isNamed}
 //   run        the smallest failure, in the format of run.js
 //   trace      in the format of trace.js, for a failure of one node that has no run
@@ -22,11 +23,11 @@ import { inside } from "glomers/trace";
 
 /**
  * @typedef {{id: string, sentence: string, status: "passes"|"skipped"|"fails"|"unknown"|"not reached", remarks?: string[], why?: string, due?: string,
- *     came?: string, optional?: string, counterexample?: string[], command?: string, page?: string, hints?: string[]}} Step
+ *     came?: string, counterexample?: string[], command?: string, page?: string, hints?: string[]}} Step
  * @typedef {{file: string, lines: {number: number, text: string, isNamed: boolean}[]}} Excerpt
  * @typedef {{message: string, command: string}} Remark
  * @typedef {{settings: string, rows: string[][]}} Costs
- * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, steps: Step[], broken?: string[], task?: string, edit?: string, source?: Excerpt[],
+ * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, steps: Step[], broken?: string[], task?: string, edit?: string, optional?: string, source?: Excerpt[],
  *     run?: object, trace?: import("glomers/trace").Trace, costs?: Costs, next?: string[], remark?: Remark}} Climb
  * @typedef {(HTMLElement|null)[]} Elements
  */

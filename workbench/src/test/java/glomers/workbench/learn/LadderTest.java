@@ -71,6 +71,14 @@ class LadderTest {
   }
 
   @Test
+  void only_the_step_about_races_keeps_quiet_about_maelstrom_in_a_later_challenge() {
+    assertThat(Ladder.to(Challenge.C3C).steps())
+        .filteredOn(step -> step.extra().filter(extra -> !extra.holdsLater()).isPresent())
+        .extracting(Step::id)
+        .containsExactly("concurrent");
+  }
+
+  @Test
   void maelstrom_would_pass_a_failure_only_if_the_steps_reason_fits_it() {
     Scenario lossy = ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.LOSS).build();
     Scenario cut = ScenarioBuilder.of(Challenge.C3C).build();

@@ -68,9 +68,6 @@ class RaceCheckTest {
                 + " (:50) while `resend` (:57) may iterate over it, and no lock separates them,"
                 + " nor the uses at :49, :51, :58, :65",
             "",
-            "If the other steps pass, Maelstrom would pass this program in challenge 3a, because its only client sends one"
-                + " request at a time.",
-            "",
             "BroadcastNode.java:50  unacked.put(value, targets);",
             "BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet())"
                 + " {",
@@ -92,6 +89,16 @@ class RaceCheckTest {
             "",
             "to repeat it:",
             "./glomers learn " + directory + " --once");
+
+    String onlyOneClient =
+        "If the other steps pass, Maelstrom would pass this program in challenge 3a, because its"
+            + " only client sends one request at a time.";
+    assertThat(new LadderText(Ladder.to(Challenge.C3A), Ansi.OFF).explanation(last))
+        .map(String::strip)
+        .contains(onlyOneClient);
+    assertThat(last.step().whyMaelstromPasses(((StepResult.Failed) last.result()).failure()))
+        .as("what --json says")
+        .contains(onlyOneClient);
   }
 
   @Test

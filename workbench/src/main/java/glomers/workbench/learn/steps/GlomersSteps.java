@@ -80,7 +80,12 @@ final class GlomersSteps {
                           List.of(RealRun.of(Scenarios.rush()).with(Trait.ALONE))),
                       MistakeCheck.order(Sharing.CLIENTS)))
               .about(FindingKind.DATA_RACE)
-              .beyond("its only client sends one request at a time", failure -> true),
+              .beyond(
+                  new Step.Extra(
+                      "its only client sends one request at a time",
+                      failure -> true,
+                      failure -> true,
+                      /* holdsLater= */ false)),
           Step.solving(
               Challenge.C3A,
               new Guide(
@@ -235,7 +240,8 @@ final class GlomersSteps {
                   new Step.Extra(
                       "partitions are its only faults",
                       StepFailure::isLoss,
-                      GlomersSteps::needsOtherFaults)),
+                      GlomersSteps::needsOtherFaults,
+                      /* holdsLater= */ true)),
           Step.solving(
               Challenge.C3C,
               new Guide(

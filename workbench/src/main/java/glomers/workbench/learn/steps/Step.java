@@ -65,8 +65,13 @@ public record Step(
    * @param because the reason, as the end of a sentence
    * @param about whether a failure is the mistake that the step is about
    * @param fits whether the reason holds for such a failure
+   * @param holdsLater whether the reason is worth telling a learner who works on a later challenge
    */
-  public record Extra(String because, Predicate<StepFailure> about, Predicate<StepFailure> fits) {}
+  public record Extra(
+      String because,
+      Predicate<StepFailure> about,
+      Predicate<StepFailure> fits,
+      boolean holdsLater) {}
 
   /** The same step, which asks for more than the challenge. */
   Step beyond(Extra more) {
@@ -75,7 +80,7 @@ public record Step(
 
   /** The same, if Maelstrom never notices the mistake that the step is about. */
   Step beyond(String because, Predicate<StepFailure> about) {
-    return beyond(new Extra(because, about, failure -> true));
+    return beyond(new Extra(because, about, failure -> true, true));
   }
 
   /** The same, if the step is about its own kinds of findings. */
@@ -105,5 +110,10 @@ public record Step(
             more ->
                 "If the other steps pass, Maelstrom would pass this program in challenge %s, because %s."
                     .formatted(challenge.id(), more.because));
+  }
+
+  /** The same, unless it would falsely comfort a learner who works on this challenge. */
+  public Optional<String> whyMaelstromPasses(StepFailure failure, Challenge goal) {
+    return whyMaelstromPasses(failure).filter(any -> goal == challenge || extra.get().holdsLater);
   }
 }

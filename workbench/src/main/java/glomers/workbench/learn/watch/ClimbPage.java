@@ -76,6 +76,9 @@ final class ClimbPage {
     data.put("task", last.guide().taskFor(source.file()));
     source.fileToEdit(last).ifPresent(file -> data.put("edit", file.toString()));
     if (last.result() instanceof StepResult.Failed failed) {
+      last.step()
+          .whyMaelstromPasses(failed.failure(), ladder.challenge())
+          .ifPresent(sentence -> data.put("optional", sentence));
       data.put("source", SourceExcerpt.of(failed.failure(), source.sources()));
       failed
           .failure()
