@@ -8,6 +8,7 @@ import java.util.Optional;
  * What is known of why a node did not reply. Immutable.
  *
  * @param cause sentences about it; empty if nothing is known
+ * @param guess sentences about a reply that it may wait for; empty if there is none
  * @param lastWords describes the node's last output; nothing may follow it on the same line
  * @param delayNanos how long a delay would explain the silence, as in an {@link Excuse}
  * @param heldBack a finding of its own, if the node replied when its input ended
@@ -15,14 +16,15 @@ import java.util.Optional;
  */
 public record Silence(
     String cause,
+    String guess,
     String lastWords,
     long delayNanos,
     Optional<Finding> heldBack,
     Optional<String> where) {
 
   /** The silence of a node that was not examined. */
-  public Silence(String cause, String lastWords, long delayNanos) {
-    this(cause, lastWords, delayNanos, Optional.empty(), Optional.empty());
+  public Silence(String guess, String lastWords, long delayNanos) {
+    this("", guess, lastWords, delayNanos, Optional.empty(), Optional.empty());
   }
 
   /** Whether no delay of the node explains it. */

@@ -57,8 +57,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
           "Perhaps it is only slow: it waited for a processor or a disk, and not for input.");
     }
     if (!seen.peer().isEmpty()) {
-      return new Cause(
-          Kind.AWAITS_PEER, Phrases.sentences(place(seen), seen.peer()), Excuse.NOTICEABLE);
+      return new Cause(Kind.AWAITS_PEER, place(seen), Excuse.NOTICEABLE);
     }
     boolean isStuck = !seen.has(ENDED) && (seen.slept() || seen.child().isPresent());
     return isStuck || seen.where().isPresent() ? blocked(seen) : idle(seen);

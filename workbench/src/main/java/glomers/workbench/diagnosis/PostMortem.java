@@ -148,8 +148,10 @@ public final class PostMortem {
         advises = false;
       }
       String log = seen.replies().isEmpty() ? one.lastWords : "";
+      String guess = cause.kind() == Cause.Kind.AWAITS_PEER ? seen.peer() : "";
       found.put(
-          one.node, new Silence(cause.sentence(), log, cause.delayNanos(), finding, seen.where()));
+          one.node,
+          new Silence(cause.sentence(), guess, log, cause.delayNanos(), finding, seen.where()));
     }
     whenDone.accept(found);
   }

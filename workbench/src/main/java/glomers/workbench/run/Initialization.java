@@ -125,6 +125,7 @@ final class Initialization implements Watcher {
             "%s did not answer %s within %d s%s."
                 .formatted(Phrases.some(silent, NAMED), type, seconds, which),
             silence.cause(),
+            silence.guess(),
             mayStart ? "Or, as no node answered, the program may need longer to start." : "",
             silence.lastWords());
     Excuse excuse = Excuse.anyTime(silence.isCertain() ? Excuse.NEVER : Excuse.UNSEEN);

@@ -152,6 +152,7 @@ public final class TestRun {
     try {
       loop.after(0, this::start);
       loop.run();
+      watchers.reportSilences(history.operations());
     } finally {
       cluster.stop();
     }

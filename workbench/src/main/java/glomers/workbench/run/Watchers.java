@@ -6,6 +6,7 @@ import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
+import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
@@ -63,6 +64,7 @@ final class Watchers implements Cluster.Listener {
   private final boolean strict;
   private boolean endsWhenFailed;
   private boolean examines;
+  private Consumer<List<Operation>> silenceReport = history -> {};
   private Optional<Finding> abortedBy = Optional.empty();
 
   Watchers(
@@ -200,7 +202,7 @@ final class Watchers implements Cluster.Listener {
   }
 
   /**
-   * Examines silent nodes and reports their missing answers. Then ends the run.
+   * Examines silent nodes, for {@link #reportSilences}. Then ends the run.
    *
    * @param began the time 0 of the history, on the loop's clock, in nanoseconds
    */
@@ -213,10 +215,22 @@ final class Watchers implements Cluster.Listener {
     examine(
         silent,
         silences -> {
-          answers.report(began, silences);
-          excused.forEach((node, request) -> reportWaiting(node, request, silences.apply(node)));
+          silenceReport =
+              history -> {
+                answers.report(began, silences, history);
+                excused.forEach(
+                    (node, request) -> reportWaiting(node, request, silences.apply(node)));
+              };
           loop.stop();
         });
+  }
+
+  /**
+   * Reports the missing answers. To be called when the loop has stopped: only then does the history
+   * have the operation whose timeout ended the run.
+   */
+  void reportSilences(List<Operation> history) {
+    silenceReport.accept(history);
   }
 
   /** A request during a fault need not be answered, but what waits for it may explain the rest. */

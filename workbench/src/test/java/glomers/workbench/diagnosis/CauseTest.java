@@ -83,7 +83,7 @@ class CauseTest {
       400 | RUNNING                 | node.js              | It was busy, and sent nothing. Perhaps a loop
       0   | SLEEPING                | STARTED node.js      | Its event loop was blocked:
       0   | SLEEPING                | STARTED LOGGED_ERROR | It slept or waited for a lock, and did not read its STDIN. Perhaps an exception
-      0   | READING                 | where peer           | It waits in main.go:4. It asked n1.
+      0   | READING                 | where peer           | It waits in main.go:4.
       0   | READING                 | child                | Perhaps it waits for a process that it started, and does nothing else meanwhile: sleep 8.
       0   | READING                 | ASKED_FIRST ENDED    | It waits for more input, so it reads, and does not answer.
       0   | READING                 | ENDED                | When the STDIN of n0 was closed, it ended and wrote nothing, so it reads

@@ -63,6 +63,14 @@ class PostMortemTest {
   }
 
   @Test
+  void a_guess_about_a_peer_is_kept_apart_from_what_was_seen() throws Exception {
+    postMortem.add("n0", new Fake(directory.resolve("node"), false, () -> {}), "It asked n1.");
+    examine();
+    assertThat(found.get("n0").guess()).isEqualTo("It asked n1.");
+    assertThat(found.get("n0").cause()).isEmpty();
+  }
+
+  @Test
   void after_an_unfinished_line_the_input_stays_open() throws Exception {
     Runnable closed = () -> fail("the line would look complete");
     postMortem.add("n0", new Fake(directory.resolve("node"), true, closed), "");

@@ -24,7 +24,14 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class InitializationTest {
-  private static final Silence SLOW = new Silence("It is slow.", "Its log.", Excuse.UNSEEN);
+  private static final Silence SLOW =
+      new Silence(
+          "It is slow.",
+          "It may wait.",
+          "Its log.",
+          Excuse.UNSEEN,
+          Optional.empty(),
+          Optional.empty());
 
   @Test
   void if_all_nodes_are_silent_a_slow_start_is_possible() throws Exception {
@@ -33,7 +40,7 @@ class InitializationTest {
     assertThat(reason.what()).isEqualTo(FindingKind.NO_INIT_OK);
     assertThat(reason.message())
         .isEqualTo(
-            "n0, n1, n2, n3, n4 and 2 more did not answer init within 10 s (7 of 7 nodes). It is slow."
+            "n0, n1, n2, n3, n4 and 2 more did not answer init within 10 s (7 of 7 nodes). It is slow. It may wait."
                 + " Or, as no node answered, the program may need longer to start. Its log.");
     assertThat(outcome.isInDoubt(reason)).as("nobody sees what delays a start").isTrue();
   }
@@ -41,7 +48,10 @@ class InitializationTest {
   @Test
   void a_certain_cause_leaves_no_doubt() throws Exception {
     Outcome outcome =
-        run(1, new Silence("It is idle.", "", Excuse.NEVER), request -> Optional.empty());
+        run(
+            1,
+            new Silence("It is idle.", "", "", Excuse.NEVER, Optional.empty(), Optional.empty()),
+            request -> Optional.empty());
     assertThat(message(outcome)).isEqualTo("n0 did not answer init within 10 s. It is idle.");
     assertThat(outcome.isInDoubt(outcome.reason().orElseThrow())).isFalse();
   }
@@ -55,7 +65,8 @@ class InitializationTest {
             request ->
                 Optional.<Body>of(new Body.InitOk()).filter(ok -> request.dest().equals("n1")));
     assertThat(message(outcome))
-        .isEqualTo("n0, n2 did not answer init within 10 s (2 of 3 nodes). It is slow. Its log.");
+        .isEqualTo(
+            "n0, n2 did not answer init within 10 s (2 of 3 nodes). It is slow. It may wait. Its log.");
   }
 
   @Test
@@ -68,7 +79,7 @@ class InitializationTest {
                 Optional.<Body>of(new Body.InitOk()).filter(ok -> request.type().equals("init")));
     assertThat(outcome.reason().orElseThrow().what()).isEqualTo(FindingKind.NO_TOPOLOGY_OK);
     assertThat(message(outcome))
-        .isEqualTo("n0 did not answer topology within 5 s. It is slow. Its log.");
+        .isEqualTo("n0 did not answer topology within 5 s. It is slow. It may wait. Its log.");
   }
 
   @Test

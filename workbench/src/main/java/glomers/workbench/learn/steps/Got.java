@@ -7,6 +7,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.history.Operation;
 import glomers.workbench.program.SourceLines;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.watch.RepeatedValues;
 import glomers.workbench.scenario.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,9 +21,6 @@ import java.util.Set;
  * first, since it often explains the rest. Lines of the source that the words name are quoted.
  */
 public final class Got {
-  private static final String ONLY_REPEATS =
-      "Each broadcast without a reply had a value that a client had broadcast before.";
-
   private static final int MOST_LINES = 3;
 
   /** Findings that may explain a failure of another kind. */
@@ -36,9 +34,6 @@ public final class Got {
     first(outcome).map(ThrownText::of).ifPresent(words::add);
     if (!against.is(FindingKind.EXCEPTION)) { // else said already
       words.add(against.message());
-    }
-    if (against.is(FindingKind.NO_ANSWER) && onlyRepeatsLackAnswers(outcome.history())) {
-      words.add(ONLY_REPEATS);
     }
     for (FindingKind cause : POSSIBLE_CAUSES) {
       outcome.findings().stream()
@@ -70,34 +65,11 @@ public final class Got {
   static boolean followsCopy(FindingKind kind, Outcome outcome) {
     Set<Long> values = new HashSet<>();
     return kind == FindingKind.NO_ANSWER
-        ? onlyRepeatsLackAnswers(outcome.history())
+        ? RepeatedValues.aloneLackReplies(outcome.history())
         : outcome.injectedFaults().stream().anyMatch(it -> it.fault().kind() == FaultKind.DUPLICATE)
             || outcome.history().stream()
                 .filter(it -> it.isBroadcast() && it.type() == Operation.Type.INVOKE)
                 .anyMatch(broadcast -> !values.add(broadcast.broadcastValue()));
-  }
-
-  /** Whether broadcasts got no answer, but only if their value was not new. */
-  private static boolean onlyRepeatsLackAnswers(List<Operation> history) {
-    Set<Long> values = new HashSet<>();
-    Set<Integer> repeating = new HashSet<>(); // processes
-    boolean some = false;
-    for (Operation operation : history) {
-      if (operation.isBroadcast() && operation.type() == Operation.Type.INVOKE) {
-        if (!values.add(operation.broadcastValue())) {
-          repeating.add(operation.process());
-        }
-      } else if (operation.byClient()) {
-        boolean repeats = repeating.remove(operation.process());
-        if (operation.error().equals(Optional.of(Operation.NO_ANSWER))) {
-          if (!repeats) {
-            return false;
-          }
-          some = true;
-        }
-      }
-    }
-    return some;
   }
 
   /**

@@ -225,26 +225,31 @@ public final class AnswerMonitor implements Answers, Watcher {
    *
    * @param began the time 0 of the history, on the loop's clock, in nanoseconds
    * @param silences tells why a node did not reply
+   * @param history all operations of the test
    */
-  public void report(long began, Function<String, Silence> silences) {
+  public void report(long began, Function<String, Silence> silences, List<Operation> history) {
     nodes.forEach(
         (name, node) -> {
           if (node.hasMissed()) {
-            findings.add(missing(name, node, began, silences.apply(name)));
+            boolean onlyRepeats = RepeatedValues.aloneLackReplies(history);
+            findings.add(missing(name, node, began, silences.apply(name), onlyRepeats));
           }
         });
   }
 
   /** Whatever the node does, a delay as long as the timeout may have kept the request from it. */
-  private Finding missing(String name, NodeAnswers node, long began, Silence silence) {
+  private Finding missing(
+      String name, NodeAnswers node, long began, Silence silence, boolean onlyRepeats) {
     long sent = node.firstMissed();
     Excuse inFlight = new Excuse(timeoutNanos, sent, sent + timeoutNanos);
     String why =
         lateness.deliveries().explain(inFlight)
             ? "Messages arrived up to %d ms late, so it may not have got the request."
                 .formatted(millisLate(inFlight))
-            : Phrases.sentences(silence.cause(), silence.lastWords());
-    String text = Phrases.sentences(node.text(name, seconds(), began), why);
+            : Phrases.sentences(
+                silence.cause(), onlyRepeats ? "" : silence.guess(), silence.lastWords());
+    String repeats = onlyRepeats ? RepeatedValues.ALONE_LACK_REPLIES : "";
+    String text = Phrases.sentences(node.text(name, seconds(), began), repeats, why);
     Excuse excuse = new Excuse(Math.min(silence.delayNanos(), timeoutNanos), sent, inFlight.to());
     return new Finding(FindingKind.NO_ANSWER, Optional.of(name), text, excuse);
   }

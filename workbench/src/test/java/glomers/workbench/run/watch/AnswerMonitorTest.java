@@ -9,9 +9,12 @@ import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
+import glomers.workbench.history.Operation;
+import glomers.workbench.history.Operation.Type;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Lateness;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +40,7 @@ class AnswerMonitorTest {
     watch.missing(read(1), BEGAN + SECOND);
     watch.missing(read(2), BEGAN + 2 * SECOND);
     assertThat(watch.silent()).containsExactly("n0");
-    watch.report(BEGAN, node -> silence("Its last words."));
+    watch.report(BEGAN, node -> silence("Its last words."), List.of());
     assertThat(texts())
         .containsExactly(
             "no-answer: n0 answered 0 of 2 requests within 5 s; the first that it did not answer"
@@ -48,7 +51,7 @@ class AnswerMonitorTest {
   void a_node_whose_request_may_still_be_in_flight_is_not_said_to_ignore_it() {
     watch.missing(read(1), BEGAN);
     lateness.add(BEGAN, BEGAN + 9 * SECOND);
-    watch.report(BEGAN, node -> silence("It reads, and does not answer."));
+    watch.report(BEGAN, node -> silence("It reads, and does not answer."), List.of());
     assertThat(texts())
         .singleElement()
         .asString()
@@ -61,7 +64,7 @@ class AnswerMonitorTest {
     watch.missing(read(1), BEGAN);
     watch.inTime(read(2), BEGAN);
     assertThat(watch.silent()).isEmpty();
-    watch.report(BEGAN, node -> silence("Its last words."));
+    watch.report(BEGAN, node -> silence("Its last words."), List.of());
     assertThat(texts()).hasSize(1);
     assertThat(texts().get(0))
         .startsWith("no-answer: n0 answered 1 of 2 requests within 5 s")
@@ -73,7 +76,7 @@ class AnswerMonitorTest {
     watch.missing(read(1), BEGAN + SECOND);
     watch.end();
     watch.missing(read(2), BEGAN + 2 * SECOND);
-    watch.report(BEGAN, node -> silence(""));
+    watch.report(BEGAN, node -> silence(""), List.of());
     assertThat(texts()).singleElement().asString().startsWith("no-answer: n0 answered 0 of 1 ");
   }
 
@@ -83,7 +86,7 @@ class AnswerMonitorTest {
     now = BEGAN + 6 * SECOND;
     watch.late(read(1), answer(1), BEGAN, false);
     assertThat(watch.silent()).isEmpty();
-    watch.report(BEGAN, node -> silence(""));
+    watch.report(BEGAN, node -> silence(""), List.of());
     assertThat(texts())
         .containsExactly(
             "late-answer: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients wait 5"
@@ -98,7 +101,7 @@ class AnswerMonitorTest {
     watch.late(read(1), answer(1), BEGAN, false);
     watch.missing(read(2), BEGAN);
     watch.again(answer(1), false);
-    watch.report(BEGAN, node -> silence(""));
+    watch.report(BEGAN, node -> silence(""), List.of());
     assertThat(watch.silent()).isEmpty();
     assertThat(texts()).isEmpty();
   }
@@ -140,11 +143,42 @@ class AnswerMonitorTest {
     watch.missing(read(2), 10 * SECOND);
     now = 16 * SECOND;
     watch.late(read(1), answer(1), 10 * SECOND, false);
-    watch.report(BEGAN, node -> silence("Its last words."));
+    watch.report(BEGAN, node -> silence("Its last words."), List.of());
     assertThat(findings.list())
         .extracting(Finding::what)
         .containsExactly(FindingKind.LATE_ANSWER, FindingKind.NO_ANSWER);
     assertThat(findings.list()).noneMatch(one -> lateness.deliveries().explain(one.excuse()));
+  }
+
+  @Test
+  void nothing_is_guessed_if_only_a_repeated_value_got_no_reply() {
+    assertThat(afterBroadcasts(7, 7))
+        .endsWith(
+            "0.000 s. Each broadcast without a reply had a value that a client had broadcast before."
+                + " Its last words.");
+  }
+
+  @Test
+  void the_guess_stays_if_a_new_value_got_no_reply() {
+    assertThat(afterBroadcasts(7, 8)).endsWith("0.000 s. Perhaps it waits. Its last words.");
+  }
+
+  /** The finding about a node that replied only to the first of two broadcasts. */
+  private String afterBroadcasts(long first, long second) {
+    List<Operation> history =
+        List.of(
+            broadcast(Type.INVOKE, first, Optional.empty()),
+            broadcast(Type.OK, first, Optional.empty()),
+            broadcast(Type.INVOKE, second, Optional.empty()),
+            broadcast(Type.INFO, second, Optional.of(Operation.NO_ANSWER)));
+    watch.missing(Packet.of(Message.request("c1", "n0", 2, new Body.Broadcast(second))), BEGAN);
+    Silence silence = new Silence("Perhaps it waits.", "Its last words.", Excuse.NOTICEABLE);
+    watch.report(BEGAN, node -> silence, history);
+    return String.join("\n", texts());
+  }
+
+  private static Operation broadcast(Type type, long value, Optional<Object> error) {
+    return new Operation(0, 0, 0, type, Operation.BROADCAST, Optional.of(value), error);
   }
 
   private List<String> texts() {
