@@ -93,9 +93,9 @@ final class AnalyzeCommand implements Callable<Integer> {
    * @param test the command that runs the same test in the workbench
    * @param status Maelstrom's exit status
    */
-  void summarize(String test, int status) throws UserException {
+  void summarize(String test, int status) throws UserException, IOException {
     String strictly =
-        RepeatCommand.launcher() + " analyze --strict " + RepeatCommand.quoted(file.toString());
+        RepeatCommand.launcher() + " analyze --strict " + RepeatCommand.quoted(lastingName());
     AnalyzedRun run = show(test, strictly);
     boolean crashed =
         status == Glomers.INTERNAL_ERROR

@@ -5,6 +5,7 @@ import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
 import glomers.workbench.text.Printable;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,7 +114,10 @@ final class MaelstromCommand implements Callable<Integer> {
       CommandLine line = Glomers.commandLine(Path.of(""), List.of(), glomers.stop());
       line.parseArgs("analyze", run.toString());
       line.getSubcommands().get("analyze").<AnalyzeCommand>getCommand().summarize(test, status);
-    } catch (UserException | RuntimeException | OutOfMemoryError e) { // the status must survive
+    } catch (UserException
+        | IOException
+        | RuntimeException
+        | OutOfMemoryError e) { // the status must survive
       String why = Printable.text(String.valueOf(e.getMessage()), Integer.MAX_VALUE);
       System.out.println("No summary: " + why);
     }

@@ -81,12 +81,14 @@ class MaelstromCommandTest {
 
   @Tag("slow")
   @Test
-  void the_summary_names_the_command_that_takes_strict() throws Exception {
+  void the_summary_names_the_command_that_takes_strict_without_a_link_that_moves()
+      throws Exception {
     MaelstromStoreTest.store("endless-retry", home.resolve("made"));
-    Path script = CommandLineRun.script(home.resolve("a"), "mkdir store; mv made store/latest");
+    String stores = "mkdir store; mv made store/first; ln -s first store/latest";
+    Path script = CommandLineRun.script(home.resolve("a"), stores);
     assertThat(maelstrom(script, "3c").out())
         .containsPattern(
-            "With \\S*glomers analyze --strict store/latest, the test would be invalid");
+            "With \\S*glomers analyze --strict store/first, the test would be invalid");
   }
 
   @Tag("slow")
