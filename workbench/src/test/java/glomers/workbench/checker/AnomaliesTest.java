@@ -99,6 +99,14 @@ class AnomaliesTest {
   }
 
   @Test
+  void a_shorter_read_after_the_longest_does_not_decide_whether_zeros_are_blamed() {
+    broadcast(0, 1, 2, 3);
+    read(0, 0, 1, 2, 3);
+    read(0, 0, 1, 2);
+    assertThat(find()).isNotEmpty().noneMatch(text -> text.contains("as many zeros"));
+  }
+
+  @Test
   void a_zero_that_is_there_twice_is_a_duplicate() {
     broadcast(0);
     read(0, 0);

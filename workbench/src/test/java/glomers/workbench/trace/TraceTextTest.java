@@ -60,6 +60,20 @@ class TraceTextTest {
         .doesNotContain("lesser");
   }
 
+  @Test
+  void a_row_that_moves_the_value_is_not_dropped_for_another_that_does() {
+    List<Passage> events = new ArrayList<>();
+    add(events, row("adds", Rank.VALUE, true), row("removes", Rank.KEY, true));
+    for (int i = 0; i < 8; i++) {
+      add(events, row("other", Rank.KEY, false));
+    }
+    add(events);
+
+    TraceText text = new TraceText(new Trace(events, Optional.empty(), List.of(), ""), 80);
+
+    assertThat(String.join("\n", text.lines())).contains("removes").doesNotContain("adds");
+  }
+
   private static void add(List<Passage> events, Row... rows) {
     events.add(new Passage("n0", "0.100", "timer", List.of(rows), List.of(), events.size()));
   }
