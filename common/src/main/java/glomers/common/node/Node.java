@@ -64,9 +64,10 @@ public final class Node {
   }
 
   /**
-   * Sends a request and returns its reply as a future. By design, the future offers no way to
-   * block: a blocked handler delays the messages behind it, and the reply may be one of them. An
-   * exception that a callback throws goes to the next callback, or is logged if there is none.
+   * Sends a request and returns its reply as a future. Do not wait for it with {@code
+   * toCompletableFuture().get()}: a blocked handler delays the messages behind it, and the reply
+   * may be one of them. An exception that a callback throws goes to the next callback, or is logged
+   * if there is none.
    *
    * @param replyType the type of a successful reply
    * @param timeout how long to wait, more than zero; a late reply is ignored
