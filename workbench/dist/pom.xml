@@ -159,6 +159,8 @@
           <outputDirectory>${project.basedir}/../../target</outputDirectory>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>
+          <!-- The default stores long names in the same way, but warns about each. -->
+          <tarLongFileMode>gnu</tarLongFileMode>
         </configuration>
         <executions>
           <execution>
