@@ -327,6 +327,7 @@ class LastWordsTest {
           ' #!/bin/bash~exit 1'           | #! must begin the file, with nothing before it.
           '~#!/bin/bash~exit 1'           | #! must begin the file, with nothing before it.
           '# My node~#!/bin/bash~exit 1'  | #! must begin the file, with nothing before it.
+          '# My node~#!!! retry~print(1)' | For Python, write #!/usr/bin/env python3.
           'print(1)'                      | For Python, write #!/usr/bin/env python3.
           'text = \"""~#!/bin/sh~\"""'    | For Python, write #!/usr/bin/env python3.
           """)

@@ -78,7 +78,7 @@ public final class ProgramFile {
         .lines()
         .map(String::strip)
         .takeWhile(line -> line.isEmpty() || line.startsWith("#"))
-        .anyMatch(line -> line.startsWith("#!"));
+        .anyMatch(line -> line.matches("#! */.*"));
   }
 
   /** Whether a file is a program that a compiler made, and no script. */
