@@ -19,6 +19,10 @@ public record JavaTrace(List<String> lines) {
   private static final Pattern FRAME =
       Pattern.compile("\\s+at (?:.*/)?([\\w.$]+)\\.([\\w$<>]+)\\((.+?)(?::(\\d+))?\\)");
 
+  /** The first line of an exception. The package tells it from a further line of a message. */
+  private static final Pattern EXCEPTION =
+      Pattern.compile("Exception in thread .*|\\w+\\.[\\w.$]*(Error|Exception)\\b.*");
+
   /** How many further lines an exception's message may have. */
   private static final int MOST_IN_MESSAGE = 20;
 
@@ -51,7 +55,7 @@ public record JavaTrace(List<String> lines) {
       } else if (i < messageEnd && FRAME.matcher(line).matches()) {
         place = new JavaTrace(lines.subList(i, lines.size())).place();
         messageEnd = i;
-      } else if (!line.matches("\\s.*") && (i >= messageEnd || Languages.is(Line.ERROR, line))) {
+      } else if (!line.matches("\\s.*") && (i >= messageEnd || EXCEPTION.matcher(line).matches())) {
         break;
       }
     }

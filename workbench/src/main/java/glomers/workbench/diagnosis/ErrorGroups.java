@@ -8,36 +8,61 @@ import java.util.Optional;
 
 /** Turns the trace of a group of errors, such as Python's, into an ordinary one. */
 final class ErrorGroups {
+  /** How many lines of other threads may stand between the end of a thread and its trace. */
+  private static final int MOST_BEFORE_TRACE = 100;
+
   private ErrorGroups() {}
 
   /**
-   * The same log, in which each group has its own frames, and then the trace of its first error.
-   * The other errors are left out, and so is what other threads logged before the first one ended.
+   * The same log, in which a group that ended a thread has its own frames, and then the trace of
+   * its first error. What other threads logged meanwhile follows. The rest of each group is left
+   * out.
    */
   static List<String> flattened(List<String> log) {
     List<String> lines = new ArrayList<>();
+    List<String> meanwhile = new ArrayList<>();
     int group = -1; // where the last group begins
-    boolean inFirst = false; // whether the first error of that group has yet to end
+    boolean inFirst = false; // whether that group is kept, and its first error has yet to end
     for (String line : log) {
       if (Languages.is(Line.GROUP, line)) {
         group = lines.size();
-        inFirst = true;
+        inFirst = inFirst || awaitsTrace(lines); // two threads may write their groups at once
       } else if (group < 0) {
         lines.add(line);
       } else if (Languages.is(Line.NEXT_IN_GROUP, line)) {
         inFirst = false;
+        lines.addAll(meanwhile);
+        meanwhile.clear();
       } else if (Languages.is(Line.FIRST_IN_GROUP, line)) {
-        // Only the group's name and notes stand between its frames and this line.
-        while (inFirst && lines.size() > group && !lines.get(lines.size() - 1).startsWith(" ")) {
+        // The group's name and notes stand between its last frame and this line.
+        while (inFirst && lines.size() > group && !isFrame(lines.get(lines.size() - 1))) {
           lines.remove(lines.size() - 1);
         }
-      } else if (inFirst) {
-        text(line).ifPresent(lines::add);
       } else if (text(line).isEmpty()) {
-        lines.add(line);
+        (inFirst ? meanwhile : lines).add(line);
+      } else if (inFirst) {
+        lines.add(text(line).get());
       }
     }
+    lines.addAll(meanwhile);
     return lines;
+  }
+
+  /** Whether the end of a thread, or a link of a chain, has no trace below it yet. */
+  private static boolean awaitsTrace(List<String> lines) {
+    for (int i = lines.size() - 1; i >= Math.max(0, lines.size() - MOST_BEFORE_TRACE); i--) {
+      String line = lines.get(i);
+      if (Languages.is(Line.THREAD_END, line) || Languages.is(Line.CHAIN, line)) {
+        return true;
+      } else if (Languages.is(Line.FIRST_IN_TRACE, line) || isFrame(line)) {
+        return false;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isFrame(String line) {
+    return Languages.PYTHON.match(Line.FRAME, line).isPresent();
   }
 
   /** A line of a group's trace without its margin; empty for any other line. */

@@ -105,7 +105,19 @@ record ShortLog(List<String> lines) {
 
   /** The index of the last cause of the error at an index. */
   Optional<Integer> cause(int error) {
-    return last((all, i) -> i > error && Languages.is(Line.CAUSE, all.get(i)));
+    Optional<Integer> cause = Optional.empty();
+    for (int i = error + 1; i < lines.size(); i++) {
+      if (Languages.is(Line.CAUSE, lines.get(i))) {
+        cause = Optional.of(i);
+      } else if (isPlace(i - 1) && !lines.get(i).matches("\\s.*")) {
+        break; // the trace has ended
+      }
+    }
+    return cause;
+  }
+
+  private boolean isPlace(int index) {
+    return Languages.is(Line.TRACE, " " + lines.get(index)); // it was kept without its indent
   }
 
   /**
@@ -116,11 +128,12 @@ record ShortLog(List<String> lines) {
     Optional<Integer> error = last(isError);
     int from = Math.max(0, Math.min(lines.size() - QUOTED_LINES, error.orElse(lines.size())));
     int to = Math.min(lines.size(), from + QUOTED_LINES);
-    int causeEnd = error.flatMap(this::cause).map(at -> Math.min(lines.size(), at + 2)).orElse(0);
+    Optional<Integer> cause = error.flatMap(this::cause);
+    int causeEnd = cause.map(at -> Math.min(lines.size(), at + 2)).orElse(0);
     List<String> quoted = new ArrayList<>(lines.subList(from, causeEnd > to ? from + 2 : to));
     if (causeEnd > to) {
       quoted.add(LEFT_OUT);
-      quoted.addAll(lines.subList(causeEnd - 2, causeEnd));
+      quoted.addAll(lines.subList(cause.get(), causeEnd));
     }
     if (Math.max(to, causeEnd) < lines.size()) {
       quoted.add(LEFT_OUT);

@@ -62,8 +62,10 @@ public record Stderr(List<String> lines, List<Language> languages) {
      */
     Optional<Event> error() {
       Optional<Event> last = Optional.empty();
+      // Where errors stand below their frames, a line above the frames is another thread's.
+      int start = language.has(Quirk.INNERMOST_LAST) ? rest.frameFrom(0) : 0;
       int end = trace.lines.size() + MOST_BEFORE_ERROR;
-      for (int i = 0; i < Math.min(end, rest.lines.size()); i++) {
+      for (int i = start; i < Math.min(end, rest.lines.size()); i++) {
         Optional<Matcher> name = language.match(Line.THREAD_ERROR, rest.lines.get(i));
         if (name.isPresent()) {
           last = Optional.of(new Event(language, name.get(), rest.upTo(i), rest));
@@ -79,9 +81,6 @@ public record Stderr(List<String> lines, List<Language> languages) {
       List<Frame> frames = new ArrayList<>();
       String above = "";
       for (String next : trace.lines) {
-        if (language.match(Line.CAUSE, next).isPresent()) {
-          break; // the other frames are those of the cause
-        }
         String frame =
             language.match(Line.PLACE_BELOW, next).isPresent() ? above + "\n" + next : next;
         boolean isOwn = language.match(Line.LIBRARY, frame).isEmpty();
@@ -172,11 +171,16 @@ public record Stderr(List<String> lines, List<Language> languages) {
 
   /** The first frame of the next error, if that error is chained to the one at an index. */
   private OptionalInt chainAfter(int at) {
-    IntStream near = IntStream.range(at, Math.min(lines.size(), at + MOST_BEFORE_ERROR));
-    int frame = near.filter(i -> event(Line.FRAME, i).isPresent()).findFirst().orElse(at);
+    int frame = frameFrom(at);
     // A chain that stands below a later error belongs to that error.
     IntStream own = IntStream.range(at + 1, frame).takeWhile(i -> event(Line.ERROR, i).isEmpty());
     return own.filter(i -> event(Line.CHAIN, i).isPresent()).map(chain -> frame).findFirst();
+  }
+
+  /** The index of the next frame; the same index if none is near. */
+  private int frameFrom(int at) {
+    IntStream near = IntStream.range(at, Math.min(lines.size(), at + MOST_BEFORE_ERROR));
+    return near.filter(i -> event(Line.FRAME, i).isPresent()).findFirst().orElse(at);
   }
 
   /** In every language, each line of a trace is indented, or stands above one that is. */

@@ -36,6 +36,8 @@ class ErrorGroupsTest {
           | KeyError: 1\
       """;
 
+  private static final String ORDINARY = FIRST.replace("    | ", "").replace("KeyError", "OSError");
+
   @Test
   void the_first_error_is_named_instead_of_a_later_line_of_the_log() {
     assertThat(words(THREAD + GROUP.formatted(FIRST) + LATER))
@@ -76,9 +78,49 @@ class ErrorGroupsTest {
   }
 
   @Test
+  void a_group_that_another_thread_logs_inside_an_ordinary_trace_is_not_its_error() {
+    for (String next : List.of("  File", "    send")) {
+      String mixed = ORDINARY.replace(next, GROUP.formatted(FIRST) + next);
+      assertThat(words(THREAD + mixed))
+          .containsExactly("n0's thread threw OSError (1) at node.py:3, and never ran again");
+    }
+  }
+
+  @Test
+  void a_thread_that_ends_while_a_group_is_written_is_reported_too() {
+    String mixed = GROUP.formatted(THREAD + ORDINARY + "\n" + FIRST);
+    assertThat(words(THREAD + LATER + mixed))
+        .containsExactly(
+            "n0's thread threw KeyError (1) at node.py:3, and never ran again",
+            "n0's thread threw OSError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
+  void a_second_group_that_begins_inside_the_first_hides_no_error() {
+    String heading = GROUP.lines().findFirst().orElseThrow();
+    assertThat(words(THREAD + GROUP.formatted(heading + "\n" + FIRST) + LATER))
+        .containsExactly("n0's thread threw KeyError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
+  void a_note_on_the_group_is_not_the_error() {
+    String noted = GROUP.formatted(FIRST).replace("exceptions)\n", "exceptions)\n  |   a note\n");
+    assertThat(words(THREAD + noted))
+        .containsExactly("n0's thread threw KeyError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
+  void of_a_chain_with_a_group_the_last_exception_is_named() {
+    String link = "\n\nDuring handling of the above exception, another exception occurred:\n\n";
+    assertThat(words(THREAD + ORDINARY + link + GROUP.formatted(FIRST) + LATER))
+        .containsExactly("n0's thread threw KeyError (1) at node.py:3, and never ran again");
+    assertThat(words(THREAD + GROUP.formatted(FIRST) + link + ORDINARY))
+        .containsExactly("n0's thread threw OSError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
   void an_ordinary_trace_after_a_group_is_read_as_usual() {
-    String ordinary = FIRST.replace("    | ", "").replace("KeyError", "OSError");
-    assertThat(words(THREAD + GROUP.formatted(FIRST) + THREAD + ordinary))
+    assertThat(words(THREAD + GROUP.formatted(FIRST) + THREAD + ORDINARY))
         .containsExactly(
             "n0's thread threw KeyError (1) at node.py:3, and never ran again",
             "n0's thread threw OSError (1) at node.py:3, and never ran again");

@@ -37,8 +37,18 @@ class JavaCausesTest {
 
   @Test
   void the_message_of_a_cause_may_have_several_lines() {
-    assertThat(words(THREAD + WRAPPER + CAUSE.replace("no peer", "no peer\nin the topology")))
+    assertThat(words(THREAD + WRAPPER + CAUSE.replace("no peer", "no peer\nerror code 11")))
         .containsExactly(WORDS);
+  }
+
+  @Test
+  void the_programs_line_is_kept_if_only_a_cause_in_the_middle_has_one() {
+    String library = "\tat java.base/java.util.concurrent.FutureTask.get(FutureTask.java:204)\n";
+    String last = "Caused by: java.util.concurrent.TimeoutException\n" + library;
+    assertThat(words(THREAD + "java.lang.RuntimeException\n" + library + CAUSE + last))
+        .containsExactly(
+            "n0's thread threw RuntimeException at Node.java:30, caused by TimeoutException, and"
+                + " never ran again");
   }
 
   @Test

@@ -74,6 +74,13 @@ class LastErrorTest {
   }
 
   @Test
+  void a_last_cause_without_a_place_is_not_quoted_with_the_place_of_another() {
+    String log =
+        "WRAPPER" + "~Caused by: a.Late~ at A.c(A.java:8)".repeat(2) + "~Caused by: a.Lost";
+    assertThat(error(log).orElseThrow().quote()).endsWith("A.java:3)\n  ...\n  Caused by: a.Lost");
+  }
+
+  @Test
   void an_error_in_a_group_is_quoted_with_the_programs_line_instead_of_a_librarys() {
     String log =
         """
@@ -125,6 +132,7 @@ class LastErrorTest {
           false | WRAPPER~Caused by: a.Late~ at A.c(A.java:8) | WRAPPER~Caused by: a.Lost~ at A.c(A.java:8)
           false | WRAPPER~Caused by: a.Late~ at A.c(A.java:8) | WRAPPER
           false | WRAPPER~Caused by: WRAPPER~Caused by: a.Late | WRAPPER~Caused by: WRAPPER~Caused by: a.Lost
+          true  | WRAPPER~[retry] handled: a.Late~ at A.d(A.java:5)~Caused by: a.Lost | WRAPPER
           true  | panic: index 3~main.f()~ main.go:7 +0x1a | panic: index 12~main.f()~ main.go:7 +0x2b
           false | TypeError: a~    at b (/src/node:3:2) | TypeError: a~    at b (/src/node:4:2)
           false | thread 'a' panicked at a.rs:9:5:~no peer | thread 'a' panicked at a.rs:9:5:~no value

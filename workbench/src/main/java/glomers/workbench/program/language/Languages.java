@@ -121,6 +121,7 @@ public final class Languages {
               "after (interpreter )?shutdown|EOFError$|EOF when reading|\\(char 0\\)|: 0 bytes read|on closed file|(?i:broken ?pipe)"),
           Line.PREAMBLE.is("(ERROR\\b|Exception ignored |future: <).*"),
           Line.ABOVE_ERROR.is(".*\", line .*"),
+          Line.FIRST_IN_TRACE.is("Traceback \\(most recent call last\\):"),
           Line.GROUP.is("  \\+ Exception Group Traceback .*"),
           Line.IN_GROUP.is(" +\\| (?<text>.*)"),
           Line.FIRST_IN_GROUP.is(" +\\+-\\+-+ 1 -+"),

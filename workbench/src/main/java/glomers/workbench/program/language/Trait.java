@@ -85,6 +85,8 @@ public sealed interface Trait {
     PREAMBLE,
     /** A line of a stack trace that has a place; the error stands below the trace. */
     ABOVE_ERROR,
+    /** The heading of an ordinary stack trace. */
+    FIRST_IN_TRACE,
     /** The first line in the trace of a group of errors that is not inside another group. */
     GROUP,
     /** A line in that trace, with the {@code text} after its margin. */
