@@ -1,6 +1,7 @@
 package glomers.workbench.cluster;
 
 import glomers.common.node.LogEntry;
+import glomers.common.node.RpcException;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
 import java.util.ArrayList;
@@ -101,9 +102,11 @@ public record LoggedException(
         boolean ended = entry instanceof LogEntry.TimerFailed timer && timer.wasLast();
         String name = log.get(i + 1).split(":", 2)[0].replaceFirst(".*[.$]", "");
         JavaTrace trace = new JavaTrace(log.subList(i + 2, log.size()));
+        // A failed RPC is what a callback is given, and not a mistake in the program.
+        Optional<String> cause =
+            trace.cause().filter(it -> !it.equals(RpcException.class.getSimpleName()));
         exceptions.add(
-            new LoggedException(
-                node, time, source, message, name, trace.place(), trace.cause(), ended));
+            new LoggedException(node, time, source, message, name, trace.place(), cause, ended));
       }
     }
     return exceptions;

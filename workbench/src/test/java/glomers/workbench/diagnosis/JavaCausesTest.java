@@ -62,6 +62,16 @@ class JavaCausesTest {
   }
 
   @Test
+  void a_callback_has_its_cause_unless_that_is_the_failure_of_its_rpc() {
+    String callback = new LogEntry.CallbackFailed().text() + "\n" + WRAPPER;
+    String words = "n0's callback of an RPC threw RuntimeException at Node.java:10";
+    assertThat(words(callback + "Caused by: glomers.common.node.RpcException: timeout\n"))
+        .containsExactly(words);
+    assertThat(words(callback + CAUSE))
+        .containsExactly(words + ", caused by NullPointerException at Node.java:30");
+  }
+
+  @Test
   void the_cause_of_a_later_or_a_suppressed_exception_is_not_named() {
     String suppressed = "\tSuppressed: java.io.IOException\n" + CAUSE.replaceAll("(?m)^", "\t");
     for (String rest : List.of("I try again\n" + WRAPPER + CAUSE, WRAPPER + CAUSE, suppressed)) {
