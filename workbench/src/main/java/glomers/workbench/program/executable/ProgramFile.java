@@ -161,7 +161,7 @@ public final class ProgramFile {
   /** Whether a line is from a script, and not from a compiled program. */
   private static boolean isText(String line) {
     return line.chars()
-        .allMatch(next -> next >= ' ' && next != 0x7f || next == '\t' || next == '\r');
+        .allMatch(next -> (next >= ' ' && next != 0x7f) || next == '\t' || next == '\r');
   }
 
   private static boolean isOnPath(String name) {

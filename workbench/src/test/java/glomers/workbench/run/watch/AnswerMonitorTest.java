@@ -10,7 +10,6 @@ import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.history.Operation;
-import glomers.workbench.history.Operation.Type;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Lateness;
 import java.util.List;
@@ -167,17 +166,17 @@ class AnswerMonitorTest {
   private String afterBroadcasts(long first, long second) {
     List<Operation> history =
         List.of(
-            broadcast(Type.INVOKE, first, Optional.empty()),
-            broadcast(Type.OK, first, Optional.empty()),
-            broadcast(Type.INVOKE, second, Optional.empty()),
-            broadcast(Type.INFO, second, Optional.of(Operation.NO_ANSWER)));
+            broadcast(Operation.Type.INVOKE, first, Optional.empty()),
+            broadcast(Operation.Type.OK, first, Optional.empty()),
+            broadcast(Operation.Type.INVOKE, second, Optional.empty()),
+            broadcast(Operation.Type.INFO, second, Optional.of(Operation.NO_ANSWER)));
     watch.missing(Packet.of(Message.request("c1", "n0", 2, new Body.Broadcast(second))), BEGAN);
     Silence silence = new Silence("Perhaps it waits.", "Its last words.", Excuse.NOTICEABLE);
     watch.report(BEGAN, node -> silence, history);
     return String.join("\n", texts());
   }
 
-  private static Operation broadcast(Type type, long value, Optional<Object> error) {
+  private static Operation broadcast(Operation.Type type, long value, Optional<Object> error) {
     return new Operation(0, 0, 0, type, Operation.BROADCAST, Optional.of(value), error);
   }
 
