@@ -1,7 +1,7 @@
 package glomers.workbench.run.watch;
 
 import glomers.workbench.history.Operation;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,8 +16,8 @@ public final class RepeatedValues {
 
   /** Whether broadcasts got no answer, but only if their value was not new. */
   public static boolean aloneLackReplies(List<Operation> history) {
-    Set<Long> values = new HashSet<>();
-    Set<Integer> repeating = new HashSet<>(); // processes
+    Set<Long> values = new LinkedHashSet<>();
+    Set<Integer> repeating = new LinkedHashSet<>(); // processes
     boolean some = false;
     for (Operation operation : history) {
       if (operation.isBroadcast() && operation.type() == Operation.Type.INVOKE) {
