@@ -1,6 +1,7 @@
 package glomers.workbench.diagnosis;
 
 import glomers.workbench.program.language.Languages;
+import glomers.workbench.program.language.LinePattern;
 import glomers.workbench.program.language.Trait.Line;
 import glomers.workbench.text.Printable;
 import java.util.ArrayDeque;
@@ -30,9 +31,10 @@ record ShortLog(List<String> lines) {
   /** What the usual libraries log for each message; %s stands for the verbs. */
   private static final String MESSAGE = "(?i)[-\\d/:.TZ ]*(%s) \\W.*";
 
-  private static final Pattern RECEIVED = Pattern.compile(MESSAGE.formatted("Received"));
-  private static final Pattern RECEIVED_OR_SENT =
-      Pattern.compile(MESSAGE.formatted("Received|Sent"));
+  private static final LinePattern RECEIVED =
+      new LinePattern(Pattern.compile(MESSAGE.formatted("Received")));
+  private static final LinePattern RECEIVED_OR_SENT =
+      new LinePattern(Pattern.compile(MESSAGE.formatted("Received|Sent")));
 
   /** Enough lines to find an error near the end, with its trace. */
   static final int USUAL_LINES = 100;
@@ -52,11 +54,11 @@ record ShortLog(List<String> lines) {
   }
 
   /** Reads upwards from the end, so that a long log costs no more than what is needed of it. */
-  private static ShortLog of(List<String> log, Pattern leftOut, int mostLines) {
+  private static ShortLog of(List<String> log, LinePattern leftOut, int mostLines) {
     Iterator<String> upwards =
         upwards(log)
             .map(log::get)
-            .filter(line -> !line.isBlank() && !leftOut.matcher(line).matches())
+            .filter(line -> !line.isBlank() && leftOut.match(line).isEmpty())
             .map(line -> line.substring(0, Math.min(line.length(), LINE_CHARS + 1)))
             .iterator();
     Deque<String> kept = new ArrayDeque<>();

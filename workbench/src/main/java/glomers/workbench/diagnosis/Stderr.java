@@ -140,8 +140,9 @@ public record Stderr(List<String> lines, List<Language> languages) {
 
   /** The lines of a kind, in their order. */
   Stream<Event> events(Line kind) {
+    Stderr narrowed = new Stderr(lines, languages.stream().filter(it -> it.has(kind)).toList());
     return IntStream.range(0, lines.size())
-        .mapToObj(i -> event(kind, i))
+        .mapToObj(i -> narrowed.event(kind, i))
         .filter(Optional::isPresent)
         .map(Optional::get);
   }

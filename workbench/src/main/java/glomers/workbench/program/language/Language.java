@@ -76,6 +76,11 @@ public final class Language {
     return traits.contains(quirk);
   }
 
+  /** Whether it writes lines of a kind. */
+  public boolean has(Line kind) {
+    return syntax.containsKey(kind);
+  }
+
   public Optional<String> advice(Topic topic) {
     return all(Advice.class).filter(one -> one.topic() == topic).map(Advice::text).findFirst();
   }

@@ -10,7 +10,9 @@ import glomers.workbench.program.language.Trait.Manifest;
 import glomers.workbench.program.language.Trait.Quirk;
 import glomers.workbench.program.language.Trait.Topic;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -253,6 +255,15 @@ public final class Languages {
   public static final List<Language> ALL =
       List.of(GO, RUST, PYTHON, JAVASCRIPT, TYPESCRIPT, JAVA, C, CPP, RUBY, PERL, ELIXIR, CSHARP);
 
+  /** The languages that write each kind of line. Most kinds belong to only one or two. */
+  private static final Map<Line, List<Language>> BY_LINE = new EnumMap<>(Line.class);
+
+  static {
+    for (Line kind : Line.values()) {
+      BY_LINE.put(kind, ALL.stream().filter(language -> language.has(kind)).toList());
+    }
+  }
+
   private Languages() {}
 
   /** Words anywhere in a line. Those that several languages write are listed for only one. */
@@ -262,7 +273,7 @@ public final class Languages {
 
   /** Whether a line is of a kind in any language. */
   public static boolean is(Line kind, String line) {
-    for (Language language : ALL) { // not a stream: this runs for each line of a long log
+    for (Language language : BY_LINE.get(kind)) { // not a stream: this runs for each line of a log
       if (language.match(kind, line).isPresent()) {
         return true;
       }

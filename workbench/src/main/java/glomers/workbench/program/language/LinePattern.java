@@ -8,16 +8,19 @@ import java.util.regex.Pattern;
  * A regular expression for whole lines. Logs have millions of lines, so it rules out most of them
  * by their first character. Thread-safe: threads that fill the same entry agree on its value.
  */
-final class LinePattern {
+public final class LinePattern {
   private final Pattern pattern;
+  private final boolean canBeEmpty;
   private final Boolean[] canBeginWith = new Boolean[128]; // by ASCII code; null until it is needed
 
-  LinePattern(Pattern pattern) {
+  public LinePattern(Pattern pattern) {
     this.pattern = pattern;
+    canBeEmpty = pattern.matcher("").matches();
   }
 
-  Optional<Matcher> match(String line) {
-    if (!line.isEmpty() && !canBeginWith(line.charAt(0))) {
+  /** Empty unless the whole line matches. */
+  public Optional<Matcher> match(String line) {
+    if (line.isEmpty() ? !canBeEmpty : !canBeginWith(line.charAt(0))) {
       return Optional.empty();
     }
     Matcher match = pattern.matcher(line);
