@@ -8,10 +8,11 @@ import java.util.stream.Stream;
 
 /** Phrases that many messages have in common. */
 public final class Phrases {
-  /** The place of a line, which is kept; or an address, a name such as n1, or what is no letter. */
+  /** The place of a line, which is kept; or an address, a UUID, a name like n1, or a non-letter. */
   private static final Pattern VARYING =
       Pattern.compile(
-          "((?:\\.[a-z]+| at \\p{L}[^\\s:]*|/[\\w-]+(?=:\\d+:\\d)):\\d+|\", line \\d+)|(?:0x|@)\\p{XDigit}+|\\b[nc]\\d+|\\P{L}");
+          "((?:\\.[a-z]+| at \\p{L}[^\\s:]*|/[\\w-]+(?=:\\d+:\\d)):\\d+|\", line \\d+)|(?:0x|@)\\p{XDigit}+"
+              + "|\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\b[nc]\\d+|\\P{L}");
 
   private Phrases() {}
 

@@ -131,6 +131,8 @@ class LastErrorTest {
           false | WRAPPER~Caused by: java.lang.Error: 1~ at A.c(A.java:8) | WRAPPER~Caused by: java.lang.Error: 1~ at A.c(A.java:9)
           false | WRAPPER~Caused by: a.Late~ at A.c(A.java:8) | WRAPPER~Caused by: a.Lost~ at A.c(A.java:8)
           false | WRAPPER~Caused by: a.Late~ at A.c(A.java:8) | WRAPPER
+          true  | WRAPPER~Caused by: a.Late: 538c3591-8c3a-48c7-877b-b443d11b091a | WRAPPER~Caused by: a.Late: f0e1d2c3-0000-4aaa-9bbb-0123456789ab
+          false | WRAPPER~Caused by: a.Late: bad | WRAPPER~Caused by: a.Late: dead
           false | WRAPPER~Caused by: WRAPPER~Caused by: a.Late | WRAPPER~Caused by: WRAPPER~Caused by: a.Lost
           true  | WRAPPER~[retry] handled: a.Late~ at A.d(A.java:5)~Caused by: a.Lost | WRAPPER
           true  | panic: index 3~main.f()~ main.go:7 +0x1a | panic: index 12~main.f()~ main.go:7 +0x2b
