@@ -25,8 +25,11 @@ final class ErrorGroups {
     boolean inFirst = false; // whether that group is kept, and its first error has yet to end
     for (String line : log) {
       if (Languages.is(Line.GROUP, line)) {
-        group = lines.size();
         inFirst = inFirst || awaitsTrace(lines); // two threads may write their groups at once
+        if (inFirst) {
+          lines.add(line);
+        }
+        group = lines.size();
       } else if (group < 0) {
         lines.add(line);
       } else if (Languages.is(Line.NEXT_IN_GROUP, line)) {
@@ -54,7 +57,7 @@ final class ErrorGroups {
       String line = lines.get(i);
       if (Languages.is(Line.THREAD_END, line) || Languages.is(Line.CHAIN, line)) {
         return true;
-      } else if (Languages.is(Line.FIRST_IN_TRACE, line) || isFrame(line)) {
+      } else if (Languages.is(Line.FIRST_IN_TRACE, line) || Languages.is(Line.GROUP, line)) {
         return false;
       }
     }

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 /** Threads and tasks that died of an {@code ExceptionGroup}, as Python 3.11 prints it. */
 class ErrorGroupsTest {
   private static final String THREAD = "Exception in thread Thread-1 (run):\n";
+  private static final String TASK =
+      "Task exception was never retrieved\nfuture: <Task finished name='Task-8' exception=ExceptionGroup()>\n";
   private static final String LATER = "received: {'type': 'read'}\n";
 
   private static final String GROUP =
@@ -46,9 +48,26 @@ class ErrorGroupsTest {
 
   @Test
   void a_task_is_read_like_a_thread() {
-    String task =
-        "Task exception was never retrieved\nfuture: <Task finished name='Task-8' exception=ExceptionGroup()>\n";
-    assertThat(words(task + GROUP.formatted(FIRST) + LATER))
+    assertThat(words(TASK + GROUP.formatted(FIRST) + LATER))
+        .containsExactly("n0's task threw KeyError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
+  void a_group_may_have_no_frames_of_its_own() {
+    String bare = GROUP.substring(GROUP.indexOf("  | ExceptionGroup"));
+    assertThat(words(TASK + bare.formatted(FIRST) + LATER))
+        .containsExactly("n0's task threw KeyError (1) at node.py:3, and never ran again");
+  }
+
+  @Test
+  void the_frames_that_created_a_task_are_not_its_trace() {
+    String created =
+        """
+        source_traceback: Object created at (most recent call last):
+          File "/home/me/node.py", line 12, in main
+            asyncio.create_task(push_all())
+        """;
+    assertThat(words(TASK + created + GROUP.formatted(FIRST) + LATER))
         .containsExactly("n0's task threw KeyError (1) at node.py:3, and never ran again");
   }
 

@@ -124,7 +124,7 @@ public final class Languages {
           Line.PREAMBLE.is("(ERROR\\b|Exception ignored |future: <).*"),
           Line.ABOVE_ERROR.is(".*\", line .*"),
           Line.FIRST_IN_TRACE.is("Traceback \\(most recent call last\\):"),
-          Line.GROUP.is("  \\+ Exception Group Traceback .*"),
+          Line.GROUP.is("  \\+ Exception Group Traceback .*|  \\| .* \\(\\d+ sub-exceptions?\\)"),
           Line.IN_GROUP.is(" +\\| (?<text>.*)"),
           Line.FIRST_IN_GROUP.is(" +\\+-\\+-+ 1 -+"),
           Line.NEXT_IN_GROUP.is(" +\\+-{16}.*"),

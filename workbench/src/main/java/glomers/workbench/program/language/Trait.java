@@ -87,7 +87,7 @@ public sealed interface Trait {
     ABOVE_ERROR,
     /** The heading of an ordinary stack trace. */
     FIRST_IN_TRACE,
-    /** The first line in the trace of a group of errors that is not inside another group. */
+    /** The heading or the name of an outermost group of errors. Either may begin its trace. */
     GROUP,
     /** A line in that trace, with the {@code text} after its margin. */
     IN_GROUP,
