@@ -83,6 +83,7 @@ class CodePanesTest {
           .asString()
           .matches("Invalid.*not written for it");
       assertThat(chosen(page)).containsExactly("mine", "3b");
+      assertThat(page.one("#pick-scenario").getDomProperty("value")).isEqualTo("3c");
       assertThat(page.count(MARKS + ", #next-pair, #code b")).isZero();
       assertThat(page.texts(LEFT + ".file .text"))
           .containsExactly("MultiNodeBroadcast.java", "Tool.java");
@@ -115,7 +116,17 @@ class CodePanesTest {
       page.select("pick-right", "ben");
       assertThat(page.count(MARKS)).isZero();
       assertThat(page.one("#show-differences").isDisplayed()).isFalse();
-      assertThat(page.texts(RIGHT + ".difference")).containsExactly("The same source as anna.");
+      assertThat(page.texts(RIGHT + ".difference"))
+          .containsExactly("The same source as anna, as far as it is shown.");
+      assertThat(page.texts("#pick-left [label=Yours] option")).containsExactly("anna", "ben");
+    }
+  }
+
+  @Test
+  void the_diagram_begins_with_a_scenario_that_makes_a_project_invalid() throws Exception {
+    project("mute", Files.readString(MULTI).replace("if (!node.peers()", "if (node.peers()"));
+    try (Browser page = compare("--program", "mute")) {
+      assertThat(page.one("#pick-scenario").getDomProperty("value")).isEqualTo("3b");
     }
   }
 

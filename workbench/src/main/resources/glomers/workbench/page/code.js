@@ -76,7 +76,9 @@ function toggle(id, what, onChange) {
  */
 function pane(programs, chosen, side, onChange) {
   const options = programs.map(({ label }, p) => h("option", { selected: p === chosen }, label));
-  const pick = h("select", { id: ["pick-left", "pick-right"][side], "aria-label": ["First program", "Second program"][side], change: onChange }, options);
+  const group = (/** @type {string} */ label, /** @type {boolean} */ isOurs) => h("optgroup", { label }, options.filter((_, p) => programs[p].isOurs === isOurs));
+  const choices = programs[0].isOurs ? options : [group("Yours", false), group("Ours", true)]; // a project may be named 3b, too
+  const pick = h("select", { id: ["pick-left", "pick-right"][side], "aria-label": ["First program", "Second program"][side], change: onChange }, choices);
   const about = h("span", { class: "hint" });
   const said = h("p", { class: "difference" });
   const listing = h("div", { class: "listing" });
@@ -100,9 +102,10 @@ function difference(older, newer, changes, rows) {
   if (older === newer) {
     return "";
   }
-  const isWhole = newer.lines?.at(-1)?.[1] !== 0; // a long listing ends with a note on what is left out
+  const isWhole = Boolean(newer.lines?.at(-1)?.[1]); // a long listing ends with a note on what is left out
   if (isWhole && (changes ? changes.length === 0 : JSON.stringify(older.lines) === JSON.stringify(newer.lines))) {
-    return `The same source as ${older.label}${startedWith(newer)}.`;
+    // The user's programs may differ in files that are not listed, such as those that a script starts.
+    return `The same source as ${older.label}${older.isOurs ? "" : ", as far as it is shown"}${startedWith(newer)}.`;
   }
   if (rows === null) {
     return "";

@@ -23,7 +23,8 @@ export function sameValue({ programs, scenarios }) {
   }
   const names = programs.map((program) => program.label);
   const pairs = programs.map(({ before }, r) => [before, r]).filter(([before]) => before >= 0);
-  const chosen = { scenario: all.find((scenario) => scenario.journeys.telling) ?? all[0], value: null, toScale: false };
+  const failsUser = ({ name, runs }) => programs.some((program, r) => !program.isOurs && !program.notWrittenFor.includes(name) && runs[r].results["valid?"] === false);
+  const chosen = { scenario: all.find(failsUser) ?? all.find((scenario) => scenario.journeys.telling) ?? all[0], value: null, toScale: false };
   const parts = h("ul", { id: "parting" });
   const note = h("p", { class: "note" });
   const faults = h("p", { class: "note", id: "other-faults" });
