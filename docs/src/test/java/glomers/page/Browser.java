@@ -86,8 +86,13 @@ final class Browser implements AutoCloseable {
     return driver;
   }
 
+  /**
+   * Resizes the window, and waits until the page has reacted: it notices its new width in one
+   * frame, and replaces its drawings in the next.
+   */
   void size(int width, int height) {
     driver.manage().window().setSize(new Dimension(width, height));
+    runAsync("for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);");
   }
 
   /** Scrolls to a section, and waits until it is drawn: some are drawn only when they are seen. */
