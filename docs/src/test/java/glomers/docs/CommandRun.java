@@ -34,7 +34,7 @@ public record CommandRun(int status, String output) {
    * The beginning of a command that runs {@code glomers}, with the archive of its classes if they
    * are in a jar.
    */
-  static List<String> command(String classPath) {
+  static List<String> command(String classPath, Path home) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
@@ -42,7 +42,7 @@ public record CommandRun(int status, String output) {
             "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-XX:+UseSerialGC")); // for short runs
     command.addAll(List.of("-Dstdout.encoding=UTF-8", "-Dsun.stdout.encoding=UTF-8"));
     command.addAll(List.of("-Dstderr.encoding=UTF-8", "-Dsun.stderr.encoding=UTF-8"));
-    command.add("-Dglomers.home=" + PagesTest.HOME);
+    command.add("-Dglomers.home=" + home);
     String jar = PagesTest.HOME.resolve("workbench/target/workbench.jar").toString();
     boolean isJar = classPath.contains(jar);
     if (isJar) {

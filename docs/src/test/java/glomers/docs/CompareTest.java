@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -190,9 +192,80 @@ class CompareTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          3b 3c                       | 3b, 3c flood, 3c origin               | each program: 3 of 3
+          3c                          | 3c flood, 3c origin                   | each program: 2 of 2
+          3c-origin 3a-queue 3c       | 3c origin, 3a-queue, 3c flood         | each program: 2 of 3
+          3b 3b                       | 3a, 3b, 3c flood, 3c origin           | 3b: 1 of 1
+          3c-batch                    | 3a, 3b, 3c flood, 3c origin, 3c-batch | 3c-batch: 1 of 1
+          b ./b                       | 3a, 3b, 3c flood, 3c origin, b        | your program: 1 of 1
+          c --program b 3a b/../c     | c, b, 3a                              | your programs: 2 of 2
+          3a c -- --relay origin      | 3a, c                                 | your program: 1 of 1
+          3b mine/3b                  | 3b, mine/3b                           | your program: 1 of 1
+          --program b --program ./b   | 3a, 3b, 3c flood, 3c origin, b, ./b   | your programs: 2 of 2
+          """)
+  void the_named_programs_run_in_their_order_and_none_twice(
+      String words, String labels, String covered) throws Exception {
+    project("b", "3b", "3b");
+    project("c", "3c", "3c");
+    project("mine/3b", "3b", "3b");
+    String json = compare(("--json --no-report --time-limit 2 " + words).split(" ")).output();
+    assertThat(new JsonMapper().readTree(json).valueStream().map(row -> row.get("node").asString()))
+        .containsExactly(labels.split(", "));
+    assertThat(compare(("--no-report --time-limit 2 " + words).split(" ")).output())
+        .contains("The verdict covers " + covered + " valid")
+        .doesNotContain("chapter 1");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_word_decides_where_its_program_counts_and_one_for_crash_adds_that_challenge()
+      throws Exception {
+    CommandRun run = compare("3b-topology", "crash-group", "--no-report");
+    assertThat(run.output())
+        .contains(
+            "\nChallenge crash: ",
+            "\n3b-topology invalid ",
+            "once    passes 3a 3b; fails 3c crash as intended",
+            "8 of 8 valid")
+        .doesNotContain("your", "disk", "pom.xml");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  @Tag("slow")
+  void a_project_that_fails_a_run_that_does_not_count_is_told_why_and_how_to_judge_it()
+      throws Exception {
+    CommandRun run = compare(project("a", "3a", "3b"), "3c-origin", "--no-report");
+    assertThat(run.output())
+        .contains(
+            " passes 3a 3b 3d; fails 3c; not written for 3c\n",
+            "a fails 3c, which the verdict leaves out, because its pom.xml names 3a. To judge it in 3c, add --challenge 3c.\n",
+            "1 of 1 valid");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  void a_valid_run_that_strict_would_fail_names_its_finding() throws Exception {
+    String cut =
+        """
+        {"node-count": 3, "operations": [{"at": "0 s", "node": "n0", "broadcast": 0}],
+         "faults": [{"fault": "partition", "from": "0 s", "to": "1 s", "cut": ["n0 -> n1"]}]}""";
+    CommandRun run = compare("3b", "3c-origin", "--scenario", cut);
+    assertThat(run.output())
+        .contains("once     passes with not-everywhere\n", "acknowledged         passes\n");
+    assertThat(run.status()).isZero();
+    assertThat(compare("3b", "3c-origin", "--scenario", cut, "--strict").output())
+        .contains("once     fails as intended\n");
+  }
+
   /** Makes a project that names a challenge, and has the source of a part. */
   private String project(String name, String challenge, String part) throws Exception {
-    Path project = Files.createDirectory(directory.resolve(name));
+    Path project = Files.createDirectories(directory.resolve(name));
     Path source = BrokenPart.source(Path.of("part-" + part + ".md"));
     Files.copy(source, project.resolve(source.getFileName()));
     Files.writeString(project.resolve("pom.xml"), "<challenge>" + challenge + "</challenge>");
@@ -267,7 +340,7 @@ class CompareTest {
 
   @Test
   void what_makes_no_sense_is_refused_in_a_line() throws Exception {
-    assertRefused("the words after -- are for the program of --bin", "--", "--relay", "origin");
+    assertRefused("the words after -- are for your own programs", "--", "--relay", "origin");
     assertRefused("does not exist", "--scenario", "nowhere.json");
     assertRefused("--nemesis takes none, or faults", "--nemesis", "rain");
   }

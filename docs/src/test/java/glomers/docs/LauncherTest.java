@@ -102,6 +102,19 @@ class LauncherTest {
   }
 
   @Test
+  void compare_leaves_the_processors_to_the_nodes_if_a_word_names_an_executable_file()
+      throws Exception {
+    String lean = "-XX:TieredStopAtLevel=1";
+    String file = home.resolve("glomers").toString();
+    assertThat(launch("compare", "3b", file).output()).contains(lean);
+    assertThat(launch("compare", "--bin=node").output()).contains(lean);
+    assertThat(launch("compare", "--scenario", file, "--real").output()).contains(lean);
+    assertThat(launch("compare", home.toString(), "--scenario", file, "--", file).output())
+        .contains("\n-cp\n")
+        .doesNotContain(lean);
+  }
+
+  @Test
   void a_lock_whose_owner_is_gone_does_not_hold_up_the_build() throws Exception {
     Files.createDirectory(home.resolve("target"));
     Files.writeString(home.resolve("target/build.pid"), "2147483647\n");

@@ -37,7 +37,8 @@ final class Shell {
               .filter(Files::exists)
               .orElse(PagesTest.HOME.resolve(name)));
     }
-    List<String> words = CommandRun.command(classPath(classes));
+    List<String> words =
+        CommandRun.command(classPath(classes), classes.isPresent() ? directory : PagesTest.HOME);
     Path launcher = directory.resolve("glomers");
     Files.writeString(launcher, "#!/bin/sh\nexec '" + String.join("' '", words) + "' \"$@\"\n");
     Executables.make(launcher);

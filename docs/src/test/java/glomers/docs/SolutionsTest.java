@@ -32,7 +32,7 @@ class SolutionsTest {
   void the_key_d_shows_the_difference_from_our_solution(String challenge, String solution)
       throws Exception {
     Files.writeString(directory.resolve("Mine.java"), "class Mine implements NodeProgram {}\n");
-    List<String> command = CommandRun.command(Shell.classPath(Optional.empty()));
+    List<String> command = CommandRun.command(Shell.classPath(Optional.empty()), PagesTest.HOME);
     command.addAll(List.of("learn", directory.toString(), "--challenge", challenge));
     Process learn = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (BufferedReader screen = learn.inputReader();

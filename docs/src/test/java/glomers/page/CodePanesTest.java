@@ -100,7 +100,7 @@ class CodePanesTest {
   }
 
   @Test
-  void after_an_invalid_verdict_the_code_comes_last_and_two_projects_get_no_marks()
+  void after_an_invalid_verdict_the_code_comes_last_and_two_equal_projects_get_no_marks()
       throws Exception {
     project("anna", Files.readString(MULTI));
     project("ben", Files.readString(MULTI));
@@ -115,10 +115,56 @@ class CodePanesTest {
       assertThat(page.count(MARKS)).isPositive();
       page.select("pick-right", "ben");
       assertThat(page.count(MARKS)).isZero();
-      assertThat(page.one("#show-differences").isDisplayed()).isFalse();
+      assertThat(page.one("#show-differences").isDisplayed()).isTrue();
       assertThat(page.texts(RIGHT + ".difference"))
           .containsExactly("The same source as anna, as far as it is shown.");
       assertThat(page.texts("#pick-left [label=Yours] option")).containsExactly("anna", "ben");
+    }
+  }
+
+  @Test
+  void two_named_projects_open_in_the_panes_and_have_a_diff_in_either_order() throws Exception {
+    project("b", Files.readString(MULTI));
+    project("c", Files.readString(MULTI) + "class Added {}");
+    Files.writeString(directory.resolve("c/pom.xml"), "<challenge>3a</challenge>");
+    try (Browser page = compare("b", "c")) {
+      assertThat(chosen(page)).containsExactly("b", "c");
+      assertThat(page.texts("header .uncounted"))
+          .hasSize(2)
+          .last()
+          .asString()
+          .contains("pom.xml names 3a", "--challenge 3c");
+      assertThat(page.texts(".scoreboard td:has(.note) .badge"))
+          .containsExactly("Invalid", "Invalid");
+      assertThat(page.count(MARKS + ", optgroup")).isZero();
+      page.one("#show-differences").click();
+      assertThat(page.texts(RIGHT + "ins .text")).containsExactly("class Added {}");
+      page.select("pick-left", "c");
+      page.select("pick-right", "b");
+      assertThat(page.texts(LEFT + "ins .text")).containsExactly("class Added {}");
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void the_panes_open_on_the_first_two_words_and_a_cell_names_what_strict_would_fail()
+      throws Exception {
+    project("mine", Files.readString(MULTI));
+    String cut =
+        """
+        {"node-count": 3, "operations": [{"at": "0 s", "node": "n0", "broadcast": 0}],
+         "faults": [{"fault": "partition", "from": "0 s", "to": "2 s", "cut": ["n0 -> n1"]}]}""";
+    try (Browser page = compare("3c", "mine", "3c-batch", "--scenario", cut)) {
+      assertThat(page.texts(".scoreboard thead th"))
+          .containsExactly("3c flood", "3c origin", "mine", "3c-batch");
+      assertThat(page.texts(".scoreboard tbody td"))
+          .containsExactly("Valid", "Valid", "Validnot-everywhere", "Valid");
+      assertThat(chosen(page)).containsExactly("3c flood", "mine");
+      page.select("pick-left", "3c-batch");
+      assertThat(page.texts("#code .hint"))
+          .containsExactly(
+              "ours batch: BatchBroadcast.java", "yours mine: MultiNodeBroadcast.java");
+      assertThat(page.complaints()).isEmpty();
     }
   }
 

@@ -1,5 +1,6 @@
 package glomers.exercises.antientropy;
 
+import glomers.common.io.StdioNode;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
@@ -32,6 +33,10 @@ public final class AntiEntropyBroadcast implements NodeProgram {
 
   /** Values that the sender of the sync lacks. */
   record Missing(List<Long> values) implements Body {}
+
+  public static void main(String[] args) {
+    StdioNode.main(AntiEntropyBroadcast::new, args);
+  }
 
   @Override
   public String name() {

@@ -1,5 +1,6 @@
 package glomers.exercises.backoff;
 
+import glomers.common.io.StdioNode;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Option;
@@ -32,6 +33,10 @@ public final class BackoffBroadcast implements NodeProgram {
 
   /** A value that a peer may not have. */
   private record Pending(long value, String peer) {}
+
+  public static void main(String[] args) {
+    StdioNode.main(BackoffBroadcast::new, args);
+  }
 
   @Override
   public String name() {

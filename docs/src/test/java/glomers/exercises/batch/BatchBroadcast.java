@@ -1,5 +1,6 @@
 package glomers.exercises.batch;
 
+import glomers.common.io.StdioNode;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
@@ -37,6 +38,10 @@ public final class BatchBroadcast implements NodeProgram {
 
   /** Acknowledges all values of a batch. */
   record BatchOk() implements Body {}
+
+  public static void main(String[] args) {
+    StdioNode.main(BatchBroadcast::new, args);
+  }
 
   @Override
   public String name() {

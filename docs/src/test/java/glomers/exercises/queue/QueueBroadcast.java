@@ -1,5 +1,6 @@
 package glomers.exercises.queue;
 
+import glomers.common.io.StdioNode;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
@@ -17,6 +18,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class QueueBroadcast implements NodeProgram {
   private final Queue<Long> values = new ConcurrentLinkedQueue<>();
   private Node node;
+
+  public static void main(String[] args) {
+    StdioNode.main(QueueBroadcast::new, args);
+  }
 
   @Override
   public String name() {

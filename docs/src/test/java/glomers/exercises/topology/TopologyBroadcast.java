@@ -1,5 +1,6 @@
 package glomers.exercises.topology;
 
+import glomers.common.io.StdioNode;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
@@ -19,6 +20,10 @@ public final class TopologyBroadcast implements NodeProgram {
   private final Set<Long> values = new LinkedHashSet<>(); // guarded by lock
   private List<String> neighbours = List.of(); // guarded by lock
   private Node node;
+
+  public static void main(String[] args) {
+    StdioNode.main(TopologyBroadcast::new, args);
+  }
 
   @Override
   public String name() {

@@ -47,6 +47,10 @@ class PackageIT {
     assertThat(run("glomers", "analyze", "store/latest/history.jsonl"))
         .contains("Everything looks good!");
     assertThat(run("glomers", "simulate", "3c", "--seeds", "5")).contains("5 valid");
+    assertThat(run(1, "glomers", "compare", "--challenge", "crash"))
+        .containsPattern("\ndisk +valid ");
+    assertThat(run("glomers", "test", "3a-queue", "--time-limit", "1", "--seed", "1"))
+        .startsWith("3a-queue: 1 node");
   }
 
   /** Each key has its effect, also after the key that goes on to the next challenge. */

@@ -53,12 +53,7 @@ record Afterwards(Challenge solved, List<String> words, Optional<Path> project, 
     List<Next> ways = solved.next().stream().map(this::to).toList();
     List<String> commands = new ArrayList<>();
     ways.forEach(way -> commands.addAll(way.commands()));
-    String id = solved.id();
-    project.ifPresent(
-        own -> commands.add(command("compare", "--challenge", id, "--program", own.toString())));
-    if (words.contains("--bin")) {
-      commands.add(command("compare", "--challenge", id, "--bin", words.get(1)));
-    }
+    commands.add(command("compare", words.get(0), "--challenge", solved.id()));
     commands.add(Chapter.command(solved) + "  # the idea, and our program");
     return new Next(ways.isEmpty() ? "" : ways.get(0).words(), commands);
   }
@@ -68,7 +63,7 @@ record Afterwards(Challenge solved, List<String> words, Optional<Path> project, 
     String id = next.id();
     Optional<Path> begun = begunProject(next);
     if (begun.isPresent()) {
-      String directory = begun.get().toString();
+      String directory = RepeatCommand.word(begun.get());
       return way("goes on with " + directory, next, command("learn", directory));
     }
     Optional<Path> made = newProject(next);

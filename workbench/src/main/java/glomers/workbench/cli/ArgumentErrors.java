@@ -25,7 +25,7 @@ final class ArgumentErrors {
           Map.entry("ID", "a challenge, such as 3d"),
           Map.entry("NAME", "a workload, which is broadcast"),
           Map.entry("NODE", "a node's name, such as n1"),
-          Map.entry("PROGRAM", "the directory of a program, or " + PartNames.ANY),
+          Map.entry("PROGRAM", ProgramWord.KINDS),
           Map.entry("FILE", "a file"),
           Map.entry("DIR", "a directory"),
           Map.entry("STEP", "the name of a step that can be skipped, such as storm"),

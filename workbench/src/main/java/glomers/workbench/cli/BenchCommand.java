@@ -6,25 +6,20 @@ import glomers.workbench.bench.BenchException;
 import glomers.workbench.bench.BenchResult;
 import glomers.workbench.bench.Scaling;
 import glomers.workbench.bench.ScalingConfig;
+import glomers.workbench.cli.NamedProgram.Use;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Results;
-import java.nio.file.Path;
+import glomers.workbench.scenario.Challenge;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code glomers bench}: measures programs side by side. */
 @Command(
@@ -32,16 +27,15 @@ import picocli.CommandLine.Spec;
     description = {
       "Measures programs side by side, as real processes: start-up, memory, throughput, latency,"
           + " and what a read costs.",
-      "They take turns, so that other load affects all of them equally. By default, it measures all"
-          + " our solutions.",
+      "They take turns, so that other load affects all of them equally. By default, it measures our"
+          + " three parts.",
       "The exit status is 0, or 1 if a program dies, is silent, or replies wrongly."
     },
-    customSynopsis =
-        "glomers bench [${bundle:parts}|--bin FILE|--program DIR]... [flags] [-- node args]",
+    customSynopsis = "glomers bench [PROGRAM]... [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers bench --quick",
-      "  ./glomers bench 3b --bin ./my-node",
+      "  ./glomers bench 3b my-3b ./my-node",
       "  ./glomers bench --growth"
     },
     sortOptions = false,
@@ -49,7 +43,6 @@ import picocli.CommandLine.Spec;
 final class BenchCommand implements Callable<Integer> {
   private static final int PROGRAM_FAILED = 1;
 
-  @Spec private CommandSpec command;
   @ParentCommand private Glomers glomers;
 
   @Option(
@@ -67,27 +60,7 @@ final class BenchCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the figures as JSON, and nothing else, on STDOUT.")
   private boolean json;
 
-  @Parameters(
-      arity = "0..1",
-      index = "0..*",
-      paramLabel = "PART",
-      completionCandidates = Completions.Parts.class,
-      description = "${bundle:a-part}: our solutions to measure, in this order.")
-  private List<String> parts = List.of();
-
-  @Option(
-      names = "--bin",
-      paramLabel = "FILE",
-      description = "Also measure this program, in any language. Can be repeated (default: none).")
-  private List<Path> bins = List.of();
-
-  @Option(
-      names = "--program",
-      paramLabel = "DIR",
-      description =
-          "Also measure your own Java program, from the source in this directory. Can be repeated"
-              + " (default: none).")
-  private List<Path> directories = List.of();
+  @Mixin private ProgramListFlags programs;
 
   @Override
   public Integer call() throws UserException, InterruptedException {
@@ -109,15 +82,18 @@ final class BenchCommand implements Callable<Integer> {
   }
 
   private int grow() throws UserException, BenchException, InterruptedException {
-    boolean none = parts.isEmpty() && bins.isEmpty() && directories.isEmpty();
-    if (!none || !glomers.nodeArgs().isEmpty()) {
-      throw bad("--growth measures our own solutions, and takes no programs");
+    if (!programs.named(glomers).isEmpty() || !glomers.nodeArgs().isEmpty()) {
+      throw glomers.bad("--growth measures our own solutions, and takes no programs");
     }
-    List<SystemUnderTest> systems =
-        Programs.parts().stream().filter(system -> !system.name().equals("3a")).toList();
+    List<SystemUnderTest> systems = new ArrayList<>();
+    for (OurProgram part : OurProgram.parts()) {
+      if (part.challenge() != Challenge.C3A) {
+        systems.add(Programs.part(part));
+      }
+    }
     for (SystemUnderTest system : systems) {
       if (system.inProcess().isEmpty()) {
-        throw bad("our " + system.name() + " is not on the class path");
+        throw glomers.bad("our " + system.name() + " is not on the class path");
       }
     }
     Scaling result;
@@ -136,38 +112,16 @@ final class BenchCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** The programs, parts and files, in the order of the command line. */
+  /** The programs of the command line, or else our parts. */
   private List<SystemUnderTest> systems() throws UserException {
-    List<SystemUnderTest> systems = new ArrayList<>();
-    Iterator<String> nextPart = parts.iterator();
-    Iterator<Path> nextBin = bins.iterator();
-    Iterator<Path> nextDirectory = directories.iterator();
-    for (ArgSpec arg : command.commandLine().getParseResult().matchedArgs()) {
-      if (arg.isPositional()) {
-        systems.add(part(nextPart.next()));
-      } else if (((OptionSpec) arg).longestName().equals("--bin")) {
-        Optional<Path> file = Optional.of(nextBin.next());
-        systems.add(Programs.of(Optional.empty(), file, glomers.nodeArgs()));
-      } else if (((OptionSpec) arg).longestName().equals("--program")) {
-        systems.add(OwnProgram.of(nextDirectory.next(), glomers.nodeArgs(), false));
-      }
+    List<NamedProgram> named = programs.named(glomers);
+    if (named.isEmpty()) {
+      named = PartNames.NAMES.stream().map(it -> new ProgramWord(it, glomers).program()).toList();
     }
-    if (systems.isEmpty()) {
-      for (String part : PartNames.NAMES) {
-        systems.add(part(part));
-      }
+    List<SystemUnderTest> systems = new ArrayList<>();
+    for (NamedProgram program : named) {
+      systems.add(program.load(glomers.nodeArgs(), Use.PROCESSES));
     }
     return systems;
-  }
-
-  private SystemUnderTest part(String part) throws UserException {
-    if (!PartNames.NAMES.contains(part)) {
-      throw bad(PartNames.unknown(part));
-    }
-    return Programs.of(Optional.of(part), Optional.empty(), glomers.nodeArgs());
-  }
-
-  private ParameterException bad(String message) {
-    return new ParameterException(command.commandLine(), message);
   }
 }

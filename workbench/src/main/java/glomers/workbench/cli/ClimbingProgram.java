@@ -1,5 +1,9 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.cli.NamedProgram.Executable;
+import glomers.workbench.cli.NamedProgram.Ours;
+import glomers.workbench.cli.NamedProgram.Project;
+import glomers.workbench.cli.NamedProgram.Use;
 import glomers.workbench.learn.FixedSource;
 import glomers.workbench.learn.ProgramSubject;
 import glomers.workbench.learn.ProjectSource;
@@ -7,6 +11,7 @@ import glomers.workbench.learn.Source;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuildCommand;
 import glomers.workbench.run.Timeouts;
@@ -21,36 +26,31 @@ import java.util.function.Supplier;
 /**
  * The program that climbs in {@code learn}. Immutable.
  *
- * @param word its directory, or the name of a part, unless it is an executable file
- * @param bin the executable file
  * @param store makes the directory for what is kept of parts and files
  */
-record ClimbingProgram(
-    Glomers glomers, Optional<String> word, Optional<Path> bin, Supplier<Path> store) {
+record ClimbingProgram(Glomers glomers, NamedProgram named, Supplier<Path> store) {
   /** The words that name it on the command line, with the command that builds it. */
   List<String> words(Optional<String> build) {
     List<String> words = new ArrayList<>();
-    word.ifPresent(words::add);
-    bin.ifPresent(file -> words.addAll(List.of("--bin", file.toString())));
+    words.add(named instanceof Ours ? named.name() : RepeatCommand.word(named.path()));
     build.ifPresent(line -> words.addAll(List.of("--build", line)));
     return words;
   }
 
-  String name() {
-    String file = word.orElseGet(() -> bin.orElseThrow().toString());
-    return String.valueOf(glomers.path(file).getFileName());
-  }
-
   /** The directory of a program of the user's own, if it is one. */
   Optional<Path> project() {
-    return word.filter(name -> !PartNames.NAMES.contains(name)).map(glomers::path);
+    return named instanceof Project ? Optional.of(named.path()) : Optional.empty();
   }
 
   /** Where counterexamples and the progress are kept. */
   Path directory() {
     return project()
         .map(own -> own.resolve("target").resolve("learn"))
-        .orElseGet(() -> store.get().resolve("learn-" + word.orElseGet(this::nameOfBin)));
+        .orElseGet(
+            () ->
+                store
+                    .get()
+                    .resolve("learn-" + (named instanceof Ours ? named.name() : nameOfBin())));
   }
 
   /**
@@ -58,7 +58,7 @@ record ClimbingProgram(
    * may have the same name.
    */
   private String nameOfBin() {
-    Path file = bin.orElseThrow().toAbsolutePath().normalize();
+    Path file = named.path().toAbsolutePath().normalize();
     Path here = glomers.path("").toAbsolutePath().normalize();
     String place =
         here.equals(file.getParent()) ? "" : "-" + Integer.toHexString(file.toString().hashCode());
@@ -78,34 +78,35 @@ record ClimbingProgram(
     challenge.ifPresent(id -> flags.addAll(List.of("--challenge", id)));
     build.ifPresent(line -> flags.addAll(List.of("--build", line)));
     flags.addAll(further);
-    if (bin.isEmpty()) {
-      Optional<String> part = word.filter(PartNames.NAMES::contains);
-      if (part.isPresent()) {
-        Programs.checkArgs(SystemUnderTest.part(part.get(), Path.of(""), glomers.nodeArgs()));
-      }
-      try {
-        return new ProjectSource(
-            JavaProject.of(part.map(Programs::directory).or(this::project).orElseThrow()),
-            ProgramCompiler.ofThisJdk(),
-            glomers.nodeArgs(),
-            flags,
-            part,
-            part.filter(name -> Files.isDirectory(glomers.path(name)))
-                .map(
-                    "This tests our %1$s. For your directory of that name, write ./%1$s"
-                        ::formatted));
-      } catch (ProgramException e) {
-        throw UserException.badArgument(e.getMessage());
-      }
+    if (!(named instanceof Executable)) {
+      return javaSource(flags);
     }
     Optional<BuildCommand> builds =
         build.map(line -> new BuildCommand(line, glomers.path("").toAbsolutePath(), directory()));
     SystemUnderTest system =
         builds.isPresent() // it makes the file that may not exist yet
-            ? Programs.built(bin.orElseThrow(), glomers.nodeArgs())
-            : Programs.of(word, bin, glomers.nodeArgs());
+            ? Programs.built(named.path(), glomers.nodeArgs())
+            : named.load(glomers.nodeArgs(), Use.PROCESSES);
     Path logs = directory().resolve("node-logs");
     Files.createDirectories(logs);
     return new FixedSource(new ProgramSubject(system, logs, Timeouts.MAELSTROM, flags), builds);
+  }
+
+  private Source javaSource(List<String> flags) throws UserException {
+    List<String> args = named.args(glomers.nodeArgs());
+    Optional<String> ours =
+        named instanceof Ours it ? Optional.of(it.program().baseName()) : Optional.empty();
+    if (ours.isPresent()) {
+      Programs.checkArgs(SystemUnderTest.part(ours.get(), Path.of(""), args));
+    }
+    Optional<String> remark =
+        ours.filter(any -> Files.isDirectory(glomers.path(named.name())))
+            .map("This tests our %1$s. For your directory of that name, write ./%1$s"::formatted);
+    try {
+      JavaProject project = JavaProject.of(named.path());
+      return new ProjectSource(project, ProgramCompiler.ofThisJdk(), args, flags, ours, remark);
+    } catch (ProgramException e) {
+      throw UserException.badArgument(e.getMessage());
+    }
   }
 }

@@ -1,6 +1,9 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.cli.Comparison.Entry;
+import glomers.workbench.cli.NamedProgram.Executable;
+import glomers.workbench.cli.NamedProgram.Ours;
+import glomers.workbench.cli.NamedProgram.Use;
 import glomers.workbench.page.ComparedProgram;
 import glomers.workbench.page.ComparedRun;
 import glomers.workbench.page.ComparisonPage;
@@ -8,7 +11,6 @@ import glomers.workbench.page.ComparisonPage.Heading;
 import glomers.workbench.page.Lineup;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.program.executable.BuiltFile;
 import glomers.workbench.report.ComparisonTable;
 import glomers.workbench.report.ComparisonTable.Row;
 import glomers.workbench.report.Results;
@@ -23,42 +25,43 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code glomers compare}: runs every part in the scenario of every challenge, side by side. */
+/** {@code glomers compare}: runs programs in the scenario of every challenge, side by side. */
 @Command(
     name = "compare",
     description = {
-      "Runs all our solutions with the settings of challenges 3a to 3d, and shows them side by"
-          + " side.",
-      "It runs in virtual time, so it takes seconds. With --scenario, or with a flag that changes"
+      "Runs programs with the settings of challenges 3a to 3d, and shows them side by side.",
+      "It compares the programs that you name; 3c stands for both of its variants. If you name only"
+          + " one, or use only flags, our parts run too. A program for crash adds that challenge.",
+      "It runs in virtual time, so it takes seconds; with an executable file, all programs run as"
+          + " processes. With --scenario, or with a flag that changes"
           + " the scenario (any but --seed), all programs run in that one scenario instead."
           + " Settings without a flag then have the values in the row \"none\" below."
-          + " A simulation with crashes also runs our program with a disk.",
-      "The exit status is 0 if the runs that count are valid, and 1 if not. If you name programs of"
-          + " your own, only their runs count. Otherwise all runs count if there is one scenario,"
-          + " and else each solution's run in its own challenge. Unless you choose a scenario, a"
-          + " project counts only in the challenges that it is written for.",
+          + " If nodes crash, our program with a disk joins our parts.",
+      "The exit status is 0 if the runs that count are valid, and 1 if not. Your own programs count,"
+          + " or else those that you name. Unless you choose a scenario, each counts only where its"
+          + " challenge applies: one for 3b also in 3a and 3d. If you name none, all runs count in a"
+          + " scenario that you choose, and otherwise each part's run in its own challenge.",
       "The default seed is 1, or the scenario file's, so simulations always give the same output."
     },
-    customSynopsis = "glomers compare [--bin FILE|--program DIR]... [flags] [-- node args]",
+    customSynopsis = "glomers compare [PROGRAM]... [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers compare",
       "  ./glomers compare --nemesis loss",
-      "  ./glomers compare --challenge 3b --bin ./my-node",
-      "  ./glomers compare --challenge 3c --program ../anna --program ../ben"
+      "  ./glomers compare 3b 3c",
+      "  ./glomers compare my-3b my-3c",
+      "  ./glomers compare ./my-node 3c-batch --challenge 3c"
     },
     sortOptions = false,
     mixinStandardHelpOptions = true)
@@ -68,58 +71,52 @@ final class CompareCommand implements Callable<Integer> {
   @Option(names = "--real", description = "Run real processes in real time. This takes minutes.")
   private boolean real;
 
-  @Option(
-      names = "--bin",
-      paramLabel = "FILE",
-      description =
-          "Also compare this program, in any language. All programs then run as processes. Can be"
-              + " repeated (default: none).")
-  private List<Path> bins = List.of();
-
-  @Option(
-      names = "--program",
-      paramLabel = "DIR",
-      description =
-          "Also compare your own Java program, from the source in this directory. Can be repeated"
-              + " (default: none).")
-  private List<Path> directories = List.of();
-
+  @Mixin private ProgramListFlags programs;
   @Mixin private ScenarioFileFlag file;
   @Mixin private ScenarioFlags flags;
   @Mixin private StoreFlags store;
   @ParentCommand private Glomers glomers;
 
+  private List<NamedProgram> given; // by the command line
+
   @Override
   public Integer call() throws Exception {
     store.check(flags, Optional.empty());
+    given = programs.named(glomers);
     Map<String, Scenario> scenarios = scenarios();
-    Lineup lineup = lineup(scenarios);
-    List<SystemUnderTest> own = lineup.own().stream().map(ComparedProgram::system).toList();
+    boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
+    ProgramSelection selection = new ProgramSelection(given, hasCrashes);
+    Lineup lineup = lineup(selection, scenarios);
+    List<String> names =
+        selection.hasWords()
+            ? words()
+            : lineup.own().stream().flatMap(own -> own.system().words().stream()).toList();
     List<Entry> entries = new ArrayList<>();
     scenarios.forEach(
         (settings, scenario) -> {
           for (ComparedProgram program : lineup.all()) {
-            String command = command(program.system(), scenario, own);
+            String command = command(program.system(), scenario, names);
             entries.add(new Entry(settings, program, scenario, command));
           }
         });
     try {
       List<ComparedRun> runs = new Comparison(entries, isReal()).run(flags, store, glomers.stop());
       List<Row> rows = runs.stream().map(ComparedRun::row).toList();
-      Summary summary = summary(own, entries, rows);
+      Summary summary = summary(lineup, entries, rows);
+      List<Lesson> lessons = new ArrayList<>();
+      for (ComparedProgram program : lineup.all()) {
+        List<Row> its = summary("", entries, rows, entry -> entry.program().equals(program)).rows();
+        lessons.add(new Lesson(program, its));
+      }
       boolean stopped = rows.size() < entries.size() || glomers.stop().isRequested();
       Optional<Path> page = Optional.empty();
       if (store.wantsPage() && !stopped) {
-        Heading heading = new Heading(summary.verdict(), summary.toString(), command());
+        List<String> notes = lessons.stream().flatMap(it -> it.uncounted().stream()).toList();
+        Heading heading = new Heading(summary.verdict(), summary.toString(), notes, command());
         page = Optional.of(Store.createComparison(store.store()));
         ComparisonPage.write(page.get(), heading, lineup, runs);
       }
-      StringBuilder lesson = new StringBuilder(ComparisonTable.LEGEND);
-      for (ComparedProgram program : lineup.all()) {
-        List<Row> its = summary("", entries, rows, entry -> entry.program().equals(program)).rows();
-        lesson.append(new Lesson(program, its).line()).append("\n");
-      }
-      show(runs, lesson.toString(), summary, page, stopped);
+      show(runs, ComparisonTable.LEGEND + Lesson.text(lessons), summary, page, stopped);
       store.open(page);
       return VerdictText.exitStatus(summary.verdict());
     } catch (IOException | UncheckedIOException e) {
@@ -139,10 +136,10 @@ final class CompareCommand implements Callable<Integer> {
       Paint paint = Paint.stdout();
       System.out.print(
           paint.table(ComparisonTable.of(runs.stream().map(ComparedRun::row).toList())) + lesson);
-      bins.forEach(bin -> BuiltFile.remark(bin).map(Lines::wrapped).ifPresent(System.out::println));
+      given.forEach(it -> it.staleness().map(Lines::wrapped).ifPresent(System.out::println));
       System.out.println(summary);
       page.ifPresent(file -> System.out.println("The page is " + file));
-      if (bins.isEmpty() && directories.isEmpty()) {
+      if (given.isEmpty()) {
         String next = page.isPresent() ? "Next, open that page, and read" : "Next, read";
         System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
       }
@@ -151,54 +148,33 @@ final class CompareCommand implements Callable<Integer> {
   }
 
   private boolean isReal() {
-    return real || !bins.isEmpty();
+    return real || given.stream().anyMatch(Executable.class::isInstance);
   }
 
-  private Lineup lineup(Map<String, Scenario> scenarios) throws UserException {
-    boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
-    List<SystemUnderTest> exercises = hasCrashes ? Programs.withDisk(!isReal()) : List.of();
-    List<SystemUnderTest> own = own(exercises);
-    if (!glomers.nodeArgs().isEmpty() && own.isEmpty()) {
-      throw flags.bad(
-          "the words after -- are for the program of --bin or --program, and there is none");
+  private Lineup lineup(ProgramSelection selection, Map<String, Scenario> scenarios)
+      throws UserException {
+    if (!glomers.nodeArgs().isEmpty() && given.stream().allMatch(Ours.class::isInstance)) {
+      throw flags.bad("the words after -- are for your own programs, and you named none");
     }
-    Map<String, Scenario> unasked = isOneScenario() ? Map.of() : scenarios;
-    return new Lineup(
-        Stream.concat(Programs.parts().stream(), exercises.stream())
-            .map(ComparedProgram::ours)
-            .toList(),
-        own.stream().map(system -> ComparedProgram.own(system, unasked)).toList(),
+    return selection.lineup(
+        glomers.nodeArgs(),
+        isReal() ? Use.PROCESSES : Use.SIMULATION,
+        isOneScenario() ? Map.of() : scenarios,
         flags.value(Settings.CHALLENGE));
   }
 
-  /** The user's own programs, under labels that differ from each other and from the exercises'. */
-  private List<SystemUnderTest> own(List<SystemUnderTest> exercises) throws UserException {
-    Map<Path, SystemUnderTest> own = new LinkedHashMap<>();
-    for (Path directory : directories) {
-      own.put(directory, OwnProgram.of(directory, glomers.nodeArgs(), !isReal()));
-    }
-    for (Path bin : bins) {
-      own.put(bin, Programs.of(Optional.empty(), Optional.of(bin), glomers.nodeArgs()));
-    }
-    List<String> names =
-        Stream.concat(exercises.stream(), own.values().stream())
-            .map(SystemUnderTest::label)
-            .toList();
-    own.replaceAll(
-        (path, system) ->
-            Collections.frequency(names, system.label()) == 1
-                ? system
-                : system.withLabel(path.toString()));
-    return List.copyOf(own.values());
+  /** The words and flags that name the programs. */
+  private List<String> words() {
+    return given.stream().flatMap(program -> program.words().stream()).toList();
   }
 
   /**
    * The command that repeats a row. Only {@code compare} runs real processes with a scenario file.
    */
-  private String command(SystemUnderTest system, Scenario scenario, List<SystemUnderTest> own) {
+  private String command(SystemUnderTest system, Scenario scenario, List<String> names) {
     if (file.isGiven()) {
       return isReal()
-          ? file.comparison(own, glomers.nodeArgs(), flags)
+          ? file.comparison(names, glomers.nodeArgs(), flags)
           : file.command("simulate", system, flags);
     }
     return RepeatCommand.of(isReal() ? "test" : "simulate", system, scenario);
@@ -210,8 +186,7 @@ final class CompareCommand implements Callable<Integer> {
     if (real) {
       words.add("--real");
     }
-    bins.forEach(program -> words.addAll(List.of("--bin", program.toString())));
-    directories.forEach(program -> words.addAll(List.of("--program", program.toString())));
+    words.addAll(words());
     words.addAll(file.words());
     words.addAll(flags.words());
     return RepeatCommand.of(words, glomers.nodeArgs());
@@ -233,29 +208,37 @@ final class CompareCommand implements Callable<Integer> {
           flags.value(Settings.CHALLENGE).map(Challenge::id).orElse("as the flags say"),
           flags.scenario(Optional.empty(), SEED));
     } else {
-      Stream.concat(Challenge.parts().stream(), Stream.of(Challenge.C3D))
-          .forEach(
-              challenge ->
-                  scenarios.put(challenge.id(), flags.scenario(Optional.of(challenge.id()), SEED)));
+      List<String> ids = new ArrayList<>(PartNames.NAMES);
+      ids.add(Challenge.C3D.id());
+      given.forEach(it -> it.challenge().filter(Challenge.CRASH.id()::equals).ifPresent(ids::add));
+      ids.forEach(id -> scenarios.put(id, flags.scenario(Optional.of(id), SEED)));
     }
     return scenarios;
   }
 
   /**
-   * The rows that decide the exit status: those of the user's own program, or of each part in its
-   * own challenge, or all.
+   * The rows that decide the exit status: those of the user's own programs, or of the named ones,
+   * or of each part in its own challenge, or all.
    */
-  private Summary summary(List<SystemUnderTest> own, List<Entry> entries, List<Row> rows) {
-    if (!own.isEmpty()) {
-      String about =
-          own.size() > 1
-              ? "your programs"
-              : "the program of " + (bins.isEmpty() ? "--program" : "--bin");
-      return summary(about, entries, rows, Entry::countsForUser);
+  private Summary summary(Lineup lineup, List<Entry> entries, List<Row> rows) {
+    List<ComparedProgram> judged = lineup.own().isEmpty() ? lineup.named() : lineup.own();
+    if (!judged.isEmpty()) {
+      return summary(
+          about(judged), entries, rows, it -> judged.contains(it.program()) && it.counts());
     }
     return isOneScenario()
         ? summary("all rows", entries, rows, entry -> true)
         : summary("each part in its own challenge", entries, rows, Entry::isAtHome);
+  }
+
+  private String about(List<ComparedProgram> judged) {
+    boolean isOne = judged.size() == 1;
+    if (judged.get(0).isOurs()) {
+      String which = isOne ? judged.get(0).system().label() : "each program";
+      return isOneScenario() ? which : "what " + which + " is written for";
+    }
+    Optional<String> flag = given.stream().flatMap(it -> it.flag().stream()).findFirst();
+    return isOne ? flag.map("the program of "::concat).orElse("your program") : "your programs";
   }
 
   private static Summary summary(

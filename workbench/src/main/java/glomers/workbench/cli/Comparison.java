@@ -51,9 +51,9 @@ record Comparison(List<Entry> entries, boolean real) {
       return system().isPart() && system().name().equals(settings);
     }
 
-    /** Whether a program of the user's runs in a scenario where it must be valid. */
-    boolean countsForUser() {
-      return !program.isOurs() && !program.notWrittenFor().contains(settings);
+    /** Whether the program runs in a scenario where it must be valid. */
+    boolean counts() {
+      return !program.notWrittenFor().contains(settings);
     }
   }
 

@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.scenario.Challenge;
 import java.util.Iterator;
 import java.util.List;
@@ -9,11 +10,11 @@ import java.util.List;
 final class Completions {
   private Completions() {}
 
-  /** The parts. */
-  static final class Parts implements Iterable<String> {
+  /** Our programs. */
+  static final class OurPrograms implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return PartNames.NAMES.iterator();
+      return OurProgram.NAMES.iterator();
     }
   }
 

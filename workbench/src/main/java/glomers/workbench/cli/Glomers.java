@@ -149,6 +149,12 @@ public final class Glomers implements Runnable {
     return directory.resolve(Path.of(first, more));
   }
 
+  /** An error in the arguments of the command that runs. */
+  ParameterException bad(String message) {
+    CommandSpec running = command.commandLine().getParseResult().subcommand().commandSpec();
+    return new ParameterException(running.commandLine(), message);
+  }
+
   /** The signal that ends a run early. */
   StopSignal stop() {
     return stop;
@@ -180,7 +186,7 @@ public final class Glomers implements Runnable {
     nameLauncher(commandLine);
     for (CommandLine command : commandLine.getSubcommands().values()) {
       command.getCommandSpec().versionProvider(new Version());
-      ChallengeSettings.show(command);
+      HelpTables.show(command);
       nameLauncher(command);
     }
     commandLine.setParameterExceptionHandler((e, words) -> explain(e));

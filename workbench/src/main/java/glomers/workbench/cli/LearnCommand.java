@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.cli.NamedProgram.Executable;
 import glomers.workbench.learn.LadderText;
 import glomers.workbench.learn.Status;
 import glomers.workbench.learn.steps.Ladder;
@@ -12,6 +13,7 @@ import glomers.workbench.learn.watch.Solution;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.NewProject;
 import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.report.Results;
 import glomers.workbench.scenario.Challenge;
 import java.io.IOException;
@@ -26,12 +28,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code glomers learn}: lets a program climb the steps to a challenge, again at each save. The
@@ -48,28 +47,28 @@ import picocli.CommandLine.Spec;
       "The exit status is 0 if all steps pass, 1 if one fails, 2 if the workbench can't tell, and"
           + " 254 if the arguments are wrong."
     },
-    customSynopsis = "glomers learn DIR|--bin FILE|${bundle:parts} [flags] [-- node args]",
+    customSynopsis = "glomers learn PROGRAM [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers learn ../my-3a",
       "  ./glomers learn ../my-3a --once",
-      "  ./glomers learn --bin ./my-node --challenge 3b",
-      "  ./glomers learn --bin ./node --build make --challenge 3a",
+      "  ./glomers learn ./my-node --challenge 3b",
+      "  ./glomers learn ./node --build make --challenge 3a",
       "  ./glomers learn --steps"
     },
     sortOptions = false,
     mixinStandardHelpOptions = true)
 final class LearnCommand implements Callable<Integer> {
-  @Spec private CommandSpec command;
   @ParentCommand private Glomers glomers;
 
   @Parameters(
       arity = "0..1",
       paramLabel = "PROGRAM",
-      completionCandidates = Completions.Parts.class,
+      completionCandidates = Completions.OurPrograms.class,
       description =
-          "Your program's directory, which the command `new` makes; or ${bundle:a-part}, for our"
-              + " solution.")
+          "What to test: "
+              + ProgramWord.KINDS
+              + ", listed below. The command `new` makes such a directory.")
   private Optional<String> program = Optional.empty();
 
   @Option(
@@ -84,7 +83,7 @@ final class LearnCommand implements Callable<Integer> {
       names = "--build",
       paramLabel = "COMMAND",
       description =
-          "With --bin: build the program with this shell command after each save (default: none).")
+          "Build the executable file with this shell command after each save (default: none).")
   private Optional<String> build = Optional.empty();
 
   @Option(
@@ -127,7 +126,7 @@ final class LearnCommand implements Callable<Integer> {
       names = "--open",
       description =
           "Open a page that shows the result of each save, to keep beside your editor. It is"
-              + " index.html in target/learn of your program's directory; with --bin or our"
+              + " index.html in target/learn of your program's directory; for a file or our"
               + " solution, in store/learn-NAME.")
   private boolean open;
 
@@ -189,10 +188,11 @@ final class LearnCommand implements Callable<Integer> {
     } catch (UserException | IOException | OutOfMemoryError e) {
       if (json) { // a script gets its object all the same
         Status status = e instanceof OutOfMemoryError ? Status.OUT_OF_MEMORY : Status.REFUSED;
+        Path name = program.map(glomers::path).or(() -> bin).orElseThrow().getFileName();
         System.out.println(
             Results.json(
                 LadderJson.of(
-                    climbing().name(), ladder(), status, String.valueOf(e.getMessage()))));
+                    String.valueOf(name), ladder(), status, String.valueOf(e.getMessage()))));
       }
       throw e;
     }
@@ -200,16 +200,18 @@ final class LearnCommand implements Callable<Integer> {
 
   private void check() {
     if (program.isPresent() == bin.isPresent()) {
-      throw bad("say which program to test: its directory, or --bin FILE, or " + PartNames.ANY);
+      throw glomers.bad(
+          bin.isEmpty() ? ProgramWord.NONE : "name one program: by a word, or with --bin FILE");
     }
-    if (build.isPresent() && bin.isEmpty()) {
-      throw bad("--build needs --bin: a directory with a pom.xml is compiled without it");
+    if (build.isPresent() && !isExecutable()) {
+      throw glomers.bad(
+          "--build needs the executable file that it makes: a directory with Java source is compiled without it");
     }
     if (repeat < 1) {
-      throw bad("--repeat must be 1 or more, but is " + repeat);
+      throw glomers.bad("--repeat must be 1 or more, but is " + repeat);
     }
     if (!once && (json || repeat > 1)) {
-      throw bad((json ? "--json" : "--repeat") + " needs --once");
+      throw glomers.bad((json ? "--json" : "--repeat") + " needs --once");
     }
   }
 
@@ -233,14 +235,14 @@ final class LearnCommand implements Callable<Integer> {
 
   private Ladder ladder() {
     try {
-      return (bin.isPresent() ? Ladder.ofProcesses(top()) : Ladder.to(top())).skipping(skip);
+      return (isExecutable() ? Ladder.ofProcesses(top()) : Ladder.to(top())).skipping(skip);
     } catch (IllegalArgumentException e) {
-      throw bad(e.getMessage());
+      throw glomers.bad(e.getMessage());
     }
   }
 
   /** What the learner can do when all steps pass. */
-  Afterwards afterwards() {
+  Afterwards afterwards() throws UserException {
     List<String> words = new ArrayList<>(climbing().words(build));
     words.addAll(skipFlags());
     return new Afterwards(top(), words, climbing().project(), glomers.nodeArgs());
@@ -255,7 +257,7 @@ final class LearnCommand implements Callable<Integer> {
     Optional<Path> begun = afterwards().begunProject();
     Optional<Path> project = begun.isPresent() ? begun : makeProject();
     if (project.isPresent()) {
-      program = project.map(Path::toString);
+      program = project.map(RepeatCommand::word);
       challenge = Optional.empty();
     } else {
       open = false; // its page is open already
@@ -276,8 +278,22 @@ final class LearnCommand implements Callable<Integer> {
     return directory;
   }
 
-  private ClimbingProgram climbing() {
-    return new ClimbingProgram(glomers, program, bin, this::store);
+  private Optional<NamedProgram> named() {
+    return program
+        .flatMap(word -> new ProgramWord(word, glomers).findToEdit(build.isPresent()))
+        .or(() -> bin.map(file -> Executable.ofFlag(file, Optional.empty())));
+  }
+
+  private boolean isExecutable() {
+    return named().filter(Executable.class::isInstance).isPresent();
+  }
+
+  private ClimbingProgram climbing() throws UserException {
+    NamedProgram named =
+        named()
+            .orElseThrow(
+                () -> UserException.badArgument(ProgramWord.unknown(program.orElseThrow())));
+    return new ClimbingProgram(glomers, named, this::store);
   }
 
   private Path store() {
@@ -286,20 +302,11 @@ final class LearnCommand implements Callable<Integer> {
   }
 
   private Challenge top() {
-    Optional<String> ofProgram =
-        climbing().project().isPresent()
-            ? new JavaProject(climbing().project().get()).challenge()
-            : program;
+    Optional<String> ofProgram = named().flatMap(NamedProgram::challenge);
     return challenge(challenge.or(() -> ofProgram).orElse(Challenge.last().id()));
   }
 
   private Challenge challenge(String id) {
-    return Challenge.of(id)
-        .orElseThrow(
-            () -> bad("there is no challenge '" + id + "': choose one of " + Challenge.names()));
-  }
-
-  private ParameterException bad(String message) {
-    return new ParameterException(command.commandLine(), message);
+    return Challenge.of(id).orElseThrow(() -> glomers.bad(ScenarioFlags.noChallenge(id)));
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.cli.NamedProgram.Use;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.scenario.Scenario;
@@ -30,14 +31,13 @@ import picocli.CommandLine.ParentCommand;
       "Set $MAELSTROM to Maelstrom's executable or its directory, or put maelstrom on the PATH. The"
           + " exit status is Maelstrom's. At the end, the run is explained as by analyze."
     },
-    customSynopsis =
-        "glomers maelstrom [${bundle:parts}] [--bin FILE|--program DIR] [flags] [-- node args]",
+    customSynopsis = "glomers maelstrom PROGRAM [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers maelstrom 3c --dry-run",
       "  MAELSTROM=~/maelstrom ./glomers maelstrom 3c",
-      "  ./glomers maelstrom 3c --program my-3c",
-      "  ./glomers maelstrom --bin ./my-node --challenge 3b"
+      "  ./glomers maelstrom my-3c",
+      "  ./glomers maelstrom ./my-node --challenge 3b"
     },
     sortOptions = false,
     mixinStandardHelpOptions = true)
@@ -67,19 +67,15 @@ final class MaelstromCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     List<String> args = program.args(glomers.nodeArgs(), flags);
-    own.refuseWith(program.bin(), flags);
-    own.refuseAsPart(program.part(), glomers, flags);
-    PartNames.check(program.part(), program.bin().isPresent() || own.isGiven(), flags);
-    Scenario scenario = flags.scenario(program.part());
+    NamedProgram named = program.named(own, glomers, flags);
+    Scenario scenario = flags.scenario(named);
     Optional<String> problem = Maelstrom.problem(scenario);
     if (problem.isPresent()) {
       String crash = scenario.hasCrashes() ? ", so it can't run the challenge crash" : "";
       throw flags.bad(problem.get() + crash);
     }
     own.warnIfNoFaults(scenario, flags);
-    Optional<SystemUnderTest> given = own.read(args, false);
-    SystemUnderTest system =
-        given.isPresent() ? given.get() : Programs.of(program.part(), program.bin(), args);
+    SystemUnderTest system = named.load(args, Use.MAELSTROM);
     Optional<Path> maelstrom = Maelstrom.find(System.getenv());
     if (maelstrom.isEmpty() && !dryRun) {
       throw Maelstrom.missing();

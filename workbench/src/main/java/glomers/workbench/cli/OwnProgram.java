@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.cli.NamedProgram.Use;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.program.Compilation;
@@ -11,19 +12,17 @@ import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.ProgramProcess;
-import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SourceProblem;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.races.Race;
 import glomers.workbench.races.Races;
 import glomers.workbench.races.Sharing;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A Java program of the user's own, compiled from its source. */
+/** A Java program that is compiled from its source: the user's own, or an exercise's solution. */
 final class OwnProgram {
   private static final int PROBLEMS_SHOWN = 20;
 
@@ -32,24 +31,32 @@ final class OwnProgram {
   /**
    * Compiles and loads a program.
    *
-   * @param simulated whether it will be simulated, or else run as processes
    * @throws UserException if it can't be compiled, loaded or, where wanted, simulated
    */
-  static SystemUnderTest of(Path directory, List<String> args, boolean simulated)
-      throws UserException {
+  static SystemUnderTest of(NamedProgram named, List<String> args, Use use) throws UserException {
     try {
-      return load(compile(directory, simulated), args, simulated);
+      return load(compile(named, use), args, use == Use.SIMULATION);
     } catch (ProgramException e) {
-      throw bad(e.getMessage());
+      throw named.refusal(e.getMessage());
     }
   }
 
-  /** Loads an exercise's solution. Its errors name no flag. */
-  static SystemUnderTest ofExercise(Path directory, boolean simulated) throws UserException {
+  /** The same for an exercise's solution. Nothing is written beside its source. */
+  static SystemUnderTest ofExercise(NamedProgram named, List<String> args, Use use)
+      throws UserException {
     try {
-      return load(compile(directory, simulated), List.of(), simulated);
+      LoadedProgram program = LoadedProgram.load(compile(named, use));
+      List<String> process =
+          use == Use.SIMULATION
+              ? List.of()
+              : ProgramProcess.temporaryCommand(program, use == Use.MAELSTROM);
+      SystemUnderTest.FromSource origin =
+          new SystemUnderTest.FromSource(named.path(), process, program, Optional.of(named.name()));
+      SystemUnderTest system = SystemUnderTest.fromSource(named.name(), origin, args);
+      Programs.checkArgs(system);
+      return system;
     } catch (ProgramException e) {
-      throw UserException.badArgument(e.getMessage());
+      throw named.refusal(e.getMessage());
     }
   }
 
@@ -74,9 +81,10 @@ final class OwnProgram {
    *
    * @throws UserException if it can't be compiled, loaded or simulated
    */
-  static ThreadReport races(Path directory, List<String> args) throws UserException {
+  static ThreadReport races(NamedProgram named, List<String> given) throws UserException {
+    List<String> args = named.args(given);
     try {
-      Compiled compiled = compile(directory, true);
+      Compiled compiled = compile(named, Use.SIMULATION);
       load(compiled, args, true);
       ThreadFindings threads = new ThreadFindings(compiled, args);
       Races.Report races = threads.races();
@@ -87,25 +95,23 @@ final class OwnProgram {
               .findFirst();
       return new ThreadReport(races.races(), broken, threads.remark());
     } catch (ProgramException e) {
-      throw bad(e.getMessage());
+      throw named.refusal(e.getMessage());
     }
   }
 
-  private static Compiled compile(Path directory, boolean simulated) throws ProgramException {
-    Compilation compilation = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
+  private static Compiled compile(NamedProgram named, Use use) throws ProgramException {
+    Compilation compilation = ProgramCompiler.ofThisJdk().compile(JavaProject.of(named.path()));
     if (compilation instanceof Failed failed) {
-      throw new ProgramException(directory + " does not compile:\n" + list(failed.errors()));
+      throw new ProgramException(named.name() + " does not compile:\n" + list(failed.errors()));
     }
     Compiled compiled = (Compiled) compilation;
-    if (simulated && !compiled.notSimulated().isEmpty()) {
+    if (use == Use.SIMULATION && !compiled.notSimulated().isEmpty()) {
       throw new ProgramException(
-          directory
+          named.name()
               + " can't be simulated:\n"
               + list(compiled.notSimulated())
               + "\nReal processes may do this: "
-              + RepeatCommand.launcher()
-              + " test --program "
-              + RepeatCommand.quoted(directory.toString()));
+              + named.testCommand());
     }
     return compiled;
   }
@@ -123,10 +129,6 @@ final class OwnProgram {
       Programs.checkArgs(system);
     }
     return system;
-  }
-
-  private static UserException bad(String message) {
-    return UserException.badArgument("--program: " + message);
   }
 
   private static String list(List<SourceProblem> problems) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Help.Ansi.Style;
 /** Colours verdicts and the names of findings. Immutable. */
 record Paint(Ansi ansi) {
   private static final Pattern CELL =
-      Pattern.compile("(?m)^(.{10})(valid|invalid|unknown)(?= +\\d)");
+      Pattern.compile("(?m)^(.{9,14} )(valid|invalid|unknown)(?= +\\d)");
 
   /** For STDOUT. */
   static Paint stdout() {

@@ -4,8 +4,6 @@ import glomers.workbench.scenario.Challenge;
 import java.util.List;
 import java.util.ListResourceBundle;
 import java.util.Locale;
-import java.util.Optional;
-import picocli.CommandLine.ParameterException;
 
 /** The names of this workbook's parts, for checks, messages and shells that complete words. */
 final class PartNames {
@@ -27,8 +25,6 @@ final class PartNames {
     @Override
     protected Object[][] getContents() {
       return new Object[][] {
-        {"parts", String.join("|", NAMES)},
-        {"a-part", ANY},
         {"last-part", Challenge.last().id()},
         {"tasks", String.join("|", TASKS)},
         {"a-task", ANY_TASK}
@@ -36,34 +32,17 @@ final class PartNames {
     }
   }
 
-  /**
-   * Checks that a command line names a program.
-   *
-   * @throws ParameterException if it names none, or an unknown part
-   */
-  static void check(Optional<String> part, boolean otherProgram, ScenarioFlags flags) {
-    if (!otherProgram) {
-      String name =
-          part.orElseThrow(
-              () -> flags.bad("say which program to test: " + ANY + ", or yours with --bin FILE"));
-      if (!NAMES.contains(name)) {
-        throw flags.bad(unknown(name));
-      }
-    }
-    flags.checkChallenge(part);
+  /** How to run a challenge that has no part, for the end of an error. */
+  static String challengeHint(String challenge) {
+    return ". To run %s in challenge %s: %1$s --challenge %2$s"
+        .formatted(Challenge.last().id(), challenge);
   }
 
-  /** The error about a word that is no part, with a suggestion. */
-  static String unknown(String word) {
-    return unknown(word, NAMES);
-  }
-
-  /** The same for another list of names. */
+  /** The error about a word that is not among some names, with a suggestion. */
   static String unknown(String word, List<String> names) {
     String message = "there is no '" + word + "': choose one of " + String.join(", ", names);
     if (Challenge.of(word).isPresent()) {
-      return "%s. To run %s in challenge %s: %2$s --challenge %3$s"
-          .formatted(message, Challenge.last().id(), word);
+      return message + challengeHint(word);
     }
     // Accepts part-3b and 3B. The edit distance doesn't help: any two names of two letters are near
     // each other.

@@ -10,24 +10,22 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments that name the program under test. */
 final class ProgramFlags {
-  static final String ABOUT_PART =
-      "${bundle:a-part}: test our solution to this challenge, with the challenge's settings.";
-
   @Parameters(
       arity = "0..*",
-      paramLabel = "PART",
-      completionCandidates = Completions.Parts.class,
-      description =
-          ABOUT_PART + " With --bin, other words are the node's arguments, as in Maelstrom.")
+      paramLabel = "PROGRAM",
+      completionCandidates = Completions.OurPrograms.class,
+      description = "What to test: " + ProgramWord.KINDS + ", listed below.")
   private List<String> words = List.of();
 
   @Option(
       names = "--bin",
       paramLabel = "FILE",
-      description = "Test this program, in any language, instead of ours (default: our solution).")
+      description =
+          "Test this executable file. A word beside it names the challenge, and other words are the"
+              + " node's arguments, as in Maelstrom (default: PROGRAM).")
   private Optional<Path> bin = Optional.empty();
 
-  Optional<String> part() {
+  private Optional<String> part() {
     return words.stream()
         .filter(word -> bin.isEmpty() || Challenge.of(word).isPresent())
         .findFirst();
@@ -44,7 +42,14 @@ final class ProgramFlags {
     return args;
   }
 
-  Optional<Path> bin() {
-    return bin;
+  /** The program of a flag, or else that of the word. */
+  NamedProgram named(OwnProgramFlag own, Glomers glomers, ScenarioFlags flags) {
+    if (own.isGiven() && bin.isPresent()) {
+      throw flags.bad("--bin and --program don't go together: each names the program to test");
+    }
+    return own.named(part(), flags)
+        .or(() -> bin.map(file -> NamedProgram.Executable.ofFlag(file, part())))
+        .or(() -> part().map(word -> new ProgramWord(word, glomers).program()))
+        .orElseThrow(() -> flags.bad(ProgramWord.NONE));
   }
 }

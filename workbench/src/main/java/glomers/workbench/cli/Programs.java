@@ -1,46 +1,43 @@
 package glomers.workbench.cli;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.cli.NamedProgram.Use;
 import glomers.workbench.guard.TrialStart;
 import glomers.workbench.program.EditedPart;
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.ProgramFile;
 import glomers.workbench.scenario.Challenge;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 
-/** Finds the program that the command line names. */
+/** Makes parts and executable files ready to run. */
 final class Programs {
   /** The directory of the workbook; the launcher sets it. */
   static final Path HOME = Path.of(System.getProperty("glomers.home", "."));
 
-  /** The source of our solution to the challenge with crashes. */
-  private static final String DISK = "docs/src/test/java/glomers/exercises/disk";
-
   private Programs() {}
 
-  /** The executable of the flag {@code --bin}, or else the part. */
-  static SystemUnderTest of(Optional<String> part, Optional<Path> bin, List<String> args)
-      throws UserException {
-    if (bin.isPresent()) {
-      Path file = bin.get().toAbsolutePath().normalize();
-      Optional<String> problem = ProgramFile.problem(file);
-      if (problem.isPresent()) {
-        throw UserException.badArgument("--bin: " + problem.get());
-      }
-      String name = part.orElseGet(() -> nameOf(file));
-      return SystemUnderTest.executable(name, file, args);
+  /** An executable file that can start. A challenge that is named beside it gives it its name. */
+  static SystemUnderTest executable(NamedProgram named, List<String> args) throws UserException {
+    SystemUnderTest system = built(named.path(), args);
+    Optional<String> problem = ProgramFile.problem(system.executable());
+    if (problem.isPresent()) {
+      throw named.refusal(problem.get());
     }
-    SystemUnderTest system = part(part.orElseThrow(), args);
-    if (!Files.exists(system.executable())) {
+    return named.challenge().map(system::withName).orElse(system);
+  }
+
+  /** A part that can start with these arguments. */
+  static SystemUnderTest checkedPart(String part, List<String> args, Use use) throws UserException {
+    SystemUnderTest system = part(part, args);
+    if (use != Use.SIMULATION && !Files.exists(system.executable())) {
       throw new UserException(
           system.executable() + " does not exist: is this run by the launcher, glomers?");
     }
@@ -60,7 +57,7 @@ final class Programs {
    * @throws UserException if that does not compile
    */
   static SystemUnderTest part(String part, List<String> args) throws UserException {
-    Path directory = directory(part);
+    Path directory = HOME.resolve("part-" + part).toAbsolutePath().normalize();
     try {
       return SystemUnderTest.part(
           part,
@@ -71,44 +68,19 @@ final class Programs {
     }
   }
 
-  /** The directory of a part. */
-  static Path directory(String part) {
-    return HOME.resolve("part-" + part).toAbsolutePath().normalize();
-  }
-
   /** The source of our solution to a challenge: a part, or an exercise's solution. */
   static Optional<Path> solution(Challenge challenge) {
-    String id = challenge.solved().id();
-    String sources =
-        challenge.isOwn() ? DISK : "part-%1$s/src/main/java/glomers/part%1$s".formatted(id);
-    try (Stream<Path> files = Files.list(HOME.resolve(sources))) {
-      return files
-          .filter(file -> Files.isRegularFile(file) && !file.endsWith("Main.java"))
-          .sorted()
-          .findFirst();
-    } catch (IOException e) {
+    try {
+      JavaProject project = new JavaProject(HOME.resolve(OurProgram.solving(challenge).source()));
+      return project.files().stream().filter(file -> !file.endsWith("Main.java")).findFirst();
+    } catch (ProgramException e) {
       return Optional.empty();
     }
   }
 
-  /** The parts of this workbook, each with all its variants. */
-  static List<SystemUnderTest> parts() throws UserException {
-    List<SystemUnderTest> parts = new ArrayList<>();
-    for (Challenge challenge : Challenge.parts()) {
-      for (List<String> args : challenge.variants()) {
-        String variant = args.isEmpty() ? "" : " " + args.get(args.size() - 1);
-        parts.add(part(challenge.id(), args).withLabel(challenge.id() + variant));
-      }
-    }
-    return parts;
-  }
-
-  /** Our program that survives crashes; none if it needs class files that can't be written. */
-  static List<SystemUnderTest> withDisk(boolean simulated) throws UserException {
-    Path directory = HOME.resolve(DISK).toAbsolutePath().normalize();
-    return simulated || Files.isWritable(directory)
-        ? List.of(OwnProgram.ofExercise(directory, simulated))
-        : List.of();
+  /** A part or its variant, which is not tried first: a comparison shows how a broken one fails. */
+  static SystemUnderTest part(OurProgram part) throws UserException {
+    return part(part.baseName(), part.args()).withLabel(part.label());
   }
 
   /**
@@ -135,10 +107,9 @@ final class Programs {
   }
 
   private static String notOnClassPath(String name) {
-    List<String> names = SystemUnderTest.namesOnClassPath();
-    return PartNames.NAMES.contains(name) || names.isEmpty()
+    return PartNames.NAMES.contains(name)
         ? "there is no program '" + name + "' on the class path: start this with the launcher"
-        : PartNames.unknown(name, names);
+        : ProgramWord.unknown(name);
   }
 
   /**

@@ -27,9 +27,7 @@ final class RacesFlag {
 
   @Option(
       names = RACES,
-      description =
-          "With --program: find thread races in your program, and an order of calls that breaks"
-              + " it.")
+      description = "Find thread races in the program, and an order of calls that breaks it.")
   private boolean races;
 
   /** A race in JSON. */
@@ -47,10 +45,7 @@ final class RacesFlag {
   }
 
   /** Whether {@code --races} is given. */
-  boolean wanted(OwnProgramFlag own, ScenarioFlags flags) {
-    if (races && !own.isGiven()) {
-      throw flags.bad(RACES + " reads a program's source: name its directory with --program DIR");
-    }
+  boolean wanted(ScenarioFlags flags) {
     for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
       if (races && !SHARED.contains(option.longestName())) {
         throw flags.bad(

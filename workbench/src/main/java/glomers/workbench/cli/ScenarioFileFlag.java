@@ -91,9 +91,9 @@ final class ScenarioFileFlag {
   }
 
   /** The command that repeats a comparison of real processes in the file's scenario. */
-  String comparison(List<SystemUnderTest> own, List<String> nodeArgs, ScenarioFlags flags) {
+  String comparison(List<String> programs, List<String> nodeArgs, ScenarioFlags flags) {
     List<String> words = new ArrayList<>(List.of("compare", "--real"));
-    own.forEach(system -> words.addAll(system.words()));
+    words.addAll(programs);
     words.addAll(words());
     words.addAll(flags.words());
     return RepeatCommand.of(words, nodeArgs);

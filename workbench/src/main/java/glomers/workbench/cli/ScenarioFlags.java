@@ -92,6 +92,15 @@ final class ScenarioFlags {
     return scenario(part, chosenSeed);
   }
 
+  /** The same for a program. Only a project's pom.xml can name a challenge that does not exist. */
+  Scenario scenario(NamedProgram program) {
+    Optional<String> unknown = program.challenge().filter(id -> Challenge.of(id).isEmpty());
+    if (unknown.isPresent() && value(Settings.CHALLENGE).isEmpty()) {
+      throw bad(program.path().resolve("pom.xml") + ": " + noChallenge(unknown.get()));
+    }
+    return scenario(program.challenge());
+  }
+
   /** The same, with a default for the seed. */
   Scenario scenario(Optional<String> part, long defaultSeed) {
     Challenge own = part.flatMap(Challenge::of).orElse(Challenge.NONE);
@@ -211,8 +220,13 @@ final class ScenarioFlags {
   /** Checks that the part, whose settings another program gets, names a challenge. */
   void checkChallenge(Optional<String> part) {
     if (part.isPresent() && Challenge.of(part.get()).isEmpty()) {
-      throw bad("there is no challenge '" + part.get() + "': choose one of " + Challenge.names());
+      throw bad(noChallenge(part.get()));
     }
+  }
+
+  /** The error about a word that names no challenge. */
+  static String noChallenge(String word) {
+    return "there is no challenge '" + word + "': choose one of " + Challenge.names();
   }
 
   ParameterException bad(String message) {

@@ -1,8 +1,13 @@
 package glomers.workbench.cli;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.cli.NamedProgram.Executable;
+import glomers.workbench.cli.NamedProgram.Ours;
+import glomers.workbench.cli.NamedProgram.Project;
+import glomers.workbench.cli.NamedProgram.Use;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Store;
@@ -14,7 +19,7 @@ import glomers.workbench.scenario.file.ScenarioFile;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -36,25 +41,31 @@ import picocli.CommandLine.ParentCommand;
       "Our solution runs with its challenge's settings, including the faults: the network of 3c"
           + " splits now and then. Flags change the settings."
     },
-    customSynopsis = "glomers simulate [${bundle:parts}] [--program DIR] [flags] [-- node args]",
+    customSynopsis = "glomers simulate PROGRAM [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers simulate 3b",
       "  ./glomers simulate 3b --nemesis partition --seed 7 --shrink",
       "  ./glomers simulate 3c --seeds 1000",
-      "  ./glomers simulate 3c --exhaustive -- --relay origin",
-      "  ./glomers simulate 3a --program ./my-3a",
-      "  ./glomers simulate --program ./my-3a --races"
+      "  ./glomers simulate 3c-origin --exhaustive",
+      "  ./glomers simulate my-3a",
+      "  ./glomers simulate my-3a --races"
     },
     sortOptions = false,
     mixinStandardHelpOptions = true)
 final class SimulateCommand implements Callable<Integer> {
+  private static final String NO_PROGRAM =
+      "say which program to test: a directory with Java source, or one of ours, such as "
+          + PartNames.ANY;
+
   @Parameters(
       arity = "0..1",
-      paramLabel = "PART",
-      completionCandidates = Completions.Parts.class,
-      description = ProgramFlags.ABOUT_PART + " A scenario file can also name it.")
-  private Optional<String> part = Optional.empty();
+      paramLabel = "PROGRAM",
+      completionCandidates = Completions.OurPrograms.class,
+      description =
+          "What to test: a directory with Java source, or one of ours, listed below. A scenario file"
+              + " can also name one of ours.")
+  private Optional<String> word = Optional.empty();
 
   @Mixin private OwnProgramFlag own;
   @Mixin private ScenarioFileFlag file;
@@ -74,20 +85,17 @@ final class SimulateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (races.wanted(own, flags)) {
-      flags.checkChallenge(part);
-      refuseLog("--races");
-      Path directory = own.directory();
-      OwnProgram.ThreadReport found = OwnProgram.races(directory, glomers.nodeArgs());
-      return RacesFlag.print(new JavaProject(directory).name(), found, store);
+    Optional<NamedProgram> named = named();
+    if (races.wanted(flags)) {
+      return findRaces(
+          named.orElseThrow(() -> flags.bad(word.map(ProgramWord::unknown).orElse(NO_PROGRAM))));
     }
-    own.refuseAsPart(part, glomers, flags);
     Optional<ScenarioFile> read = file.read(flags);
     store.check(flags, Optional.empty());
     if (store.json()) {
       brief.refuse(flags, "--json");
     }
-    SystemUnderTest system = system(read);
+    SystemUnderTest system = system(named, read);
     Supplier<NodeProgram> node = Programs.inProcess(system, flags);
     system.warnings().forEach(warning -> System.err.println(Lines.wrapped("warning: " + warning)));
     if (exhaustive.wanted(flags)) {
@@ -101,7 +109,9 @@ final class SimulateCommand implements Callable<Integer> {
       }
     }
     Scenario scenario =
-        read.map(given -> flags.over(given.scenario())).orElseGet(() -> flags.scenario(part));
+        read.map(given -> flags.over(given.scenario()))
+            .or(() -> named.map(flags::scenario))
+            .orElseGet(() -> flags.scenario(word));
     if (read.isEmpty()) {
       own.warnIfNoFaults(scenario, flags);
     }
@@ -161,24 +171,48 @@ final class SimulateCommand implements Callable<Integer> {
     }
   }
 
-  /** The program under test: from the command line, or else from the scenario file. */
-  private SystemUnderTest system(Optional<ScenarioFile> read) throws UserException {
-    if (own.isGiven()) {
-      flags.checkChallenge(part);
-      return own.read(glomers.nodeArgs(), true).orElseThrow();
+  private int findRaces(NamedProgram named) throws UserException {
+    refuseLog("--races");
+    String name = named instanceof Ours ? named.name() : new JavaProject(named.path()).name();
+    return RacesFlag.print(name, OwnProgram.races(named, glomers.nodeArgs()), store);
+  }
+
+  /** The program that the command line names. */
+  private Optional<NamedProgram> named() {
+    Optional<NamedProgram> named =
+        own.named(word, flags).or(() -> word.flatMap(it -> new ProgramWord(it, glomers).find()));
+    if (named.isPresent() && named.get() instanceof Executable file) {
+      throw flags.bad(
+          "%s is a file, and only a directory with Java source can be simulated. An executable file needs real processes: %s"
+              .formatted(file.name(), file.testCommand()));
     }
-    Optional<String> named = read.flatMap(ScenarioFile::program);
+    return named;
+  }
+
+  /** The program under test: from the command line, or else from the scenario file. */
+  private SystemUnderTest system(Optional<NamedProgram> named, Optional<ScenarioFile> read)
+      throws UserException {
+    if (named.isPresent() && named.get() instanceof Project project) {
+      return project.load(glomers.nodeArgs(), Use.SIMULATION);
+    }
+    Optional<String> inFile = read.flatMap(ScenarioFile::program);
     String name =
-        part.or(() -> named)
-            .orElseThrow(
-                () ->
-                    flags.bad(
-                        "say which program to test: %s, here or in --scenario FILE, or yours with --program DIR"
-                            .formatted(PartNames.ANY)));
-    boolean filesOwn = glomers.nodeArgs().isEmpty() && named.equals(Optional.of(name));
-    SystemUnderTest system =
-        Programs.part(name, filesOwn ? read.orElseThrow().args() : glomers.nodeArgs());
-    Programs.checkArgs(system);
-    return system;
+        named
+            .map(NamedProgram::name)
+            .or(() -> word)
+            .or(() -> inFile)
+            .orElseThrow(() -> flags.bad(NO_PROGRAM));
+    boolean filesOwn = glomers.nodeArgs().isEmpty() && inFile.equals(Optional.of(name));
+    List<String> args = filesOwn ? read.orElseThrow().args() : glomers.nodeArgs();
+    Optional<OurProgram> ours = OurProgram.named(name);
+    if (ours.isPresent()) {
+      return new Ours(ours.get()).load(args, Use.SIMULATION);
+    }
+    // Any other name may be that of a service on the class path.
+    SystemUnderTest service = Programs.checkedPart(name, args, Use.SIMULATION);
+    if (word.isEmpty() && service.inProcess().isEmpty()) {
+      throw flags.bad("the scenario's program '" + name + "' is not one of ours, so " + NO_PROGRAM);
+    }
+    return service;
   }
 }

@@ -1,8 +1,8 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.cli.NamedProgram.Use;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.program.executable.BuiltFile;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.SweepSummary;
 import glomers.workbench.report.VerdictText;
@@ -24,14 +24,14 @@ import picocli.CommandLine.ParentCommand;
       "Our solution runs with its challenge's settings, including the faults: the network of 3c"
           + " splits now and then. Flags change the settings."
     },
-    customSynopsis =
-        "glomers test [${bundle:parts}] [--bin FILE|--program DIR] [flags] [-- node args]",
+    customSynopsis = "glomers test PROGRAM [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers test 3b",
       "  ./glomers test 3b --nemesis partition --nemesis-interval 4 --seed 7",
-      "  ./glomers test 3c --challenge 3d -- --relay origin",
-      "  ./glomers test --bin ./my-node --challenge 3b"
+      "  ./glomers test 3c-origin --challenge 3d",
+      "  ./glomers test my-3c",
+      "  ./glomers test ./my-node --challenge 3b"
     },
     sortOptions = false,
     mixinStandardHelpOptions = true)
@@ -57,13 +57,11 @@ final class TestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     List<String> args = program.args(glomers.nodeArgs(), flags);
-    own.refuseWith(program.bin(), flags);
-    own.refuseAsPart(program.part(), glomers, flags);
-    PartNames.check(program.part(), program.bin().isPresent() || own.isGiven(), flags);
+    NamedProgram named = program.named(own, glomers, flags);
     Scenario scenario =
         file.read(flags)
             .map(read -> flags.over(read.scenario()))
-            .orElseGet(() -> flags.scenario(program.part()));
+            .orElseGet(() -> flags.scenario(named));
     if (count < 1 || count > MAX_COUNT) {
       throw flags.bad("--test-count must be 1 to " + MAX_COUNT + ", but is " + count);
     }
@@ -74,12 +72,10 @@ final class TestCommand implements Callable<Integer> {
     if (!file.isGiven()) {
       own.warnIfNoFaults(scenario, flags);
     }
-    Optional<SystemUnderTest> given = own.read(args, false);
-    SystemUnderTest system =
-        given.isPresent() ? given.get() : Programs.of(program.part(), program.bin(), args);
+    SystemUnderTest system = named.load(args, Use.PROCESSES);
     SweepSummary all = new SweepSummary();
     for (int i = 0; i < count && !glomers.stop().isRequested(); i++) {
-      all.add(test(system, scenario.withSeed(scenario.seed() + i)));
+      all.add(test(named, system, scenario.withSeed(scenario.seed() + i)));
     }
     if (count > 1 && !store.json()) {
       System.out.print(all.block());
@@ -90,7 +86,7 @@ final class TestCommand implements Callable<Integer> {
     return VerdictText.exitStatus(all.verdict());
   }
 
-  private SeedResult test(SystemUnderTest system, Scenario scenario)
+  private SeedResult test(NamedProgram named, SystemUnderTest system, Scenario scenario)
       throws UserException, InterruptedException {
     String command =
         file.isGiven()
@@ -99,12 +95,7 @@ final class TestCommand implements Callable<Integer> {
     ProcessTest test = ProcessTest.run(system, scenario, command, store, logs, glomers.stop());
     StoredRun stored = test.stored();
     String speed = test.speed().isHigh() ? new Row("speed", test.speed().toString()) + "\n" : "";
-    String remark =
-        program
-            .bin()
-            .flatMap(bin -> BuiltFile.remark(bin))
-            .map(stale -> new Row("program", stale) + "\n")
-            .orElse("");
+    String remark = named.staleness().map(stale -> new Row("program", stale) + "\n").orElse("");
     brief.show(stored, speed + remark, store);
     store.open(stored.page());
     return SeedResult.of(stored.recording().outcome(), command);

@@ -1,6 +1,7 @@
 package glomers.workbench.page;
 
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.SystemUnderTest.FromSource;
 import glomers.workbench.scenario.Challenge;
@@ -13,20 +14,26 @@ import java.util.Optional;
 /**
  * A program of a comparison: one of our solutions, or the user's own. Immutable.
  *
+ * @param ours its description, if it is one of ours
  * @param challenge what it is written for; empty if that is not known
- * @param notWrittenFor the names of the scenarios in which a user's program runs, but does not
- *     count
+ * @param notWrittenFor the names of the scenarios in which a named program runs, but does not count
  */
 public record ComparedProgram(
     SystemUnderTest system,
-    boolean isOurs,
+    Optional<OurProgram> ours,
     Optional<Challenge> challenge,
     List<String> notWrittenFor) {
 
-  /** One of our solutions. The only one that is not a part is the one with a disk. */
-  public static ComparedProgram ours(SystemUnderTest system) {
-    Challenge solves = Challenge.of(system.name()).orElse(Challenge.CRASH);
-    return new ComparedProgram(system, true, Optional.of(solves), List.of());
+  /**
+   * One of our solutions.
+   *
+   * @param unasked the scenarios in which its challenge decides whether it counts, by name
+   */
+  public static ComparedProgram ours(
+      SystemUnderTest system, OurProgram program, Map<String, Scenario> unasked) {
+    Challenge solves = program.challenge();
+    return new ComparedProgram(
+        system, Optional.of(program), Optional.of(solves), beyond(solves, unasked));
   }
 
   /**
@@ -42,10 +49,17 @@ public record ComparedProgram(
     Optional<Challenge> challenge = new JavaProject(project).challenge().flatMap(Challenge::of);
     List<String> notWrittenFor =
         system.origin() instanceof FromSource && challenge.isPresent()
-            ? unasked.keySet().stream()
-                .filter(it -> !challenge.get().covers(unasked.get(it)))
-                .toList()
+            ? beyond(challenge.get(), unasked)
             : List.of();
-    return new ComparedProgram(system, false, challenge, notWrittenFor);
+    return new ComparedProgram(system, Optional.empty(), challenge, notWrittenFor);
+  }
+
+  /** Whether it is one of our solutions. */
+  public boolean isOurs() {
+    return ours.isPresent();
+  }
+
+  private static List<String> beyond(Challenge challenge, Map<String, Scenario> scenarios) {
+    return scenarios.keySet().stream().filter(it -> !challenge.covers(scenarios.get(it))).toList();
   }
 }

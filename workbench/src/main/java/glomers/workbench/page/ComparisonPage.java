@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** The page of a comparison: {@code comparison.html} in its directory of the store. */
 public final class ComparisonPage {
@@ -23,9 +24,10 @@ public final class ComparisonPage {
    * What the page says first.
    *
    * @param text what the verdict is about, in words
+   * @param notes the failures that the verdict leaves out, in sentences
    * @param command the command that repeats the comparison
    */
-  public record Heading(Verdict verdict, String text, String command) {}
+  public record Heading(Verdict verdict, String text, List<String> notes, String command) {}
 
   /**
    * Writes the page.
@@ -39,8 +41,10 @@ public final class ComparisonPage {
     data.put("format", 1);
     data.put("valid?", heading.verdict.toJson());
     data.put("text", heading.text);
+    data.put("notes", heading.notes);
     data.put("command", heading.command);
     data.put("programs", programs(lineup));
+    data.put("panes", lineup.panes().stream().map(lineup.columns()::indexOf).toList());
     data.put("scenarios", scenarios(lineup, runs));
     List<String> names = lineup.columns().stream().map(it -> it.system().label()).toList();
     HtmlPage.write(file, "Comparison of " + String.join(", ", names), "comparison.js", data);
@@ -64,7 +68,8 @@ public final class ComparisonPage {
       if (source.isPresent()) {
         map.put("file", source.get().name());
         map.put("lines", source.get().lines().stream().map(ComparisonPage::line).toList());
-        map.put("changes", changes(source.get(), columns, sources));
+        IntPredicate hasDiff = i -> lineup.hasDiff(columns.get(i), program);
+        map.put("changes", changes(source.get(), hasDiff, sources));
       }
       maps.add(map);
     }
@@ -75,16 +80,13 @@ public final class ComparisonPage {
     return List.of(line.aside(), line.number(), line.text());
   }
 
-  /**
-   * How a source differs from each of ours in its language, by column. The user's programs are not
-   * compared with each other, because the page would grow with the square of their number.
-   */
+  /** How a source differs from those of some columns in its language, by column. */
   private static Map<Integer, Object> changes(
-      ProgramSource source, List<ComparedProgram> columns, List<Optional<ProgramSource>> sources) {
+      ProgramSource source, IntPredicate hasDiff, List<Optional<ProgramSource>> sources) {
     Map<Integer, Object> changes = new LinkedHashMap<>();
-    for (int i = 0; i < columns.size(); i++) {
+    for (int i = 0; i < sources.size(); i++) {
       Optional<ProgramSource> older = sources.get(i).filter(source::isInLanguageOf);
-      if (columns.get(i).isOurs() && older.isPresent()) {
+      if (hasDiff.test(i) && older.isPresent()) {
         changes.put(
             i,
             SourceChange.between(older.get().lines(), source.lines()).stream()
@@ -134,6 +136,7 @@ public final class ComparisonPage {
     }
     Map<String, Object> map = new LinkedHashMap<>(run.json());
     map.put("messages", sent);
+    map.put("strictFindings", run.row().strictFindings());
     return map;
   }
 }

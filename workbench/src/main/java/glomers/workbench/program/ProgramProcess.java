@@ -1,11 +1,14 @@
 package glomers.workbench.program;
 
 import glomers.workbench.program.Compilation.Compiled;
+import glomers.workbench.text.FileError;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** How a program from its source runs as a process. */
 public final class ProgramProcess {
@@ -44,6 +47,34 @@ public final class ProgramProcess {
       EditedPart.of(project.directory()); // the node of a part runs other classes
       return List.of(node.toString());
     }
+    return java(classes, program);
+  }
+
+  /**
+   * Writes a program's classes to a temporary directory, and gives the command that runs them. So
+   * its source may be read-only.
+   *
+   * @param keeps whether the directory stays when this process ends
+   * @throws ProgramException if the classes can't be written, or the program has no {@code main}
+   */
+  public static List<String> temporaryCommand(LoadedProgram program, boolean keeps)
+      throws ProgramException {
+    try {
+      Path classes = Files.createTempDirectory("glomers-classes");
+      program.compiled().write(classes);
+      if (!keeps) {
+        try (Stream<Path> files = Files.walk(classes)) {
+          files.forEach(file -> file.toFile().deleteOnExit());
+        }
+      }
+      return java(classes, program);
+    } catch (IOException e) {
+      throw new ProgramException(
+          "can't make a temporary directory for the classes: " + FileError.text(e));
+    }
+  }
+
+  private static List<String> java(Path classes, LoadedProgram program) throws ProgramException {
     requireMain(program);
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -84,10 +84,10 @@ public final class RepeatCommand {
         : List.of("--scenario", ScenarioFile.inOneLine(scenario));
   }
 
-  /** The word that names a directory for {@code learn}, and no part of the workbook. */
-  public static String word(Path directory) {
-    String word = directory.toString();
-    return Challenge.of(word).isPresent() ? "./" + word : word;
+  /** The word that names a program's path, and is taken for neither a part nor a flag. */
+  public static String word(Path path) {
+    String word = path.toString();
+    return Challenge.of(word).isPresent() || word.startsWith("-") ? "./" + word : word;
   }
 
   /** A word, quoted for a shell if necessary. */

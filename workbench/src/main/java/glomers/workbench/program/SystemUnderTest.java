@@ -42,11 +42,18 @@ public record SystemUnderTest(String name, String label, Origin origin, List<Str
    * @param directory the directory with the source
    * @param process the command that runs it as a process, without arguments
    * @param nodes makes instances for simulated nodes
+   * @param word its name on the command line, if it is one of ours
    */
-  public record FromSource(Path directory, List<String> process, Supplier<NodeProgram> nodes)
+  public record FromSource(
+      Path directory, List<String> process, Supplier<NodeProgram> nodes, Optional<String> word)
       implements Origin {
     public FromSource {
       process = List.copyOf(process);
+    }
+
+    /** A program of the user's. */
+    public FromSource(Path directory, List<String> process, Supplier<NodeProgram> nodes) {
+      this(directory, process, nodes, Optional.empty());
     }
   }
 
@@ -76,6 +83,11 @@ public record SystemUnderTest(String name, String label, Origin origin, List<Str
     return new SystemUnderTest(name, name, program, args);
   }
 
+  /** The same program under another name, which is also its label. */
+  public SystemUnderTest withName(String name) {
+    return new SystemUnderTest(name, name, origin, args);
+  }
+
   /** The same program under another label. */
   public SystemUnderTest withLabel(String label) {
     return new SystemUnderTest(name, label, origin, args);
@@ -89,7 +101,7 @@ public record SystemUnderTest(String name, String label, Origin origin, List<Str
   /** The words that name it on the command line. */
   public List<String> words() {
     if (origin instanceof FromSource program) {
-      return List.of("--program", program.directory.toString());
+      return program.word.map(List::of).orElse(List.of("--program", program.directory.toString()));
     }
     return isPart() ? List.of(name) : List.of("--bin", executable().toString());
   }
@@ -153,11 +165,6 @@ public record SystemUnderTest(String name, String label, Origin origin, List<Str
   /** What may keep a seed from repeating a simulation of it. */
   public List<String> warnings() {
     return compiled().map(Compilation.Compiled::warnings).orElse(List.of());
-  }
-
-  /** The names of all node programs on the class path, sorted. */
-  public static List<String> namesOnClassPath() {
-    return services().map(one -> one.get().name()).sorted().toList();
   }
 
   private static Stream<ServiceLoader.Provider<NodeProgram>> services() {

@@ -1,5 +1,6 @@
 package glomers.workbench.report;
 
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.RetransmissionCounter;
@@ -12,10 +13,11 @@ import glomers.workbench.text.Line;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A table of outcomes, one line each, at most 80 columns wide; their problems may be longer. */
 public final class ComparisonTable {
-  private static final String ROW = "%-9s %-7s %4s %8s %7s %7s %7s %8s %8s %s%n";
+  private static final String ROW = "%s %-7s %4s %8s %7s %7s %7s %8s %8s %s%n";
   private static final String HEADS =
       line(
           "",
@@ -29,7 +31,13 @@ public final class ComparisonTable {
           "quiet ms",
           "");
 
-  /** What the columns mean, and what the rows are. */
+  /** The room for a name, in characters. A longer name gets a line of its own. */
+  private static final int NAME_WIDTH = 9;
+
+  /** The most room for a name, if no targets need the end of the line. */
+  private static final int MAX_NAME_WIDTH = 14;
+
+  /** What the columns mean. */
   public static final String LEGEND =
       """
       lost: values missing at the end; retries: messages that were sent again
@@ -37,7 +45,6 @@ public final class ComparisonTable {
       msgs/op, /value: messages between nodes per client request, and per value
       quiet ms: time until messages stopped; met, missed: targets for cost and speed
 
-      Each of our programs, or parts, is written for one challenge, not for the next:
       """;
 
   /** Longest line of a problem, in characters. */
@@ -55,22 +62,42 @@ public final class ComparisonTable {
    * @param retries counts of retransmitted messages, and of messages that faults stopped
    */
   public record Row(
-      String settings, String name, Outcome outcome, RetransmissionCounter.Counts retries) {}
+      String settings, String name, Outcome outcome, RetransmissionCounter.Counts retries) {
+    /** The kinds of findings for which {@code --strict} would fail this run, if it is valid. */
+    public List<String> strictFindings() {
+      return outcome.findings().stream()
+          .filter(finding -> outcome.verdict() == Verdict.VALID && finding.isAgainstProgram())
+          .map(Finding::kind)
+          .distinct()
+          .toList();
+    }
+  }
+
+  /** The width of a column with these names. */
+  public static int nameWidth(Stream<String> names) {
+    return names
+        .mapToInt(String::length)
+        .filter(it -> it <= MAX_NAME_WIDTH)
+        .reduce(NAME_WIDTH, Math::max);
+  }
 
   /** The table. The rows of one scenario must be adjacent. */
   public static String of(List<Row> rows) {
     StringBuilder table = new StringBuilder();
     String settings = "";
+    int widest = nameWidth(rows.stream().map(Row::name));
     for (Row row : rows) {
+      int width = row.outcome.scenario().targets().isPresent() ? NAME_WIDTH : widest;
       if (!row.settings.equals(settings)) {
         table.append(settings.isEmpty() ? "" : "\n");
         settings = row.settings;
         Scenario scenario = row.outcome.scenario();
         table.append(Challenge.of(settings).isPresent() ? "Challenge " : "");
         table.append(settings).append(": ").append(ScenarioText.settings(scenario));
-        table.append(", seed ").append(scenario.seed()).append("\n").append(HEADS);
+        table.append(", seed ").append(scenario.seed()).append("\n");
+        table.append(" ".repeat(width)).append(HEADS);
       }
-      table.append(line(row));
+      table.append(line(row, width));
       String why = why(row);
       if (!why.isEmpty()) {
         table.append(new Line(INDENT, cut(why)).wrapped()).append("\n");
@@ -79,11 +106,12 @@ public final class ComparisonTable {
     return table.append("\n").toString();
   }
 
-  private static String line(Row row) {
+  private static String line(Row row, int width) {
     Outcome outcome = row.outcome;
     Map<String, Long> latencies = outcome.workload().stableLatencies();
+    int room = width - row.name.length();
     return line(
-        row.name.length() < INDENT.length() ? row.name : row.name + "\n" + INDENT.substring(1),
+        row.name + (room < 0 ? "\n" + " ".repeat(width) : " ".repeat(room)),
         outcome.verdict().toString().toLowerCase(Locale.ROOT),
         outcome.workload().lost().size(),
         latencies.isEmpty() ? "-" : latencies.get("0.5"),

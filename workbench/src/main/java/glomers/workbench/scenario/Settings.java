@@ -35,8 +35,8 @@ public final class Settings {
           .help(
               "Use the settings of challenge "
                   + Challenge.anyOf(Challenge.all())
-                  + ", listed below (default: our solution's own challenge; for your program, the"
-                  + " row \"none\").")
+                  + ", listed below (default: the challenge that PROGRAM is written for, or"
+                  + " else the row \"none\").")
           .usualIf(it -> it.targets().isEmpty())
           .notInMaelstrom();
 

@@ -13,14 +13,14 @@ import { split } from "glomers/split";
 /** A wrapped line continues below its own indentation, but no further right than this, in characters. */
 const MOST_INDENT = 20;
 
-/** @param {{programs: Program[]}} data */
-export function code({ programs }) {
-  const hasOwn = !programs[0].isOurs;
+/** @param {{programs: Program[], panes: number[]}} data */
+export function code({ programs, panes: firstPair }) {
+  const hasOwn = programs.some(({ isOurs }) => !isOurs);
   const steps = programs.flatMap((program, p) => (program.before >= 0 && program.changes?.[program.before]?.length ? [[program.before, p]] : []));
-  const panes = (hasOwn ? [0, programs[0].before] : [0, 1]).map((chosen, side) => pane(programs, chosen, side, draw));
-  const nextPair = () => steps.find(([, newer]) => newer > panes[1].pick.selectedIndex) ?? steps[0];
+  const panes = firstPair.map((chosen, side) => pane(programs, chosen, side, draw));
+  const nextPair = () => steps.find(([, newer]) => newer > panes[1].chosen()) ?? steps[0];
   const showPair = (/** @type {number[]} */ pair) => {
-    panes.forEach(({ pick }, side) => (pick.selectedIndex = pair[side]));
+    panes.forEach(({ options }, side) => (options[pair[side]].selected = true));
     draw();
   };
   const next = hasOwn || steps.length === 0 ? null : h("button", { type: "button", id: "next-pair", click: () => showPair(nextPair()) });
@@ -29,9 +29,9 @@ export function code({ programs }) {
   const element = h("div", { class: "panes" }, panes.map(({ article }) => article));
 
   function draw() {
-    const chosen = panes.map(({ pick }) => pick.selectedIndex);
-    // The user's lines are the new ones, whichever pane shows them.
-    const sides = !programs[chosen[0]].isOurs && programs[chosen[1]].isOurs ? [1, 0] : [0, 1];
+    const chosen = panes.map((it) => it.chosen());
+    // Whichever pane shows them, the new lines are the user's, or those of the user's later program.
+    const sides = !programs[chosen[0]].isOurs && (programs[chosen[1]].isOurs || programs[chosen[0]].changes?.[chosen[1]]) ? [1, 0] : [0, 1];
     const [older, newer] = sides.map((side) => programs[chosen[side]]);
     const changes = newer.changes?.[chosen[sides[0]]];
     const isShown = (/** @type {Line} */ [isAside]) => !isAside || asides.isOn();
@@ -45,6 +45,7 @@ export function code({ programs }) {
     element.classList.toggle("split", rows !== null);
     element.style.setProperty("--rows", String(rows?.length || 1));
     marks.button.hidden = !changes || newer.isOurs;
+    next?.toggleAttribute("hidden", String(nextPair()) === String(chosen));
     next?.replaceChildren(`Next pair: ${nextPair().map((p) => programs[p].label).join(" and ")}`);
   }
 
@@ -77,7 +78,8 @@ function toggle(id, what, onChange) {
 function pane(programs, chosen, side, onChange) {
   const options = programs.map(({ label }, p) => h("option", { selected: p === chosen }, label));
   const group = (/** @type {string} */ label, /** @type {boolean} */ isOurs) => h("optgroup", { label }, options.filter((_, p) => programs[p].isOurs === isOurs));
-  const choices = programs[0].isOurs ? options : [group("Yours", false), group("Ours", true)]; // a project may be named 3b, too
+  const isMixed = programs.some(({ isOurs }) => isOurs !== programs[0].isOurs);
+  const choices = isMixed ? [group("Yours", false), group("Ours", true)] : options; // a project may be named 3b, too
   const pick = h("select", { id: ["pick-left", "pick-right"][side], "aria-label": ["First program", "Second program"][side], change: onChange }, choices);
   const about = h("span", { class: "hint" });
   const said = h("p", { class: "difference" });
@@ -87,7 +89,7 @@ function pane(programs, chosen, side, onChange) {
     said.textContent = lines ? sentence : `There is no source file beside its executable${startedWith(program)}.`;
     listing.replaceChildren(...(lines ?? []));
   };
-  return { pick, show, article: h("article", {}, h("div", {}, h("p", { class: "controls" }, pick, about), said), listing) };
+  return { options, chosen: () => options.findIndex(({ selected }) => selected), show, article: h("article", {}, h("div", {}, h("p", { class: "controls" }, pick, about), said), listing) };
 }
 
 /**

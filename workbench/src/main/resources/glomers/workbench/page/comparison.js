@@ -1,12 +1,15 @@
 // Draws the page of a comparison. The page has its data as one JSON object; ComparisonPage.java writes it:
 //
 //   format     the version of this format: 1
-//   valid?     the verdict; text says what it is about; command repeats the comparison
-//   programs   {label, args, isOurs, notWrittenFor, before, file, lines, changes}, the user's first; notWrittenFor names the scenarios in which it
+//   valid?     the verdict; text says what it is about; notes say which failures it leaves out; command repeats the comparison
+//   programs   {label, args, isOurs, notWrittenFor, before, file, lines, changes}; notWrittenFor names the scenarios in which it
 //              does not count; before is the index of the program that it is compared with, or -1; changes say how its lines differ from those of
-//              each of our programs in its language, by index; split.js describes a line and a change; without source, the last three are missing
+//              ours, and of the user's previous program, in its language, by index; split.js describes a line and a change; without source, the
+//              last three are missing
+//   panes      the indices of the two programs whose code is shown first
 //   scenarios  {name, settings, seed, nodes, targets, runs, journeys}; nodes is their number; runs are what --json prints, one a program, and "messages" with the number of
-//              messages of each kind; journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
+//              messages of each kind, and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
+//              journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
 //              the values and no others; "followed" in them is the time to which messages were read, if not all were
 import { commandLine, h } from "glomers/dom";
 import { soon } from "glomers/parts";
@@ -26,6 +29,7 @@ function heading(sections) {
     { id: "verdict" },
     h("h1", {}, `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}, compared`),
     h("p", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", { class: "said" }, data.text)),
+    data.notes.map((note) => h("p", { class: "uncounted" }, note)),
     h("nav", { class: "controls", "aria-label": "Sections" }, sections.map((section) => h("a", { href: `#${section.id}` }, section.querySelector("h2").textContent))),
     commandLine(data.command, "To repeat it"),
   );
@@ -34,7 +38,7 @@ function heading(sections) {
 const value = sameValue(data);
 const sections = [...(value ? [value.element] : []), costs(data), code(data)];
 // The chapters ask readers to write a program before they read ours, so the code comes first only for those whose own program works.
-if (!data.programs[0].isOurs && data["valid?"] === true) {
+if (data.programs.some(({ isOurs }) => !isOurs) && data["valid?"] === true) {
   sections.reverse();
 }
 document.getElementById("page").append(heading(sections), scoreboard(data), ...sections);

@@ -40,6 +40,7 @@ function cell(run, isNotWrittenFor) {
     h("span", { class: "badge" }, word),
     lost > 0 ? h("span", { class: "losses" }, `lost ${lost} of ${count(run.results.workload["attempt-count"], "value")}`) : null,
     targets ? h("span", { class: `targets ${targets.status.replace(/ /g, "-")}` }, `targets ${targets.status}`) : null,
-    isNotWrittenFor ? h("span", { class: "note" }, "not written for it") : null,
+    run.strictFindings.map((kind) => h("span", { class: "strict", title: "With --strict, this finding makes the run invalid." }, kind)),
+    isNotWrittenFor && run.results["valid?"] !== true ? h("span", { class: "note" }, "not written for it") : null,
   );
 }

@@ -10,7 +10,8 @@
   <description>A node for challenge {{challenge}} of Gossip Glomers</description>
 
   <properties>
-    <!-- glomers learn runs the steps to this challenge. -->
+    <!-- glomers reads this challenge: learn runs the steps to it; test, simulate and maelstrom use its settings
+         if you name this directory without a flag; compare counts only the runs that it covers. -->
     <challenge>{{challenge}}</challenge>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -2,6 +2,7 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.scenario.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,13 +37,13 @@ class ArgumentErrorsTest {
           help tset                 | there is no command 'tset'. Did you mean test?
           serve                     | there is no command 'serve': a run's page needs no server. Open store/latest/report.html, or add --open to a test
           learning                  | there is no command 'learning'
-          test 3bb                  | there is no '3bb': choose one of 3a, 3b, 3c. Did you mean 3b?
-          bench part-3c             | there is no 'part-3c': choose one of 3a, 3b, 3c. Did you mean 3c?
-          test 3d                   | there is no '3d': choose one of 3a, 3b, 3c. To run 3c in challenge 3d: 3c --challenge 3d
-          test ''                   | there is no '': choose one of 3a, 3b, 3c
-          test                      | say which program to test: 3a, 3b or 3c, or yours with --bin FILE
+          test 3bb                  | there is no '3bb': name {kinds}: {ours}. Did you mean 3b?
+          bench part-3c             | there is no 'part-3c': name {kinds}: {ours}. Did you mean 3c?
+          test 3d                   | there is no '3d': name {kinds}: {ours}. To run 3c in challenge 3d: 3c --challenge 3d
+          test ''                   | there is no '': name {kinds}: {ours}
+          test                      | say which program to test: {kinds}, such as 3a, 3b or 3c
           test 3b 3c                | unexpected argument: '3c'
-          compare 3b                | unexpected argument: '3b'
+          compare 3b 3c-bacth       | there is no '3c-bacth': name {kinds}: {ours}. Did you mean 3c-batch?
           analyze a b               | unexpected argument: 'b'
           test 3b --tme-limit 5     | test has no flag --tme-limit. Did you mean --time-limit?
           test 3b --tme-limit=5     | test has no flag --tme-limit. Did you mean --time-limit?
@@ -89,7 +90,7 @@ class ArgumentErrorsTest {
           analyze                   | analyze takes a history, or the directory of one, such as store/latest, but none is given
           analyze ''                | analyze takes a history, or the directory of one, such as store/latest, not ''
           analyze store -- x        | the words after -- are for a node, but analyze runs none
-          test @file                | there is no '@file': choose one of 3a, 3b, 3c
+          test @file                | there is no '@file': name {kinds}: {ours}
           simulate relay --seeds 0  | --seeds must have at least one seed, but has 0
           simulate relay --seeds many | --seeds must be a number of seeds such as 1000, or the first and the last seed such as 5..9, but is 'many'
           simulate relay --seeds 9..5 | --seeds must begin with the smaller seed, but is 9..5
@@ -124,8 +125,8 @@ class ArgumentErrorsTest {
           simulate 3a --test-count 3 | --test-count is for real processes: --seeds simulates many runs
           simulate relay --log-stderr --seeds 2 | --log-stderr is for one run, but --seeds makes many
           compare --log-net-send    | --log-net-send is for real processes: the store has the messages, in messages.jsonl
-          learn                     | say which program to test: its directory, or --bin FILE, or 3a, 3b or 3c
-          learn 3a --bin x          | say which program to test: its directory, or --bin FILE, or 3a, 3b or 3c
+          learn                     | say which program to test: {kinds}, such as 3a, 3b or 3c
+          learn 3a --bin x          | name one program: by a word, or with --bin FILE
           learn mine --json         | --json needs --once
           learn mine --repeat 2     | --repeat needs --once
           learn mine --once --repeat 0 | --repeat must be 1 or more, but is 0
@@ -133,7 +134,7 @@ class ArgumentErrorsTest {
           test --program mine --bin mine | --bin and --program don't go together: each names the program to test
           maelstrom --program mine --bin mine | --bin and --program don't go together: each names the program to test
           new 3d x                  | there is no '3d': choose one of 3a, 3b, 3c, crash. To run 3c in challenge 3d: 3c --challenge 3d
-          bench 3x --quick          | there is no '3x': choose one of 3a, 3b, 3c
+          bench 3x --quick          | there is no '3x': name {kinds}: {ours}
           bench --growth 3b         | --growth measures our own solutions, and takes no programs
           bench --growth --bin node | --growth measures our own solutions, and takes no programs
           bench --growth --quick    | our 3b is not on the class path
@@ -148,6 +149,8 @@ class ArgumentErrorsTest {
             .toArray(String[]::new);
     String text =
         message
+            .replace("{kinds}", "a directory with Java source, an executable file, or one of ours")
+            .replace("{ours}", String.join(", ", OurProgram.NAMES))
             .replace("{faults}", Fault.Kind.names())
             .replace("{transactions}", TRANSACTIONS)
             .replace("{machines}", MACHINES);

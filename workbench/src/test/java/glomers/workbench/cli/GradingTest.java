@@ -97,7 +97,7 @@ class GradingTest {
     JsonNode climb = JsonMapper.shared().readTree(run.out());
     assertThat(climb.get("name").asString()).isEqualTo("none");
     assertThat(climb.get("status").asString()).isEqualTo("refused");
-    assertThat(climb.get("reason").asString()).contains("none does not exist");
+    assertThat(climb.get("reason").asString()).contains("there is no 'none'");
     assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
   }
 

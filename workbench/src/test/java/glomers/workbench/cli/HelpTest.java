@@ -59,6 +59,7 @@ class HelpTest {
   void it_says_that_a_part_brings_its_challenges_settings_and_what_these_are(String name) {
     assertThat(command(name).getUsageMessage().replaceAll("\\s+", " "))
         .contains("Our solution runs with its challenge's settings, including the faults")
+        .contains("Our programs: 3a one node", " 3c-batch retry in batches ")
         .contains("none 5 nodes, 10 s, rate 5 3a 1 node, 20 s, rate 10 3b 5 nodes, 20 s, rate 10 ")
         .contains("3c 5 nodes, 20 s, rate 10, partition every 10 s or so 3d 25 nodes, 20 s, ");
   }
@@ -94,7 +95,9 @@ class HelpTest {
   @CsvSource({
     "te, test",
     "test --node-c, --node-count",
-    "test 3, 3a 3b 3c",
+    "test 3b, 3b 3b-topology",
+    "compare 3b crash, crash-disk crash-group",
+    "learn 3c-b, 3c-backoff 3c-batch",
     "test --challenge 3, 3a 3b 3c 3d 3e",
     "new c, crash",
     "test --topology to, total",

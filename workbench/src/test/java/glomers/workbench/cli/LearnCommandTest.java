@@ -90,7 +90,7 @@ class LearnCommandTest {
             All steps pass. Attempts so far: 1.
             What comes next:
               ./glomers new 3b 'my 3b' --from 'my 3a'
-              ./glomers compare --challenge 3a --program 'my 3a'
+              ./glomers compare 'my 3a' --challenge 3a
               ./glomers manual part-3a  # the idea, and our program
             """);
     assertThat(run.status()).isZero();
@@ -302,27 +302,26 @@ class LearnCommandTest {
   }
 
   @Test
-  void the_command_for_the_next_challenge_builds_the_program_too() {
+  void the_command_for_the_next_challenge_builds_the_program_too() throws Exception {
     CommandLine glomers = Glomers.commandLine(directory, List.of("--fast"), new StopSignal());
     glomers.parseArgs("learn", "--bin", "node", "--build", "make node", "--challenge", "3a");
     LearnCommand learn = glomers.getSubcommands().get("learn").getCommand();
     assertThat(learn.afterwards().next().commands())
         .contains(
-            "./glomers learn --bin %s/node --build 'make node' --challenge 3b -- --fast"
+            "./glomers learn %s/node --build 'make node' --challenge 3b -- --fast"
                 .formatted(directory));
   }
 
   /** Neither needs the other. */
   @Test
-  void after_3c_come_crashes_and_3d_as_in_the_chapters() {
+  void after_3c_come_crashes_and_3d_as_in_the_chapters() throws Exception {
     CommandLine glomers = Glomers.commandLine(directory, List.of(), new StopSignal());
     glomers.parseArgs("learn", "--bin", "node", "--challenge", "3c");
     LearnCommand learn = glomers.getSubcommands().get("learn").getCommand();
     assertThat(learn.afterwards().next().commands())
         .startsWith(
-            "./glomers learn --bin %s/node --challenge crash  # nodes that crash"
-                .formatted(directory),
-            "./glomers learn --bin %s/node --challenge 3d".formatted(directory));
+            "./glomers learn %s/node --challenge crash  # nodes that crash".formatted(directory),
+            "./glomers learn %s/node --challenge 3d".formatted(directory));
     Afterwards project =
         new Afterwards(
             Challenge.C3C, List.of("my-3c"), Optional.of(directory.resolve("my-3c")), List.of());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.journal.RetransmissionCounter.Counts;
 import glomers.workbench.page.ComparedProgram;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ComparisonTable.Row;
 import glomers.workbench.run.RelayNode;
@@ -15,6 +16,7 @@ import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -48,9 +50,12 @@ class LessonTest {
 
   private static String line(Challenge solves, Row... rows) {
     return new Lesson(
-            ComparedProgram.ours(SystemUnderTest.part(solves.id(), Path.of("node"), List.of())),
+            ComparedProgram.ours(
+                SystemUnderTest.part(solves.id(), Path.of("node"), List.of()),
+                OurProgram.solving(solves),
+                Map.of()),
             List.of(rows))
-        .line();
+        .line(9);
   }
 
   private static Row row(String name, ScenarioBuilder scenario, Supplier<NodeProgram> program) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -233,12 +232,9 @@ class OwnProgramTest {
     assertThat(again.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
     CommandLineRun from = glomers("new", "3b", "my-3b", "--from", "my 3a");
     assertThat(from.status()).as(from.err()).isZero();
-    for (String command : List.of("test", "simulate")) {
-      assertError(
-          "glomers: my-3b is a directory. To test the program in it, use --program my-3b\n",
-          command,
-          "my-3b");
-    }
+    assertThat(glomers("simulate", "my-3b").out()).startsWith("my-3b: 5 nodes, 20 s, rate 10, ");
+    String source = "my-3b/src/main/java/broadcast/BroadcastNode.java";
+    assertError("glomers: " + source + " is a source file: name the directory", "learn", source);
   }
 
   private void assertError(String message, String... words) throws Exception {

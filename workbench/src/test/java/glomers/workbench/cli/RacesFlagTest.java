@@ -124,7 +124,7 @@ class RacesFlagTest {
 
   @Test
   void other_flags_are_refused() throws Exception {
-    assertRefused("--races reads a program's source: name its directory", "3a");
+    assertRefused("say which program to test: a directory with Java source");
     assertRefused("--seed and --races don't go together: ", "--program", "mine", "--seed", "1");
     assertRefused("there is no challenge '4a': choose one of 3a, 3b, ", "4a", "--program", "mine");
   }

@@ -98,7 +98,7 @@ class SimulateCommandTest {
     CommandLineRun run = simulate("--scenario", "s.json");
     assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
     assertThat(run.err()).contains("say which program to test");
-    assertThat(simulate("nobody").err()).contains("there is no 'nobody'").contains("relay");
+    assertThat(simulate("nobody").err()).contains("there is no 'nobody'").contains("3c-batch");
   }
 
   private CommandLineRun simulate(String... words) throws Exception {

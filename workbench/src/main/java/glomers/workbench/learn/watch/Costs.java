@@ -3,6 +3,7 @@ package glomers.workbench.learn.watch;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
@@ -92,16 +93,21 @@ record Costs(List<Program> programs, Optional<String> problem) {
     if (problem.isPresent()) {
       return Optional.of(new Costs(List.of(), problem));
     }
-    List<Program> programs = new ArrayList<>(List.of(program("yours", outcome)));
+    Optional<OurProgram> exercise =
+        OurProgram.named(subject.program().name())
+            .filter(it -> it.isExercise() && subject.program().isPart());
+    String whose = exercise.map(OurProgram::name).orElse("yours");
+    List<Program> programs = new ArrayList<>(List.of(program(whose, outcome)));
     Challenge part = challenge.solved();
-    List<List<String>> variants = part.variants();
+    List<OurProgram> variants = OurProgram.solving(part).variants();
     List<String> args =
-        challenge.targets().isPresent() ? variants.get(variants.size() - 1) : List.of();
+        challenge.targets().isPresent() ? variants.get(variants.size() - 1).args() : List.of();
     Optional<Supplier<NodeProgram>> ours =
         SystemUnderTest.part(part.id(), Path.of(part.id()), args)
             .inProcess()
             .or(() -> solution.flatMap(Solution::program));
-    ours.map(program -> program("ours", Simulation.run(scenario, program, args)))
+    String other = exercise.isPresent() ? part.id() : "ours";
+    ours.map(program -> program(other, Simulation.run(scenario, program, args)))
         .ifPresent(programs::add);
     return Optional.of(new Costs(programs, Optional.empty()));
   }

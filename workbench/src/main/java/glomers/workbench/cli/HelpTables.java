@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
@@ -8,29 +9,42 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The help's section on the settings of the challenges. */
-final class ChallengeSettings {
-  private static final String SECTION = "challengeSettings";
-
+/** The help's tables: our programs, and the settings of the challenges. */
+final class HelpTables {
   private static final String OWN =
       "%n        (this workbook's own, not one of fly.io's)".formatted();
 
-  private ChallengeSettings() {}
+  private HelpTables() {}
 
-  /** Adds the section to the help of a command that has the flag {@code --challenge}. */
+  /** Adds the tables that a command's arguments need to its help. */
   static void show(CommandLine command) {
-    if (command.getCommandSpec().findOption("--challenge") == null) {
-      return;
+    CommandSpec spec = command.getCommandSpec();
+    if (spec.positionalParameters().stream().anyMatch(it -> it.paramLabel().equals("PROGRAM"))) {
+      add(command, "ourPrograms", help -> programs());
     }
-    List<String> keys = new ArrayList<>(command.getHelpSectionKeys());
-    keys.add(keys.indexOf(UsageMessageSpec.SECTION_KEY_FOOTER_HEADING), SECTION);
-    command.setHelpSectionKeys(keys);
-    command.getHelpSectionMap().put(SECTION, help -> text());
+    if (spec.findOption("--challenge") != null) {
+      add(command, "challengeSettings", help -> challenges());
+    }
   }
 
-  private static String text() {
+  private static void add(CommandLine command, String section, IHelpSectionRenderer table) {
+    List<String> keys = new ArrayList<>(command.getHelpSectionKeys());
+    keys.add(keys.indexOf(UsageMessageSpec.SECTION_KEY_FOOTER_HEADING), section);
+    command.setHelpSectionKeys(keys);
+    command.getHelpSectionMap().put(section, table);
+  }
+
+  private static String programs() {
+    return OurProgram.ALL.stream()
+        .map(program -> "  %-15s %s%n".formatted(program.name(), program.idea()))
+        .collect(Collectors.joining("", "%nOur programs:%n".formatted(), ""));
+  }
+
+  private static String challenges() {
     String lines =
         Arrays.stream(Challenge.values())
             .map(challenge -> "  %-5s %s%n".formatted(name(challenge), settings(challenge)))

@@ -1,0 +1,61 @@
+package glomers.workbench.cli;
+
+import glomers.workbench.cli.NamedProgram.Executable;
+import glomers.workbench.cli.NamedProgram.Project;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The arguments that name the programs of a command that runs several. */
+final class ProgramListFlags {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
+  @Parameters(
+      arity = "0..1",
+      index = "0..*",
+      paramLabel = "PROGRAM",
+      completionCandidates = Completions.OurPrograms.class,
+      description = "The programs, in this order. Each is " + ProgramWord.KINDS + ", listed below.")
+  private List<String> words = List.of();
+
+  @Option(
+      names = "--bin",
+      paramLabel = "FILE",
+      description = "Add this program, in any language. Can be repeated (default: none).")
+  private List<Path> bins = List.of();
+
+  @Option(
+      names = "--program",
+      paramLabel = "DIR",
+      description =
+          "Add your own Java program, from the source in this directory. Can be repeated"
+              + " (default: none).")
+  private List<Path> directories = List.of();
+
+  /** The programs of words and flags, in the order of the command line. */
+  List<NamedProgram> named(Glomers glomers) {
+    List<NamedProgram> named = new ArrayList<>();
+    Iterator<String> word = words.iterator();
+    Iterator<Path> bin = bins.iterator();
+    Iterator<Path> directory = directories.iterator();
+    for (ArgSpec arg : command.commandLine().getParseResult().matchedArgs()) {
+      if (!(arg instanceof OptionSpec option)) {
+        named.add(new ProgramWord(word.next(), glomers).program());
+      } else if (option.longestName().equals("--bin")) {
+        named.add(Executable.ofFlag(bin.next(), Optional.empty()));
+      } else if (option.longestName().equals("--program")) {
+        named.add(Project.ofFlag(directory.next(), Optional.empty()));
+      }
+    }
+    return named;
+  }
+}
