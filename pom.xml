@@ -24,7 +24,8 @@
     <module>part-3a</module>
     <module>part-3b</module>
     <module>part-3c</module>
-    <module>docs</module>
+    <module>docs/exercises</module>
+    <module>integration-tests</module>
   </modules>
 
   <properties>
@@ -114,6 +115,11 @@
       <dependency>
         <groupId>glomers</groupId>
         <artifactId>part-3c</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>glomers</groupId>
+        <artifactId>exercises</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -637,7 +643,7 @@
       <!-- mvn -Pbenchmarks package -DskipTests: runs the benchmarks. They are not part of the normal build. -->
       <id>benchmarks</id>
       <modules>
-        <module>benchmarks</module>
+        <module>workbench/benchmarks</module>
       </modules>
     </profile>
     <profile>

@@ -38,7 +38,7 @@
         <include>docs/pictures/**</include>
         <include>docs/practice/src/**</include>
         <include>docs/stores/**</include>
-        <include>docs/src/test/java/glomers/exercises/*/*.java</include>
+        <include>docs/exercises/src/main/java/glomers/exercises/*/*.java</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -50,7 +50,7 @@
         <include>part-3?/node</include>
         <include>docs/nodes/**</include>
         <include>docs/grade.sh</include>
-        <include>docs/src/test/resources/exercises/**</include>
+        <include>docs/exercises/python/**</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

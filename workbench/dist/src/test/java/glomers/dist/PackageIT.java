@@ -51,6 +51,9 @@ class PackageIT {
         .containsPattern("\ndisk +valid ");
     assertThat(run("glomers", "test", "3a-queue", "--time-limit", "1", "--seed", "1"))
         .startsWith("3a-queue: 1 node");
+    String deprecated = home.resolve("docs/src/test/java/glomers/exercises/batch").toString();
+    assertThat(run("glomers", "new", "3c", "mine", "--from", deprecated))
+        .contains("BatchBroadcast.java");
   }
 
   /** Each key has its effect, also after the key that goes on to the next challenge. */

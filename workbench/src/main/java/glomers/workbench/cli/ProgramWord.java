@@ -45,7 +45,7 @@ record ProgramWord(String word, Glomers glomers) {
    * @param isBuilt whether a build makes the file, which then need not exist yet
    */
   Optional<NamedProgram> findToEdit(boolean isBuilt) {
-    Path path = glomers.path(word);
+    Path path = DeprecatedPaths.resolve(glomers.path(word));
     if (PartNames.NAMES.contains(word) || !(isBuilt || Files.exists(path))) {
       return OurProgram.named(word).map(Ours::new);
     }

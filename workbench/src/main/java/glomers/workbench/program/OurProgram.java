@@ -21,7 +21,7 @@ import java.util.Optional;
 public record OurProgram(
     String name, Challenge challenge, String source, List<String> args, String idea) {
   /** The directory of the exercises' solutions, relative to the workbook. */
-  public static final String EXERCISES = "docs/src/test/java/glomers/exercises";
+  public static final String EXERCISES = "docs/exercises/src/main/java/glomers/exercises";
 
   /**
    * All of them. The first for each challenge is its chapter's. The solutions {@code peers} and

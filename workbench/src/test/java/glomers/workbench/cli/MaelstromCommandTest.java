@@ -131,7 +131,8 @@ class MaelstromCommandTest {
   @Tag("slow")
   @Test
   void a_program_from_its_source_starts_as_maelstrom_would_start_it() throws Exception {
-    Path source = Path.of("../docs/src/test/java/glomers/exercises/peers/PeersBroadcast.java");
+    Path source =
+        Path.of("../docs/exercises/src/main/java/glomers/exercises/peers/PeersBroadcast.java");
     Files.copy(source, Files.createDirectory(home.resolve("my own")).resolve(source.getFileName()));
     String starts =
         """

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Nothing is said of the workbook's right programs, but only because of their locks. */
 class RightProgramsTest {
   private static final Path TESTS = Path.of("src/test/java/glomers/workbench");
-  private static final Path EXERCISES = Path.of("../docs/src/test/java/glomers/exercises");
+  private static final Path EXERCISES =
+      Path.of("../docs/exercises/src/main/java/glomers/exercises");
 
   @TempDir private Path directory;
 

@@ -1,0 +1,113 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>glomers</groupId>
+    <artifactId>glomers</artifactId>
+    <version>${revision}</version>
+  </parent>
+
+  <artifactId>integration-tests</artifactId>
+  <name>integration-tests</name>
+  <description>The tests that need all parts at once</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>common</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>workbench</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>part-3a</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>part-3b</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>part-3c</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>exercises</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Runs the tests of a part that a page breaks. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Opens the pages that the workbench writes in a real browser. -->
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Checks that those pages are accessible. -->
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <!-- Selenium's classes have an annotation whose class is not among its dependencies. -->
+            <arg>-Xlint:-classfile</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Where commands that tests run in this JVM find the parts. -->
+            <glomers.home>${project.basedir}/..</glomers.home>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <glomers.home>${project.basedir}/..</glomers.home>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- For .ci/fuzz only: no other build downloads the fuzzer. -->
+      <id>fuzz</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer</artifactId>
+          <version>${jazzer.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,360 @@
+package glomers.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.docs.BrokenPart;
+import glomers.workbench.program.RepeatCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The command {@code compare}, with any scenario and any program. */
+class CompareTest {
+  @TempDir Path directory;
+
+  @Test
+  void with_any_flag_of_a_scenario_all_programs_run_in_that_scenario() throws Exception {
+    CommandRun run = compare("--json", "--nemesis", "loss", "--time-limit", "5", "--seed", "3");
+    assertThat(run.status()).isEqualTo(1);
+    List<String> names = new ArrayList<>();
+    for (JsonNode row : new JsonMapper().readTree(run.output())) {
+      String name = row.get("node").asString();
+      names.add(name);
+      assertThat(row.get("challenge").asString()).isEqualTo("as the flags say");
+      assertThat(row.at("/results/nemesis/faults/0/fault").asString()).isEqualTo("loss");
+      assertThat(row.get("retries").asLong() > 0).as(name).isEqualTo(name.startsWith("3c"));
+      assertThat(row.at("/results/valid?").asBoolean()).as(name).isEqualTo(name.startsWith("3c"));
+      assertThat(row.at("/results/command").asString()).contains("--nemesis loss", "--seed 3");
+    }
+    assertThat(names).containsExactly("3a", "3b", "3c flood", "3c origin");
+  }
+
+  @Test
+  void with_a_scenario_file_all_programs_run_in_its_scenario() throws Exception {
+    Path file =
+        Files.writeString(
+            directory.resolve("cut.json"),
+            """
+            {"node-count": 2,
+             "operations": [{"at": "0 s", "node": "n0", "broadcast": 0},
+                            {"at": "1 s", "node": "n1", "read": true}],
+             "faults": [{"fault": "partition", "from": "0 s", "to": "1 s", "cut": ["n0 -> n1"]}]}
+            """);
+    CommandRun run = compare("--scenario", file.toString());
+    assertThat(run.status()).isEqualTo(1);
+    assertThat(run.output())
+        .startsWith("cut.json: 2 nodes, ")
+        .contains("2 scheduled operations, 1 scheduled fault, seed 0")
+        .contains("lost value 0: its nodes send each other no messages")
+        .contains("lost value 0: 1 message was stopped, none was repeated")
+        .containsPattern("3c flood +valid +0 ");
+    assertThat(run.output().lines()).allMatch(line -> line.length() <= 100);
+    CommandRun json = compare("--json", "--scenario", file.toString(), "--latency", "1");
+    assertThat(new JsonMapper().readTree(json.output()).get(3).at("/results/command").asString())
+        .isEqualTo("./glomers simulate 3c --scenario cut.json --latency 1 -- --relay origin");
+  }
+
+  @Test
+  void the_last_line_sums_up_all_rows_of_the_users_scenario_and_the_seed_is_1() throws Exception {
+    CommandRun run = compare("--time-limit", "2", "--topology", "line", "--concurrency", "2n");
+    assertThat(run.output())
+        .startsWith("as the flags say: 5 nodes, 2 s, rate 5, 10 clients, topology line, seed 1\n")
+        .contains("The verdict covers all rows: 3 of 4 valid, and 1 not: 3a\nThe page is ")
+        .endsWith(
+            "comparison.html\nNext, open that page, and read chapter 1: ./glomers manual setup\n"
+                + "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
+    assertThat(run.status()).isEqualTo(1);
+    CommandRun good = compare("--challenge", "3a", "--time-limit", "1", "--no-report");
+    assertThat(good.output())
+        .startsWith("Challenge 3a: 1 node, ")
+        .contains("The verdict covers all rows: 4 of 4 valid\nNext, read chapter 1: ");
+    assertThat(good.status()).isZero();
+  }
+
+  @Tag("slow")
+  @Test
+  void without_flags_each_part_runs_in_each_challenge_and_the_seed_is_1() throws Exception {
+    CommandRun run = compare("--json");
+    List<String> rows = new ArrayList<>();
+    for (JsonNode row : new JsonMapper().readTree(run.output())) {
+      rows.add(row.get("challenge").asString() + " " + row.get("node").asString());
+      assertThat(row.at("/results/seed").asLong()).isEqualTo(1);
+    }
+    assertThat(rows).hasSize(16).startsWith("3a 3a", "3a 3b", "3a 3c flood", "3a 3c origin");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  void the_lesson_follows_the_results_and_only_our_programs_fail_as_intended() throws Exception {
+    Path copy = Files.createDirectories(directory.resolve("mine/3a"));
+    Files.copy(BrokenPart.source(Path.of("part-3a.md")), copy.resolve("SingleNodeBroadcast.java"));
+    CommandRun run = compare("--program", "mine/3a", "--time-limit", "2", "--no-report");
+    assertThat(run.output())
+        .contains(
+            """
+            3a        one node: a list behind a lock   fails as intended
+            3b        send to each peer, only once     passes
+            3c flood  retry until acknowledged, relay  passes
+            3c origin retry until acknowledged         passes
+            3a        your program                     fails
+            """);
+    assertThat(run.output().lines()).allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void every_row_that_is_not_valid_says_why() throws Exception {
+    CommandRun lossy = compare("--nemesis", "loss,pause", "--time-limit", "5", "--strict");
+    CommandRun unavailable = compare("--nemesis", "pause", "--availability", "total");
+    CommandRun nothing = compare("--rate", "0.001", "--time-limit", "1");
+    for (CommandRun run : List.of(lossy, unavailable, nothing)) {
+      List<String> lines = run.output().lines().toList();
+      assertThat(lines).anyMatch(line -> line.matches("3. .* (invalid|unknown) .*"));
+      for (int i = 0; i < lines.size(); i++) {
+        if (lines.get(i).matches("3. .* (invalid|unknown) .*")) {
+          assertThat(lines.get(i + 1)).startsWith("          ").doesNotContain("  msgs/op");
+        }
+      }
+    }
+  }
+
+  @Test
+  void a_program_of_the_user_from_its_source_is_compared_in_virtual_time() throws Exception {
+    Path own = Part.HOME.resolve("part-3b");
+    CommandRun run = compare("--program", own.toString(), "--challenge", "3b");
+    assertThat(run.output())
+        .containsPattern("part-3b +valid +0 ")
+        .contains("The verdict covers the program of --program: 1 of 1 valid");
+    assertThat(run.status()).isZero();
+    CommandRun json = compare("--json", "--program", own.toString(), "--challenge", "3c");
+    assertThat(new JsonMapper().readTree(json.output()).get(4).at("/results/command").asString())
+        .startsWith(
+            "./glomers simulate --program "
+                + RepeatCommand.quoted(own.toRealPath().toString())
+                + " --node-count 5 ");
+    assertThat(json.status()).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_project_counts_in_the_scenarios_that_its_challenge_covers() throws Exception {
+    CommandRun run =
+        compare(
+            "--program",
+            project("a", "3a", "3a"),
+            "--program",
+            project("b", "3b", "3b"),
+            "--seed",
+            "2");
+    assertThat(run.output())
+        .contains(
+            " passes 3a; fails 3b 3c 3d; not written for 3b 3c 3d\n",
+            " passes 3a 3b 3d; fails 3c; not written for 3c\n",
+            "The verdict covers your programs: 4 of 4 valid\n")
+        .containsPattern("\nb +invalid ")
+        .doesNotContain("chapter 1");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  @Tag("slow")
+  void a_project_that_fails_what_it_is_written_for_or_names_no_challenge_is_invalid()
+      throws Exception {
+    CommandRun run =
+        compare(
+            "--no-report",
+            "--program",
+            project("b", "3b", "3a"),
+            "--program",
+            project("c", "3c", "3b"),
+            "--program",
+            project("unnamed", "", "3b"));
+    assertThat(run.output())
+        .contains("7 of 11 valid, and 4 not: b at 3b, c at 3c, unnamed at 3c, b at 3d\n");
+    assertThat(run.status()).isEqualTo(1);
+  }
+
+  @Test
+  void a_project_counts_in_any_scenario_that_the_user_chooses() throws Exception {
+    String project = project("a", "3a", "3a");
+    Files.writeString(
+        directory.resolve("two.json"), "{\"node-count\": 2, \"time-limit\": \"2 s\"}");
+    for (String flag : List.of("--challenge=3b", "--time-limit=2", "--scenario=two.json")) {
+      CommandRun run = compare("--program", project, "--no-report", flag);
+      assertThat(run.output()).contains("0 of 1 valid").doesNotContain("not written", "chapter 1");
+      assertThat(run.status()).isEqualTo(1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          3b 3c                       | 3b, 3c flood, 3c origin               | each program: 3 of 3
+          3c                          | 3c flood, 3c origin                   | each program: 2 of 2
+          3c-origin 3a-queue 3c       | 3c origin, 3a-queue, 3c flood         | each program: 2 of 3
+          3b 3b                       | 3a, 3b, 3c flood, 3c origin           | 3b: 1 of 1
+          3c-batch                    | 3a, 3b, 3c flood, 3c origin, 3c-batch | 3c-batch: 1 of 1
+          b ./b                       | 3a, 3b, 3c flood, 3c origin, b        | your program: 1 of 1
+          c --program b 3a b/../c     | c, b, 3a                              | your programs: 2 of 2
+          3a c -- --relay origin      | 3a, c                                 | your program: 1 of 1
+          3b mine/3b                  | 3b, mine/3b                           | your program: 1 of 1
+          --program b --program ./b   | 3a, 3b, 3c flood, 3c origin, b, ./b   | your programs: 2 of 2
+          """)
+  void the_named_programs_run_in_their_order_and_none_twice(
+      String words, String labels, String covered) throws Exception {
+    project("b", "3b", "3b");
+    project("c", "3c", "3c");
+    project("mine/3b", "3b", "3b");
+    String json = compare(("--json --no-report --time-limit 2 " + words).split(" ")).output();
+    assertThat(new JsonMapper().readTree(json).valueStream().map(row -> row.get("node").asString()))
+        .containsExactly(labels.split(", "));
+    assertThat(compare(("--no-report --time-limit 2 " + words).split(" ")).output())
+        .contains("The verdict covers " + covered + " valid")
+        .doesNotContain("chapter 1");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_word_decides_where_its_program_counts_and_one_for_crash_adds_that_challenge()
+      throws Exception {
+    CommandRun run = compare("3b-topology", "crash-group", "--no-report");
+    assertThat(run.output())
+        .contains(
+            "\nChallenge crash: ",
+            "\n3b-topology invalid ",
+            "once    passes 3a 3b; fails 3c crash as intended",
+            "8 of 8 valid")
+        .doesNotContain("your", "disk", "pom.xml");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  @Tag("slow")
+  void a_project_that_fails_a_run_that_does_not_count_is_told_why_and_how_to_judge_it()
+      throws Exception {
+    CommandRun run = compare(project("a", "3a", "3b"), "3c-origin", "--no-report");
+    assertThat(run.output())
+        .contains(
+            " passes 3a 3b 3d; fails 3c; not written for 3c\n",
+            "a fails 3c, which the verdict leaves out, because its pom.xml names 3a. To judge it in 3c, add --challenge 3c.\n",
+            "1 of 1 valid");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  void a_valid_run_that_strict_would_fail_names_its_finding() throws Exception {
+    String cut =
+        """
+        {"node-count": 3, "operations": [{"at": "0 s", "node": "n0", "broadcast": 0}],
+         "faults": [{"fault": "partition", "from": "0 s", "to": "1 s", "cut": ["n0 -> n1"]}]}""";
+    CommandRun run = compare("3b", "3c-origin", "--scenario", cut);
+    assertThat(run.output())
+        .contains("once     passes with not-everywhere\n", "acknowledged         passes\n");
+    assertThat(run.status()).isZero();
+    assertThat(compare("3b", "3c-origin", "--scenario", cut, "--strict").output())
+        .contains("once     fails as intended\n");
+  }
+
+  /** Makes a project that names a challenge, and has the source of a part. */
+  private String project(String name, String challenge, String part) throws Exception {
+    Path project = Files.createDirectories(directory.resolve(name));
+    Path source = BrokenPart.source(Path.of("part-" + part + ".md"));
+    Files.copy(source, project.resolve(source.getFileName()));
+    Files.writeString(project.resolve("pom.xml"), "<challenge>" + challenge + "</challenge>");
+    return name;
+  }
+
+  @Test
+  void several_programs_of_the_same_name_have_their_paths_as_labels() throws Exception {
+    String source = Files.readString(BrokenPart.source(Path.of("part-3b.md")));
+    String silent = source.replace("node.peers().forEach", "List.<String>of().forEach");
+    for (String student : List.of("anna", "ben")) {
+      Path file = directory.resolve(student).resolve("my-3b/MultiNodeBroadcast.java");
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, student.equals("ben") ? silent : source);
+    }
+    CommandRun run =
+        compare("--program", "anna/my-3b", "--program", "ben/my-3b", "--challenge", "3b");
+    assertThat(run.output())
+        .containsPattern("\nanna/my-3b\\s+valid +0 ")
+        .containsPattern("\nben/my-3b\\s+invalid ")
+        .contains("The verdict covers your programs: 1 of 2 valid, and 1 not: ben/my-3b\n");
+    assertThat(run.status()).isEqualTo(1);
+  }
+
+  @Test
+  void a_program_with_the_name_of_a_part_keeps_it_in_the_results() throws Exception {
+    Path copy = Files.createDirectories(directory.resolve("mine/3b"));
+    Files.copy(BrokenPart.source(Path.of("part-3b.md")), copy.resolve("MultiNodeBroadcast.java"));
+    CommandRun run = compare("--json", "--program", "mine/3b", "--time-limit", "1");
+    assertThat(new JsonMapper().readTree(run.output()).at("/4/node").asString()).isEqualTo("3b");
+  }
+
+  @Test
+  void our_program_with_a_disk_runs_if_nodes_crash_and_is_not_taken_for_the_users()
+      throws Exception {
+    Path copy = Files.createDirectories(directory.resolve("mine/disk"));
+    Files.copy(BrokenPart.source(Path.of("part-3b.md")), copy.resolve("MultiNodeBroadcast.java"));
+    CommandRun run = compare("--program", "mine/disk", "--challenge", "crash", "--node-count", "3");
+    assertThat(run.output())
+        .containsPattern("\ndisk +valid +0 ")
+        .contains("\ndisk      retry, and keep values on a disk passes\n")
+        .containsPattern("\nmine/disk\\s+invalid ")
+        .contains("The verdict covers the program of --program: 0 of 1 valid");
+  }
+
+  @Test
+  @Tag("slow")
+  void our_program_with_a_disk_also_runs_as_a_process() throws Exception {
+    CommandRun run =
+        compare("--real", "--nemesis", "blackout", "--node-count", "1", "--time-limit", "0.5");
+    assertThat(run.output())
+        .startsWith("5 tests ")
+        .contains("\ndisk ", "The verdict covers all rows: ");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_program_of_the_user_is_compared_with_the_parts_and_all_run_as_processes()
+      throws Exception {
+    Path own = Part.HOME.resolve("part-3b/node");
+    CommandRun run =
+        compare(
+            "--bin", own.toString(), "--node-count", "2", "--time-limit", "0.5", "--rate", "20");
+    assertThat(run.status()).as(run.output()).isZero();
+    assertThat(run.output())
+        .startsWith("5 tests in real time, one after another: about 1 minute.\n")
+        .containsPattern("3a +invalid ")
+        .containsPattern("part-3b +valid ")
+        .contains("The verdict covers the program of --bin: 1 of 1 valid\n");
+    assertThat(directory.resolve("store/part-3b/latest/results.json")).exists();
+  }
+
+  @Test
+  void what_makes_no_sense_is_refused_in_a_line() throws Exception {
+    assertRefused("the words after -- are for your own programs", "--", "--relay", "origin");
+    assertRefused("does not exist", "--scenario", "nowhere.json");
+    assertRefused("--nemesis takes none, or faults", "--nemesis", "rain");
+  }
+
+  private void assertRefused(String why, String... arguments) throws Exception {
+    CommandRun run = compare(arguments);
+    assertThat(run.status()).isEqualTo(254);
+    assertThat(run.output()).contains(why).doesNotContain("\tat ").hasLineCount(2);
+  }
+
+  private CommandRun compare(String... arguments) throws Exception {
+    List<String> words = new ArrayList<>(List.of("compare"));
+    words.addAll(List.of(arguments));
+    return CommandRun.of(directory, words.toArray(String[]::new));
+  }
+}

@@ -1,0 +1,64 @@
+package glomers.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The launcher of this workbook, after the current Maven build. */
+class LauncherIT {
+  @TempDir Path directory;
+
+  @Test
+  void after_a_build_with_maven_the_launcher_builds_nothing() throws Exception {
+    assertThat(version(Map.of())).startsWith("glomers ").hasLineCount(1).doesNotContain("build");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:+UseG1GC", "-Xms1g"})
+  void options_for_every_jvm_do_not_stop_the_workbench(String option) throws Exception {
+    assertThat(version(Map.of("JAVA_TOOL_OPTIONS", option)))
+        .startsWith("glomers: ignoring JAVA_TOOL_OPTIONS")
+        .hasLineCount(2);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_node_is_paused_on_a_system_without_an_executable_for_kill() throws Exception {
+    String script =
+        """
+        mkdir bin
+        (IFS=:; for each in $PATH; do ln -s "$each"/* bin 2>/dev/null; done)
+        rm -f bin/kill
+        PATH=$PWD/bin "$0" test 3a --nemesis pause --nemesis-interval 0.5 --time-limit 2
+        """;
+    Process process =
+        new ProcessBuilder("sh", "-c", script, Part.HOME.resolve("glomers").toString())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isIn(0, 2); // valid, or nothing proved
+    assertThat(directory.resolve("store/latest/history.jsonl")).content().contains("pause");
+  }
+
+  private String version(Map<String, String> environment) throws Exception {
+    Path mvn = Files.writeString(directory.resolve("mvn"), "#!/bin/sh\necho a build; exit 1\n");
+    Executables.make(mvn);
+    ProcessBuilder builder =
+        new ProcessBuilder(Part.HOME.resolve("glomers").toString(), "--version");
+    builder.environment().merge("PATH", directory + ":", (path, first) -> first + path);
+    builder.environment().putAll(environment);
+    Process process = builder.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
+  }
+}

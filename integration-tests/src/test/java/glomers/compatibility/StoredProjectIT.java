@@ -1,0 +1,54 @@
+package glomers.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.acceptance.Executables;
+import glomers.workbench.program.RepeatCommand;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A project that an earlier {@code glomers new} made finds the jars of the workbook. */
+class StoredProjectIT {
+  private static final String HOME = Path.of("..").toAbsolutePath().normalize().toString();
+  private static final Pattern JAR =
+      Pattern.compile("<systemPath>\\$\\{workbook}(.*)</systemPath>");
+
+  @TempDir private Path directory;
+
+  @Test
+  void its_program_compiles_with_the_jars_of_its_pom_and_runs_by_its_script() throws Exception {
+    Promises.copyFiles(directory);
+    Path project = directory.resolve("my-3b");
+    List<String> jars =
+        JAR.matcher(Files.readString(project.resolve("pom.xml")))
+            .results()
+            .map(jar -> HOME + jar.group(1))
+            .toList();
+    assertThat(jars).as(Promises.KEEP).hasSize(2).allMatch(jar -> Files.exists(Path.of(jar)));
+    String[] words = {
+      "-proc:none",
+      "-cp",
+      String.join(File.pathSeparator, jars),
+      "-d",
+      project.resolve("target/classes").toString(),
+      project.resolve("src/main/java/broadcast/BroadcastNode.java").toString()
+    };
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, words)).isZero();
+    Path script = project.resolve("node");
+    Files.writeString(
+        script, Files.readString(script).replace("@workbook@", RepeatCommand.quoted(HOME)));
+    Executables.make(script);
+    Process node =
+        new ProcessBuilder(script.toString())
+            .redirectInput(new File("/dev/null"))
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    assertThat(node.waitFor()).as(Promises.KEEP).isZero();
+  }
+}

@@ -1,0 +1,59 @@
+package glomers.exercises;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.acceptance.CommandRun;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Wrong programs that were written after the trace's rules. A comment names each faulty line. */
+class MarkedLinesTest {
+  private static final String FILE = "BroadcastNode.java";
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({
+    "captured-countdown, 3c, another",
+    "dirty-flag, 3c, faulty",
+    "expires-by-age, 3c, faulty",
+    "poll-wrong-end, 3c, none",
+    "pull-by-maximum, 3c, faulty",
+    "replays-all-but-last, crash, faulty",
+    "ring-buffer, 3c, none",
+    "sequence-gap, 3c, faulty",
+    "short-circuit-merge, 3c, faulty",
+    "suspects-for-ever, 3c, another",
+  })
+  void the_trace_shows_the_faulty_line_and_marks_it_or_another_or_none(
+      String name, String challenge, String marked, @TempDir Path directory) throws Exception {
+    Path source =
+        Files.copy(Path.of("src/test/resources/wrong", name, FILE), directory.resolve(FILE));
+    CommandRun run =
+        CommandRun.of(directory, "learn", ".", "--challenge", challenge, "--once", "--json");
+    JsonNode result = JsonMapper.shared().readTree(run.output());
+    JsonNode mark = result.findPath("marked");
+    List<String> lines = Files.readAllLines(source);
+    assertThat(run.status()).isEqualTo(1);
+    int faulty =
+        IntStream.range(0, lines.size()).filter(i -> lines.get(i).endsWith("// the mistake")).sum()
+            + 1;
+    assertThat(result.findPath("trace"))
+        .hasSizeLessThanOrEqualTo(20)
+        .anyMatch(row -> row.asString().matches("[ >]+" + faulty + "  .*"));
+    assertThat(
+            mark.isMissingNode()
+                ? "none"
+                : lines.get(mark.get("line").asInt() - 1).endsWith("// the mistake")
+                    ? "faulty"
+                    : "another")
+        .isEqualTo(marked);
+  }
+}

@@ -1,0 +1,34 @@
+package glomers.workbench.cli;
+
+import glomers.workbench.program.OurProgram;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Deprecated paths of the exercises' solutions, which users may have in their scripts. */
+final class DeprecatedPaths {
+  /** The directory that each one stands for, both relative to the workbook. */
+  private static final Map<String, String> ALIASES =
+      Map.of(
+          "docs/src/test/java/glomers/exercises",
+          OurProgram.EXERCISES,
+          "docs/src/test/resources/exercises",
+          "docs/exercises/python");
+
+  private DeprecatedPaths() {}
+
+  /**
+   * The solution that a deprecated path stands for; any other path as it is. It does not matter
+   * whether the deprecated directory exists, because Git leaves it if it contains a {@code target}.
+   */
+  static Path resolve(Path path) {
+    String absolute = path.toAbsolutePath().normalize().toString();
+    for (Map.Entry<String, String> alias : ALIASES.entrySet()) {
+      String solution = absolute.replace("/" + alias.getKey() + "/", "/" + alias.getValue() + "/");
+      if (!solution.equals(absolute) && Files.exists(Path.of(solution))) {
+        return Path.of(solution);
+      }
+    }
+    return path;
+  }
+}
