@@ -32,6 +32,12 @@ class SideBySideTest {
   }
 
   @Test
+  void the_diffs_are_those_of_the_parts() throws Exception {
+    check("3a-to-3b", PartDiff.between("3a", "3b"));
+    check("3b-to-3c", PartDiff.between("3b", "3c"));
+  }
+
+  @Test
   void a_change_in_any_line_of_a_table_is_found() throws Exception {
     Page page = Page.of(PAGE);
     Generated table = new Generated(page, "topologies");
@@ -44,11 +50,13 @@ class SideBySideTest {
   }
 
   private static void check(String name, String right) throws Exception {
-    Generated table = new Generated(Page.of(PAGE), name);
-    if (REWRITE) {
-      table.rewrite(right);
-    } else {
-      assertThat(table.problem(right)).isEmpty();
+    synchronized (Output.class) { // which rewrites the same page
+      Generated table = new Generated(Page.of(PAGE), name);
+      if (REWRITE) {
+        table.rewrite(right);
+      } else {
+        assertThat(table.problem(right)).isEmpty();
+      }
     }
   }
 }
