@@ -17,6 +17,7 @@ class LibrariesIT {
     List<String> listed =
         Page.of(PagesTest.HOME.resolve("docs/design.md")).lines().stream()
             .dropWhile(line -> !line.equals("## Libraries"))
+            .takeWhile(line -> !line.startsWith("| **In tests only**"))
             .filter(line -> line.startsWith("| "))
             .skip(1)
             .flatMap(line -> Arrays.stream(line.split("\\|", -1)[1].split(",", -1)))

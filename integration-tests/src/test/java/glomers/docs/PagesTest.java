@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every listing on the pages is code of the workbook. */
@@ -19,8 +20,11 @@ class PagesTest {
 
   static List<Path> pages() throws IOException {
     try (Stream<Path> files = Files.list(HOME.resolve("docs"))) {
-      return Stream.concat(
-              files, Stream.of(HOME.resolve("README.md"), HOME.resolve("CONTRIBUTING.md")))
+      Stream<Path> readmes =
+          Stream.of("", "common", "part-3a", "part-3b", "part-3c")
+              .map(directory -> HOME.resolve(directory).resolve("README.md"));
+      return Stream.of(files, readmes, Stream.of(HOME.resolve("CONTRIBUTING.md")))
+          .flatMap(some -> some)
           .filter(file -> file.toString().endsWith(".md"))
           .sorted()
           .toList();
@@ -60,6 +64,20 @@ class PagesTest {
     return Files.readAllLines(program).stream()
         .map(line -> line.replace("\"" + part, "\"" + next))
         .collect(Collectors.toSet());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3a, part-3a/README.md",
+    "3b, part-3b/README.md",
+    "3c, part-3c/README.md",
+    "3b, CONTRIBUTING.md"
+  })
+  void the_command_that_tests_a_part_is_its_chapters(String part, String page) throws IOException {
+    assertThat(Page.of(HOME.resolve("docs/part-" + part + ".md")).lines())
+        .filteredOn(line -> line.startsWith("mvn -pl part-"))
+        .singleElement()
+        .satisfies(command -> assertThat(Page.of(HOME.resolve(page)).text()).contains(command));
   }
 
   @Test
