@@ -245,7 +245,7 @@ class CompareTest {
     assertThat(run.output())
         .contains(
             " passes 3a 3b 3d; fails 3c; not written for 3c\n",
-            "a fails 3c, which the verdict leaves out, because its pom.xml names 3a. To judge it in 3c, add --challenge 3c.\n",
+            "a fails 3c, which the verdict leaves out because its pom.xml names 3a. To judge it in 3c, add --challenge 3c.\n",
             "1 of 1 valid");
     assertThat(run.status()).isZero();
   }

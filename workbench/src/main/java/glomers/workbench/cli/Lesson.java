@@ -58,7 +58,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
     List<String> failed = excused(verdict -> verdict == Verdict.INVALID);
     String all = String.join(", ", failed).replaceFirst(", (\\w+)$", " and $1");
     String text =
-        "%s fails %s, which the verdict leaves out, because its pom.xml names %s."
+        "%s fails %s, which the verdict leaves out because its pom.xml names %s."
             + " To judge it in %s, add --challenge %4$s.";
     return failed.stream().findFirst().map(id -> text.formatted(label(), all, solves().id(), id));
   }
