@@ -75,7 +75,11 @@ public final class StdioNode {
     try {
       program.get().start(process.node.node(), List.of(args));
     } catch (IllegalArgumentException e) {
-      log.println(e.getMessage());
+      if (args.length == 0) {
+        e.printStackTrace(log); // there was nothing to refuse, so this is probably a bug
+      } else {
+        log.println(e.getMessage());
+      }
       return 2;
     }
     try {

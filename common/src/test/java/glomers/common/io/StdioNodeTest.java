@@ -202,6 +202,14 @@ class StdioNodeTest {
   }
 
   @Test
+  void a_program_without_arguments_has_none_to_refuse_so_its_exception_has_a_stack_trace() {
+    assertThat(run((node, args) -> node.random().nextInt(0), INIT)).isEqualTo(2);
+    assertThat(log.toString())
+        .startsWith("java.lang.IllegalArgumentException: bound must be positive")
+        .contains("(StdioNodeTest.java:");
+  }
+
+  @Test
   void an_output_that_nobody_reads_is_logged_and_ends_the_node_with_status_1() {
     OutputStream broken =
         new OutputStream() {
