@@ -3,6 +3,7 @@ package glomers.common.node;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.Queue;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -22,7 +23,10 @@ final class FailureLog {
   private final Set<Throwable> logged =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-  private final Queue<Stage<?>> late = new ConcurrentLinkedQueue<>();
+  private final Queue<Late> late = new ConcurrentLinkedQueue<>();
+
+  /** A stage that was derived from a completed one, and the thread that runs its callback. */
+  private record Late(Stage<?> stage, Thread thread) {}
 
   FailureLog(Environment environment) {
     this.environment = environment;
@@ -54,13 +58,21 @@ final class FailureLog {
 
   /** Remembers a stage that may complete without calling its callbacks, for {@link #look}. */
   void lookLater(Stage<?> stage) {
-    late.add(stage);
+    late.add(new Late(stage, Thread.currentThread()));
   }
 
   /** Checks the remembered stages. To be called whenever code of the program has run. */
   void look() {
-    for (Stage<?> stage = late.poll(); stage != null; stage = late.poll()) {
-      stage.look();
+    if (late.isEmpty()) {
+      return; // as after almost every message
+    }
+    for (Iterator<Late> all = late.iterator(); all.hasNext(); ) {
+      Late next = all.next();
+      // Another thread may still be in the callback, which may yet throw.
+      if (next.stage.isDone() || next.thread.equals(Thread.currentThread())) {
+        all.remove();
+        next.stage.look();
+      }
     }
   }
 

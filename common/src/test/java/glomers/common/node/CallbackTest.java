@@ -11,6 +11,7 @@ import glomers.common.testing.FakeEnvironment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +135,33 @@ class CallbackTest {
   }
 
   @Test
+  void an_exception_of_a_late_callback_is_logged_even_if_another_thread_handles_a_message() {
+    CompletionStage<BroadcastOk> stage = rpc();
+    answer(0);
+    node.on(Read.class, request -> {});
+    node.on(
+        Broadcast.class,
+        request ->
+            stage.thenRun(
+                () -> {
+                  onAnotherThread(() -> runtime.receive(Message.send("c2", "n0", new Read())));
+                  boom();
+                }));
+    runtime.receive(Message.send("c1", "n0", new Broadcast(1)));
+    assertThat(environment.log()).singleElement().asString().contains("boom");
+  }
+
+  @Test
+  void an_exception_of_a_late_callback_on_the_programs_own_thread_is_logged_at_the_next_message() {
+    CompletionStage<BroadcastOk> stage = rpc();
+    answer(0);
+    node.on(Read.class, request -> {});
+    onAnotherThread(() -> stage.thenRun(this::boom));
+    runtime.receive(Message.send("c1", "n0", new Read()));
+    assertThat(environment.log()).singleElement().asString().contains("boom");
+  }
+
+  @Test
   void an_exception_of_a_timer_task_is_logged_with_its_stack_trace() {
     node.runLater(Duration.ZERO, this::boom);
     environment.advance(Duration.ZERO);
@@ -163,6 +191,10 @@ class CallbackTest {
         node.rpc("n1", new Broadcast(7), BroadcastOk.class, TIMEOUT);
     requests.addAll(environment.takeSent());
     return stage;
+  }
+
+  private static void onAnotherThread(Runnable task) {
+    CompletableFuture.runAsync(task, work -> new Thread(work).start()).join();
   }
 
   private void answer(int request) {
