@@ -106,7 +106,7 @@ public record Operation(
     }
     return switch (String.valueOf(why)) {
       case NO_ANSWER -> "did not reply in time";
-      case MALFORMED_ANSWER -> "replied with something other than " + function + "_ok";
+      case MALFORMED_ANSWER -> "sent a reply that is not a valid " + function + "_ok";
       default ->
           malformedReply()
               .map(reply -> "replied with " + reply)

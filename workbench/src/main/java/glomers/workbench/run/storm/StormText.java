@@ -77,7 +77,7 @@ record StormText(boolean realTime) {
                     + " in %.1f s: %s. A reply needs no reply"
                 : body.isOfOneValue
                     ? "the same message goes round and round: the links %s carried it at least %d times"
-                        + " each in %.1f s: %s. A node must not pass on a value that it already had"
+                        + " each in %.1f s: %s. The usual cause is that a node passes on a value that it already had"
                     : "nodes send the same message again and again: the links %s carried it at least %d"
                         + " times each in %.1f s: %s"
                         + (body.isOfList ? CAUSES_OF_A_LIST : ""),

@@ -65,7 +65,7 @@ class MessageStormDetectorTest {
     }
     assertThat(storm.orElseThrow()).contains("the links n0 -> n1, n1 -> n0 carried it");
     assertThat(storm.orElseThrow().contains("round and round")).isEqualTo(isSaid);
-    assertThat(storm.orElseThrow().contains("must not pass on")).isEqualTo(isSaid);
+    assertThat(storm.orElseThrow().contains("The usual cause")).isEqualTo(isSaid);
   }
 
   @Test
@@ -358,7 +358,7 @@ class MessageStormDetectorTest {
           {"type":"gossip","values":[0],"in_reply_to":null}  | }. Either a node passes on values that it already had, or a timer sends them too often
           {"type":"gossip","values":[]}                      | []}
           {"type":"gossip","values":[],"in_reply_to":null}   | null}
-          {"type":"gossip","value":0,"in_reply_to":null}     | }. A node must not pass on a value that it already had
+          {"type":"gossip","value":0,"in_reply_to":null}     | }. The usual cause is that a node passes on a value that it already had
           {"type":"thanks","msg_id":1,"in_reply_to":null}    | }. A reply needs no reply
           {"type":"broadcast_ok","values":[0]}               | }. A reply needs no reply
           {"type":"broadcast_ok","value":0,"in_reply_to":null} | }. A reply needs no reply
