@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs the processes of all steps of a ladder side by side, because they mostly wait. When a run
- * fails, those of later steps end. Used by one thread.
+ * Runs the processes of all steps of a ladder side by side, because they mostly wait. They take
+ * turns to start. When a run fails, those of later steps end. Used by one thread.
  */
 final class SideBySide implements AutoCloseable {
   /** So many steps are about the first answers of a program. */
@@ -50,6 +50,7 @@ final class SideBySide implements AutoCloseable {
   private Optional<RealRun> failed = Optional.empty();
   private final List<PlannedRun> runs = new ArrayList<>(); // in the order of the steps
   private final RunThreads threads = new RunThreads();
+  private final StartGate gate;
   private final BooleanSupplier isBusy; // with other programs
   private final AtomicInteger count = new AtomicInteger(); // of the directories
 
@@ -60,7 +61,7 @@ final class SideBySide implements AutoCloseable {
    * @param before the run that failed before, which comes first
    */
   SideBySide(Ladder ladder, Subject subject, Path directory, Optional<RealRun> before) {
-    this(ladder, subject, directory, before, Processors::areTaken);
+    this(ladder, subject, directory, before, Processors::areTaken, StartGate.forThisMachine());
   }
 
   SideBySide(
@@ -68,11 +69,13 @@ final class SideBySide implements AutoCloseable {
       Subject subject,
       Path directory,
       Optional<RealRun> before,
-      BooleanSupplier isBusy) {
+      BooleanSupplier isBusy,
+      StartGate gate) {
     this.ladder = ladder;
     this.subject = subject;
     this.directory = directory;
     this.isBusy = isBusy;
+    this.gate = gate;
     for (int number = 0; number < ladder.steps().size(); number++) {
       Step step = ladder.steps().get(number);
       for (RealRun run : ladder.skips(step) ? List.<RealRun>of() : step.check().real()) {
@@ -139,15 +142,18 @@ final class SideBySide implements AutoCloseable {
   }
 
   private RealRun.Ended start(PlannedRun planned) throws IOException, InterruptedException {
-    Path own =
-        Files.createDirectories(directory.resolve(Integer.toString(count.getAndIncrement())));
-    RealRun.Ended ended = planned.run.start(subject, own);
-    if (ended.against(judge(planned.step)).isPresent() && !ended.isInDoubt(judge(planned.step))) {
-      runs.stream()
-          .filter(later -> later.step > planned.step)
-          .forEach(later -> later.task().cancel(true));
+    try (StartGate.Turn turn =
+        planned.step < FIRST_STEPS ? gate.bypass() : gate.await(planned.run.scenario().nodeIds())) {
+      Path own =
+          Files.createDirectories(directory.resolve(Integer.toString(count.getAndIncrement())));
+      RealRun.Ended ended = planned.run.start(subject, own, turn);
+      if (ended.against(judge(planned.step)).isPresent() && !ended.isInDoubt(judge(planned.step))) {
+        runs.stream()
+            .filter(later -> later.step > planned.step)
+            .forEach(later -> later.task().cancel(true));
+      }
+      return ended;
     }
-    return ended;
   }
 
   private StepJudge judge(int step) {

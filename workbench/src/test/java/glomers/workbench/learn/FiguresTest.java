@@ -65,7 +65,13 @@ class FiguresTest {
   void a_run_for_processes_that_meets_the_targets_has_figures() throws Exception {
     Subject subject = new AsProcess("none");
     try (SideBySide runs =
-        new SideBySide(LADDER, subject, directory.resolve("runs"), Optional.empty(), () -> false)) {
+        new SideBySide(
+            LADDER,
+            subject,
+            directory.resolve("runs"),
+            Optional.empty(),
+            () -> false,
+            StartGate.forThisMachine())) {
       assertPassesWithFigures(runs.report(TARGETS, new CounterexampleFiles(directory)));
     }
   }
@@ -103,7 +109,13 @@ class FiguresTest {
   void a_run_for_processes_that_fails_has_figures() throws Exception {
     Subject subject = new AsProcess("waits a second before it sends");
     try (SideBySide runs =
-        new SideBySide(LADDER, subject, directory.resolve("runs"), Optional.empty(), () -> false)) {
+        new SideBySide(
+            LADDER,
+            subject,
+            directory.resolve("runs"),
+            Optional.empty(),
+            () -> false,
+            StartGate.forThisMachine())) {
       StepReport report = runs.report(TARGETS, new CounterexampleFiles(directory));
       assertThat(((StepResult.Failed) report.result()).failure().got()).containsPattern(FIGURES);
     }

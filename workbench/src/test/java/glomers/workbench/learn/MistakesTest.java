@@ -106,7 +106,13 @@ class MistakesTest {
   void a_fault_stops_the_ladder_at_its_step(Fault fault) throws Exception {
     Subject subject = new LineSubject("faulty", () -> new FaultyNode(fault.name()));
     try (SideBySide runs =
-        new SideBySide(LADDER, subject, directory.resolve("runs"), Optional.empty(), () -> false)) {
+        new SideBySide(
+            LADDER,
+            subject,
+            directory.resolve("runs"),
+            Optional.empty(),
+            () -> false,
+            StartGate.forThisMachine())) {
       CounterexampleFiles files = new CounterexampleFiles(directory);
       List<Step> steps = LADDER.steps();
       int passed = 0;

@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -216,7 +217,12 @@ class SideBySideTest {
     Ladder ladder = Ladder.to(Challenge.C3A);
     try (SideBySide runs =
         new SideBySide(
-            ladder, subject, directory.resolve("runs"), Optional.empty(), () -> isBusy)) {
+            ladder,
+            subject,
+            directory.resolve("runs"),
+            Optional.empty(),
+            () -> isBusy,
+            new StartGate(1))) {
       return runs.report(ladder.steps().get(2), new CounterexampleFiles(directory)).result();
     }
   }
@@ -271,12 +277,67 @@ class SideBySideTest {
             run -> {});
     CounterexampleFiles files = new CounterexampleFiles(directory);
     try (SideBySide runs =
-        new SideBySide(ladder, subject, directory.resolve("runs"), Optional.empty(), () -> true)) {
+        new SideBySide(
+            ladder,
+            subject,
+            directory.resolve("runs"),
+            Optional.empty(),
+            () -> true,
+            new StartGate(1))) {
       for (Step step : ladder.steps()) {
         assertThat(runs.report(step, files).passed()).as(step.id()).isTrue();
       }
     }
     assertThat(tries).hasValue(2);
+  }
+
+  @Test
+  @Timeout(60)
+  void only_the_first_three_steps_start_while_another_run_has_the_turn() throws Exception {
+    Ladder ladder = Ladder.to(Challenge.C3A);
+    List<Step> first = ladder.steps().subList(0, 3);
+    RealRun failed = ladder.steps().get(4).check().real().get(0);
+    Scripted subject =
+        new Scripted(
+            run -> new LibraryNode(LibraryNode.Library.GO),
+            new ConcurrentLinkedQueue<>(),
+            run -> {});
+    CounterexampleFiles files = new CounterexampleFiles(directory);
+    StartGate gate = new StartGate(1);
+    StartGate.Turn other = gate.await(List.of("n0"));
+    try (SideBySide runs =
+        new SideBySide(ladder, subject, files.ofRuns(), Optional.of(failed), () -> false, gate)) {
+      for (Step step : first) {
+        assertThat(runs.report(step, files).passed()).isTrue();
+      }
+      assertThat(subject.started())
+          .hasSize(first.stream().mapToInt(step -> step.check().real().size()).sum());
+      other.close();
+      assertThat(runs.fails(failed)).contains(false);
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void a_run_that_is_cancelled_before_its_nodes_answer_gives_up_its_turn() throws Exception {
+    RealRun late = LADDER.steps().get(7).check().real().get(0);
+    CountDownLatch began = new CountDownLatch(1);
+    Scripted subject =
+        scripted(
+            Map.of(),
+            run -> {
+              if (run.equals(late)) {
+                began.countDown();
+              }
+              new CountDownLatch(1).await();
+            });
+    StartGate gate = new StartGate(1);
+    SideBySide runs =
+        new SideBySide(LADDER, subject, directory, Optional.of(late), () -> false, gate);
+    try (runs) {
+      began.await();
+    }
+    gate.await(List.of("n0")).close();
   }
 
   @Test

@@ -3,6 +3,7 @@ package glomers.workbench.learn.steps;
 import static java.util.stream.Collectors.toSet;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.Tee;
 import glomers.workbench.scenario.Scenario;
 import java.io.IOException;
@@ -82,11 +83,17 @@ public record RealRun(
    * @param directory an empty one, for the messages and the logs
    */
   public Ended start(Subject subject, Path directory) throws IOException, InterruptedException {
+    return start(subject, directory, Journal.NONE);
+  }
+
+  /** Runs a program, and tells another journal of each message. */
+  public Ended start(Subject subject, Path directory, Journal other)
+      throws IOException, InterruptedException {
     CounterexampleFiles files = new CounterexampleFiles(directory);
     long begin = System.nanoTime();
     HabitCheck.Detector habits = detector();
     PeerLoop peers = new PeerLoop();
-    CounterexampleFiles.Ran ran = files.run(subject, this, Tee.of(habits, peers));
+    CounterexampleFiles.Ran ran = files.run(subject, this, Tee.of(habits, peers, other));
     return new Ended(
         this,
         ran,
