@@ -3,6 +3,8 @@ package glomers.workbench.page;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.AuthorsCode;
+import glomers.workbench.program.executable.ProgramFile;
 import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
@@ -10,12 +12,15 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * The source of a program: of a Java program its files without those that only start it, of another
- * executable its own text. Immutable.
+ * The source of a program, as a page shows it: the code that its author wrote, or else the text of
+ * its executable. Immutable.
  *
  * @param name the name of the file, after that of its project
  * @param lines all lines; of several files, one after the other, each after a line with its name
@@ -26,6 +31,12 @@ record ProgramSource(String name, List<SourceLine> lines) {
 
   /** Further lines are left out. */
   private static final int MAX_LINES = 1500;
+
+  private static final Pattern COMMON = Pattern.compile("\\sglomers\\.common\\.(io|node)\\.");
+
+  /** A project often solves other challenges, too. */
+  private static final Comparator<Code> BROADCAST_FIRST =
+      Comparator.comparing(code -> !code.text.toLowerCase(Locale.ROOT).contains("broadcast"));
 
   ProgramSource {
     lines = List.copyOf(lines);
@@ -40,41 +51,70 @@ record ProgramSource(String name, List<SourceLine> lines) {
       return ofProject(part.executable().getParent());
     }
     Path file = ((SystemUnderTest.Executable) origin).executable();
-    return Files.isDirectory(file.resolveSibling("src/main/java"))
+    Optional<AuthorsCode> code = AuthorsCode.of(file);
+    if (code.isPresent()) {
+      List<Path> files = code.get().files();
+      Optional<Path> project = code.get().project();
+      return project.isPresent() ? ofFiles(project.get(), files) : ofFile(files.get(0));
+    }
+    return Files.isDirectory(file.resolveSibling("src/main/java")) && !ProgramFile.isCompiled(file)
         ? ofProject(file.getParent())
-        : text(file)
-            .map(SourceLine::of)
-            .map(lines -> new ProgramSource(file.getFileName().toString(), cut(lines)));
+        : ofFile(file);
+  }
+
+  private static Optional<ProgramSource> ofFile(Path file) throws IOException {
+    return text(file)
+        .map(SourceLine::of)
+        .map(lines -> new ProgramSource(file.getFileName().toString(), cut(lines)));
   }
 
   private static Optional<ProgramSource> ofProject(Path directory) throws IOException {
     try {
-      JavaProject project = JavaProject.of(directory);
-      List<Path> files = logic(project.files());
-      List<SourceLine> lines = new ArrayList<>();
-      for (Path file : files) {
-        if (files.size() > 1) {
-          lines.add(SourceLine.note(file.getFileName().toString()));
-        }
-        text(file).map(SourceLine::of).ifPresent(lines::addAll);
-      }
-      String named = files.size() == 1 ? files.get(0).getFileName().toString() : "*.java";
-      return Optional.of(new ProgramSource(project.name() + ": " + named, cut(lines)));
+      return ofFiles(directory, JavaProject.of(directory).files());
     } catch (ProgramException e) {
       return Optional.empty();
     }
   }
 
-  /** The files without those that only start the program, unless all do. */
-  private static List<Path> logic(List<Path> files) throws IOException {
-    List<Path> logic = new ArrayList<>();
-    for (Path file : files) {
-      Optional<List<String>> lines = text(file);
-      if (lines.isPresent() && !onlyStarts(String.join("\n", lines.get()))) {
-        logic.add(file);
-      }
+  private record Code(Path file, String text) {
+    String name() {
+      return file.getFileName().toString();
     }
-    return logic.isEmpty() ? files : logic;
+  }
+
+  private static Optional<ProgramSource> ofFiles(Path project, List<Path> files)
+      throws IOException {
+    List<Code> all = new ArrayList<>();
+    for (Path file : files) {
+      text(file).ifPresent(lines -> all.add(new Code(file, String.join("\n", lines) + "\n")));
+    }
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Code> shown = logic(all).stream().sorted(BROADCAST_FIRST).toList();
+    boolean namesDiffer = shown.stream().map(Code::name).distinct().count() == shown.size();
+    List<SourceLine> lines = new ArrayList<>();
+    for (Code code : shown) {
+      if (shown.size() > 1) {
+        lines.add(
+            SourceLine.note(namesDiffer ? code.name() : project.relativize(code.file).toString()));
+      }
+      lines.addAll(SourceLine.of(code.text.lines().toList()));
+    }
+    String first = shown.get(0).name();
+    String named = shown.size() == 1 ? first : first.replaceFirst(".*\\.", "*.");
+    return Optional.of(
+        new ProgramSource(new JavaProject(project).name() + ": " + named, cut(lines)));
+  }
+
+  /**
+   * The files without those that only start a program of our library, unless all do. In other
+   * programs, the file with {@code main} often has all the logic.
+   */
+  private static List<Code> logic(List<Code> files) {
+    boolean usesCommon = files.stream().anyMatch(code -> COMMON.matcher(code.text).find());
+    List<Code> logic = files.stream().filter(code -> !onlyStarts(code.text)).toList();
+    return usesCommon && !logic.isEmpty() ? logic : files;
   }
 
   private static boolean onlyStarts(String code) {

@@ -31,7 +31,9 @@ class ProgramSourceTest {
     Path sources = Files.createDirectories(directory.resolve("src/main/java"));
     Files.writeString(sources.resolve("B.java"), "class B {}\n");
     Files.writeString(sources.resolve("A.java"), "class A {}\n");
-    Files.writeString(sources.resolve("Main.java"), "static void main(String[] args) {}\n");
+    Files.writeString(
+        sources.resolve("Main.java"),
+        "import glomers.common.io.StdioNode; static void main(String[] args) {}\n");
     ProgramSource source = ProgramSource.of(new Executable(script)).orElseThrow();
     assertThat(source.lines())
         .extracting(line -> line.number() + " " + line.text())
@@ -55,7 +57,7 @@ class ProgramSourceTest {
   void a_helper_class_does_not_hide_the_program() throws Exception {
     Path sources = Files.createDirectories(directory.resolve("src/main/java"));
     String program =
-        "class BroadcastNode implements NodeProgram { static void main(String[] a) {} }";
+        "class BroadcastNode implements glomers.common.node.NodeProgram { static void main(String[] a) {} }";
     Files.writeString(sources.resolve("BroadcastNode.java"), program);
     Files.writeString(sources.resolve("Values.java"), "class Values {}");
     Files.writeString(

@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -85,8 +86,12 @@ public record ProgramSources(Path program) {
         .orElse(own);
   }
 
-  private static boolean isProject(Path directory) {
-    return entries(directory, MOST_ENTRIES).stream().anyMatch(ProgramSources::isManifest);
+  static boolean isProject(Path directory) {
+    return !manifests(directory).isEmpty();
+  }
+
+  static List<Path> manifests(Path directory) {
+    return entries(directory, MOST_ENTRIES).stream().filter(ProgramSources::isManifest).toList();
   }
 
   static FileTime modified(Path file) {
@@ -100,7 +105,7 @@ public record ProgramSources(Path program) {
   /** The files that people edit, the outermost first, and not what a build writes. */
   public List<Path> files() throws IOException {
     Path top = directory();
-    List<Path> files = walk(top);
+    List<Path> files = walk(top, ProgramSources::mayHaveSource);
     Path own = program.toAbsolutePath().normalize().getParent();
     boolean isOutput = !own.equals(top) && JavaScript.isOutput(own, files);
     return files.stream()
@@ -110,16 +115,15 @@ public record ProgramSources(Path program) {
   }
 
   /** Goes level by level, so that the limits leave out the files that are furthest away. */
-  private static List<Path> walk(Path top) {
+  static List<Path> walk(Path top, Predicate<Path> enters) {
     List<Path> files = new ArrayList<>();
     Deque<Path> directories = new ArrayDeque<>(List.of(top));
     int left = MOST_ENTRIES;
     while (!directories.isEmpty() && left > 0 && files.size() < MOST_FILES) {
       for (Path entry : entries(directories.remove(), left)) {
         left--;
-        String name = entry.getFileName().toString();
         if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-          if (!name.startsWith(".") && !OTHERS.contains(name)) {
+          if (enters.test(entry)) {
             directories.add(entry);
           }
         } else if (files.size() < MOST_FILES && isSource(entry) && !JavaScript.isGenerated(entry)) {
@@ -128,6 +132,11 @@ public record ProgramSources(Path program) {
       }
     }
     return files;
+  }
+
+  static boolean mayHaveSource(Path directory) {
+    String name = directory.getFileName().toString();
+    return !name.startsWith(".") && !OTHERS.contains(name);
   }
 
   private static List<Path> entries(Path directory, int most) {
@@ -140,9 +149,11 @@ public record ProgramSources(Path program) {
 
   /** The source files without the tests. */
   public List<Path> code() throws IOException {
-    return files().stream()
-        .filter(file -> isCode(file) && !TEST.matcher(file.getFileName().toString()).matches())
-        .toList();
+    return files().stream().filter(file -> isCode(file) && !isTest(file)).toList();
+  }
+
+  static boolean isTest(Path file) {
+    return TEST.matcher(file.getFileName().toString()).matches();
   }
 
   private static boolean isSource(Path file) {
@@ -150,12 +161,12 @@ public record ProgramSources(Path program) {
     return !name.startsWith(".") && (isCode(file) || isManifest(file));
   }
 
-  private static boolean isManifest(Path file) {
+  static boolean isManifest(Path file) {
     return BUILD.matcher(file.getFileName().toString()).matches()
         || Languages.ALL.stream().anyMatch(language -> language.builds(file));
   }
 
-  private static boolean isCode(Path file) {
+  static boolean isCode(Path file) {
     return Languages.ALL.stream().anyMatch(language -> language.isSource(file))
         || FURTHER.matcher(file.getFileName().toString()).matches();
   }

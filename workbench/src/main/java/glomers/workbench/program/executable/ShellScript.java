@@ -4,9 +4,12 @@ import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the program that a shell script starts: people edit and build that, not the script. */
 final class ShellScript {
@@ -40,6 +43,40 @@ final class ShellScript {
         .filter(file -> Files.isRegularFile(file) && !file.equals(own))
         .distinct()
         .toList();
+  }
+
+  /**
+   * The words of a script's commands. In a path, any variable but {@code $HOME} becomes a dot: it
+   * usually holds the script's directory.
+   */
+  static List<String> words(Path program) {
+    String home = Matcher.quoteReplacement(System.getProperty("user.home"));
+    String commands =
+        text(program)
+            .replaceAll("\\s#.*", "")
+            .replace("\"", "")
+            .replaceAll("~|\\$\\{?HOME\\b\\}?", home);
+    return WORD.matcher(REPLACED.matcher(commands).replaceAll("."))
+        .results()
+        .map(MatchResult::group)
+        .toList();
+  }
+
+  /** The real paths that names may mean in a script's directory, or in one that it changes to. */
+  static Stream<Path> find(Path script, List<String> names) {
+    List<Path> places = new ArrayList<>(List.of(script.getParent()));
+    UserProject.of(script).map(UserProject::directory).ifPresent(places::add);
+    List<String> words = words(script);
+    for (int i = 1; i < words.size(); i++) {
+      if (words.get(i - 1).equals("cd")) {
+        places.add(script.resolveSibling(words.get(i)));
+      }
+    }
+    return places.stream()
+        .flatMap(place -> names.stream().map(place::resolve))
+        .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
+        .map(UserProject::real)
+        .distinct();
   }
 
   /** Whether a program is a script that another program replaces, which it need not name. */
