@@ -5,6 +5,8 @@ import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.AuthorsCode;
 import glomers.workbench.program.executable.ProgramFile;
+import glomers.workbench.program.language.Language;
+import glomers.workbench.program.language.Languages;
 import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
@@ -122,13 +124,18 @@ record ProgramSource(String name, List<SourceLine> lines) {
     return code.contains(" main(") && !handlesMessages;
   }
 
-  /** Whether two sources are in the same language, as far as the names of the files tell. */
+  /** Whether two sources are in the same language, as far as names and first lines tell. */
   boolean isInLanguageOf(ProgramSource other) {
     return language().equals(other.language());
   }
 
   private String language() {
-    return name.substring(name.lastIndexOf('.') + 1);
+    return Languages.ALL.stream()
+        .filter(language -> language.isSource(Path.of(name)))
+        .findFirst()
+        .or(() -> lines.stream().findFirst().map(SourceLine::text).flatMap(Language::ofScript))
+        .map(Language::name)
+        .orElse(name.substring(name.lastIndexOf('.') + 1));
   }
 
   private static Optional<List<String>> text(Path file) throws IOException {

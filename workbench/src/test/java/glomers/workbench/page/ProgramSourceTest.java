@@ -44,6 +44,15 @@ class ProgramSourceTest {
   }
 
   @Test
+  void the_first_line_tells_the_language_of_a_script_whose_name_does_not() {
+    ProgramSource python = new ProgramSource("node", SourceLine.of(List.of("#!/usr/bin/python3")));
+    ProgramSource ruby = new ProgramSource("node", SourceLine.of(List.of("#!/usr/bin/env ruby")));
+    assertThat(python.isInLanguageOf(new ProgramSource("my-3c", python.lines()))).isTrue();
+    assertThat(python.isInLanguageOf(new ProgramSource("node.py", List.of()))).isTrue();
+    assertThat(python.isInLanguageOf(ruby)).isFalse();
+  }
+
+  @Test
   void a_byte_order_mark_and_utf_16_change_nothing() throws Exception {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       Path file = Files.writeString(directory.resolve("A.java"), "\uFEFFpackage a;\r\n", charset);

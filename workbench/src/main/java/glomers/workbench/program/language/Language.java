@@ -42,8 +42,13 @@ public final class Language {
   public static Optional<Language> of(Path program) {
     String start = TextFile.firstLine(program);
     return first(language -> language.isSource(program))
-        .or(() -> first(language -> language.namesInterpreter(start, "#!.*\\b%s\\b.*")))
+        .or(() -> ofScript(start))
         .or(() -> beside(program));
+  }
+
+  /** The language whose interpreter a script's first line names. */
+  public static Optional<Language> ofScript(String firstLine) {
+    return first(language -> language.namesInterpreter(firstLine, "#!.*\\b%s\\b.*"));
   }
 
   private static Optional<Language> first(Predicate<Language> which) {
