@@ -264,6 +264,15 @@ class CompareTest {
         .contains("once     fails as intended\n");
   }
 
+  @Test
+  void the_command_of_our_program_with_a_disk_does_not_run_a_directory_of_its_name()
+      throws Exception {
+    String mine = project("crash-disk", "3b", "3b");
+    CommandRun run = compare(mine, "--challenge=crash", "--time-limit=1", "--json", "--no-report");
+    assertThat(new JsonMapper().readTree(run.output()).at("/4/results/command").asString())
+        .containsPattern("simulate --program .*exercises/disk");
+  }
+
   /** Makes a project that names a challenge, and has the source of a part. */
   private String project(String name, String challenge, String part) throws Exception {
     Path project = Files.createDirectories(directory.resolve(name));

@@ -73,6 +73,7 @@ class ProgramWordsIT {
         .contains(", crash-group\n");
     assertThat(run(command + " batch").output()).contains("Did you mean 3c-batch?");
     assertThat(run(command + " 3d").output()).contains("3c --challenge 3d");
+    assertThat(run(command + " crash").output()).contains("crash-disk --challenge crash");
   }
 
   @Test
@@ -112,7 +113,7 @@ class ProgramWordsIT {
   void the_program_of_a_scenario_file_is_never_a_path() throws Exception {
     project("3c-batch", "3a");
     assertThat(succeeds("simulate --scenario {\"program\":\"3c-batch\"}"))
-        .contains("simulate 3c-batch ");
+        .containsPattern("simulate --program .*exercises/batch");
     assertThat(run("simulate --scenario {\"program\":\"mine\"}").output())
         .contains("'mine' is not one of ours");
   }

@@ -33,8 +33,8 @@ class ExercisePathsTest {
 
   @Test
   void a_readers_own_program_in_that_directory_stays_where_it_is() throws Exception {
-    copyTo(DEPRECATED + "mine");
-    assertThat(simulate(DEPRECATED + "mine")).contains("--program " + DEPRECATED + "mine ");
+    copyTo(DEPRECATED + "queue");
+    assertThat(simulate(DEPRECATED + "queue")).contains("--program " + DEPRECATED + "queue ");
   }
 
   private void copyTo(String place) throws Exception {

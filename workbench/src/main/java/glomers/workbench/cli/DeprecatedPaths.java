@@ -1,6 +1,8 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.OurProgram;
+import glomers.workbench.program.ProgramException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -17,18 +19,24 @@ final class DeprecatedPaths {
 
   private DeprecatedPaths() {}
 
-  /**
-   * The solution that a deprecated path stands for; any other path as it is. It does not matter
-   * whether the deprecated directory exists, because Git leaves it if it contains a {@code target}.
-   */
+  /** The solution that a deprecated path stands for; any other path as it is. */
   static Path resolve(Path path) {
     String absolute = path.toAbsolutePath().normalize().toString();
     for (Map.Entry<String, String> alias : ALIASES.entrySet()) {
       String solution = absolute.replace("/" + alias.getKey() + "/", "/" + alias.getValue() + "/");
-      if (!solution.equals(absolute) && Files.exists(Path.of(solution))) {
+      if (!solution.equals(absolute) && Files.exists(Path.of(solution)) && !hasProgram(path)) {
         return Path.of(solution);
       }
     }
     return path;
+  }
+
+  /** The directory alone says nothing: Git leaves it behind if it contains a {@code target}. */
+  private static boolean hasProgram(Path path) {
+    try {
+      return Files.isRegularFile(path) || !new JavaProject(path).files().isEmpty();
+    } catch (ProgramException e) {
+      return false;
+    }
   }
 }

@@ -124,10 +124,15 @@ sealed interface NamedProgram {
 
     @Override
     public SystemUnderTest load(List<String> args, Use use) throws UserException {
+      refuseJavaSource();
+      return Programs.executable(this, args);
+    }
+
+    /** A user who names a Java file means its project, and needs no advice on executables. */
+    void refuseJavaSource() throws UserException {
       if (flag.isEmpty() && name().endsWith(".java") && !Files.isExecutable(path)) {
         throw refusal(name() + " is a source file: name the directory of its program");
       }
-      return Programs.executable(this, args);
     }
 
     @Override

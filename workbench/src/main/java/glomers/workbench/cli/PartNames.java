@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.scenario.Challenge;
 import java.util.List;
 import java.util.ListResourceBundle;
@@ -35,7 +36,7 @@ final class PartNames {
   /** How to run a challenge that has no part, for the end of an error. */
   static String challengeHint(String challenge) {
     return ". To run %s in challenge %s: %1$s --challenge %2$s"
-        .formatted(Challenge.last().id(), challenge);
+        .formatted(OurProgram.solving(Challenge.of(challenge).orElseThrow()).name(), challenge);
   }
 
   /** The error about a word that is not among some names, with a suggestion. */

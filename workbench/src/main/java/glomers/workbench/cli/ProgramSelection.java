@@ -108,12 +108,18 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
         (program, system) ->
             program instanceof Ours || Collections.frequency(taken, system.label()) == 1
                 ? system
-                : system.withLabel(program.name()));
+                : system.withLabel(pathLabel(program)));
     return systems;
   }
 
-  private static SystemUnderTest load(Ours ours, Use use) throws UserException {
-    return ours.program().isExercise() ? ours.load(List.of(), use) : Programs.part(ours.program());
+  private String pathLabel(NamedProgram program) {
+    return (hasWords() && OurProgram.NAMES.contains(program.name()) ? "./" : "") + program.name();
+  }
+
+  private SystemUnderTest load(Ours ours, Use use) throws UserException {
+    SystemUnderTest system =
+        ours.program().isExercise() ? ours.load(List.of(), use) : Programs.part(ours.program());
+    return given.contains(ours) ? system : system.byDirectory();
   }
 
   /** Without words, each way to write a path has its own row, which scripts may rely on, too. */

@@ -57,7 +57,7 @@ record ProgramWord(String word, Glomers glomers) {
 
   /** Whether two programs are one, however their paths are written. */
   static boolean isSame(NamedProgram one, NamedProgram other) {
-    return one instanceof Ours || other instanceof Ours
+    return (one instanceof Ours || other instanceof Ours)
         ? one.equals(other)
         : isSameFile(one.path(), other.path());
   }

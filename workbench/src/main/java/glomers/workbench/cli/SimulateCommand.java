@@ -178,10 +178,11 @@ final class SimulateCommand implements Callable<Integer> {
   }
 
   /** The program that the command line names. */
-  private Optional<NamedProgram> named() {
+  private Optional<NamedProgram> named() throws UserException {
     Optional<NamedProgram> named =
         own.named(word, flags).or(() -> word.flatMap(it -> new ProgramWord(it, glomers).find()));
     if (named.isPresent() && named.get() instanceof Executable file) {
+      file.refuseJavaSource();
       throw flags.bad(
           "%s is a file, and only a directory with Java source can be simulated. An executable file needs real processes: %s"
               .formatted(file.name(), file.testCommand()));
@@ -206,7 +207,8 @@ final class SimulateCommand implements Callable<Integer> {
     List<String> args = filesOwn ? read.orElseThrow().args() : glomers.nodeArgs();
     Optional<OurProgram> ours = OurProgram.named(name);
     if (ours.isPresent()) {
-      return new Ours(ours.get()).load(args, Use.SIMULATION);
+      SystemUnderTest system = new Ours(ours.get()).load(args, Use.SIMULATION);
+      return named.isPresent() ? system : system.byDirectory();
     }
     // Any other name may be that of a service on the class path.
     SystemUnderTest service = Programs.checkedPart(name, args, Use.SIMULATION);

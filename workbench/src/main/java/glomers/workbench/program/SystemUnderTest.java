@@ -88,6 +88,16 @@ public record SystemUnderTest(String name, String label, Origin origin, List<Str
     return new SystemUnderTest(name, name, origin, args);
   }
 
+  /**
+   * The same program, which commands name by its directory. This is for an exercise whose name the
+   * user did not type: that word may mean a directory of the user's.
+   */
+  public SystemUnderTest byDirectory() {
+    return origin instanceof FromSource it
+        ? new SystemUnderTest(name, label, new FromSource(it.directory, it.process, it.nodes), args)
+        : this;
+  }
+
   /** The same program under another label. */
   public SystemUnderTest withLabel(String label) {
     return new SystemUnderTest(name, label, origin, args);
@@ -151,7 +161,7 @@ public record SystemUnderTest(String name, String label, Origin origin, List<Str
       return part.edited;
     }
     return isPart()
-        ? services().filter(one -> one.get().name().equals(name)).findFirst().map(one -> one::get)
+        ? services().filter(one -> one.get().name().equals(name)).findFirst().map(one -> one)
         : Optional.empty();
   }
 
