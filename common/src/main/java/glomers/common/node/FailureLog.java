@@ -19,6 +19,9 @@ final class FailureLog {
   /** Whether the current thread has set a timer since it began its last timer task. */
   private static final ThreadLocal<Boolean> HAS_SET_TIMER = new ThreadLocal<>();
 
+  /** Tells threads apart. The threads themselves belong to the environment. */
+  private static final ThreadLocal<Object> THREAD = ThreadLocal.withInitial(Object::new);
+
   private final Environment environment;
   private final Set<Throwable> logged =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -26,7 +29,7 @@ final class FailureLog {
   private final Queue<Late> late = new ConcurrentLinkedQueue<>();
 
   /** A stage that was derived from a completed one, and the thread that runs its callback. */
-  private record Late(Stage<?> stage, Thread thread) {}
+  private record Late(Stage<?> stage, Object thread) {}
 
   FailureLog(Environment environment) {
     this.environment = environment;
@@ -58,7 +61,7 @@ final class FailureLog {
 
   /** Remembers a stage that may complete without calling its callbacks, for {@link #look}. */
   void lookLater(Stage<?> stage) {
-    late.add(new Late(stage, Thread.currentThread()));
+    late.add(new Late(stage, THREAD.get()));
   }
 
   /** Checks the remembered stages. To be called whenever code of the program has run. */
@@ -69,7 +72,7 @@ final class FailureLog {
     for (Iterator<Late> all = late.iterator(); all.hasNext(); ) {
       Late next = all.next();
       // Another thread may still be in the callback, which may yet throw.
-      if (next.stage.isDone() || next.thread.equals(Thread.currentThread())) {
+      if (next.stage.isDone() || next.thread.equals(THREAD.get())) {
         all.remove();
         next.stage.look();
       }
