@@ -152,6 +152,7 @@ final class SideBySide implements AutoCloseable {
             .filter(later -> later.step > planned.step)
             .forEach(later -> later.task().cancel(true));
       }
+      turn.runEnded();
       return ended;
     }
   }

@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
  */
 final class StartGate {
   private static final int NODES_PER_PROCESSOR = 3;
+  private static final int ENOUGH_FOR_ALL = 10_000;
 
   private final int limit;
   private final Semaphore places;
@@ -57,6 +58,16 @@ final class StartGate {
       Packet packet = entry.packet();
       if (packet.type().equals("init_ok") && starting.remove(packet.src()) && starting.isEmpty()) {
         close();
+      }
+    }
+
+    /**
+     * Opens the gate for good if a node has not answered even in its turn. Otherwise one silent run
+     * after another would hold the gate until its timeout.
+     */
+    void runEnded() {
+      if (!starting.isEmpty()) {
+        places.release(ENOUGH_FOR_ALL);
       }
     }
 

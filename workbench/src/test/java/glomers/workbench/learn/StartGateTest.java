@@ -54,6 +54,20 @@ class StartGateTest {
     all.close();
   }
 
+  @Test
+  void no_run_waits_once_a_node_has_failed_to_answer_init_in_its_turn() throws Exception {
+    StartGate.Turn answered = ask("n0").get();
+    answered.add(message("n0", "init_ok"));
+    answered.runEnded();
+    StartGate.Turn silent = ask("n0", "n1", "n2").get();
+    Future<StartGate.Turn> next = ask("n0", "n1", "n2");
+    assertThat(next).isNotDone();
+    silent.runEnded();
+    silent.close();
+    assertThat(next.get()).isNotNull();
+    assertThat(ask("n0", "n1", "n2")).isDone();
+  }
+
   /** Asks for a turn on another thread, and returns when that thread has it or waits for it. */
   private Future<StartGate.Turn> ask(String... nodes) {
     FutureTask<StartGate.Turn> turn = new FutureTask<>(() -> gate.await(List.of(nodes)));
