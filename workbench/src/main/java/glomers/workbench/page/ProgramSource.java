@@ -4,7 +4,6 @@ import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.AuthorsCode;
-import glomers.workbench.program.executable.ProgramFile;
 import glomers.workbench.program.language.Language;
 import glomers.workbench.program.language.Languages;
 import glomers.workbench.text.TextFile;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -38,7 +36,7 @@ record ProgramSource(String name, List<SourceLine> lines) {
 
   /** A project often solves other challenges, too. */
   private static final Comparator<Code> BROADCAST_FIRST =
-      Comparator.comparing(code -> !code.text.toLowerCase(Locale.ROOT).contains("broadcast"));
+      Comparator.comparing(code -> !AuthorsCode.mentionsBroadcast(code.file));
 
   ProgramSource {
     lines = List.copyOf(lines);
@@ -59,7 +57,7 @@ record ProgramSource(String name, List<SourceLine> lines) {
       Optional<Path> project = code.get().project();
       return project.isPresent() ? ofFiles(project.get(), files) : ofFile(files.get(0));
     }
-    return Files.isDirectory(file.resolveSibling("src/main/java")) && !ProgramFile.isCompiled(file)
+    return Files.isDirectory(file.resolveSibling("src/main/java"))
         ? ofProject(file.getParent())
         : ofFile(file);
   }

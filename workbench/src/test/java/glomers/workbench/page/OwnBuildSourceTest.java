@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which files a page shows of a program with its own build. Each file ends with its name. */
+/**
+ * Which files a page shows of a program with its own build. Each file ends with its name, and all
+ * but Echo mention broadcast.
+ */
 class OwnBuildSourceTest {
   private static final String MARK = "# file ";
   private static final String BINARY = "\177ELF" + "\0".repeat(64);
@@ -42,7 +45,10 @@ class OwnBuildSourceTest {
           node                | main.go                                        | ''
           downloads/node      | go.mod main.go                                 | ''
           node                | Makefile a.c b.rs                              | ''
-          node                | pom.xml src/main/java/A.java                   | ''
+          node                | pom.xml src/main/java/A.java                   | src/main/java/A.java
+          node                | Makefile homework/Echo.c                       | ''
+          bin/node            | Makefile a/go.mod a/main.go tools/Echo.go      | ''
+          node                | Makefile a.c deps/b.c third_party/c.c          | a.c
           node                | common/node.sh go.mod docs/nodes/node.go       | ''
           mine/node           | common/node.sh pom.xml mine/go.mod mine/a.go   | mine/a.go
           """)
@@ -76,6 +82,11 @@ class OwnBuildSourceTest {
           run                   | exec jq .                     | go.mod main.go                     | run
           run                   | while read line; do :; done   | pom.xml src/main/java/A.java       | run
           run                   | java A                        | A.java Diary.java                  | run
+          run                   | b=b; python3 $b/a.py          | a.py b/a.py                        | run
+          run                   | python3 -m a --config b.py    | b.py                               | run
+          run                   | cd b && go run .              | go.mod a.go b/go.mod b/b.go        | run
+          a/run                 | cargo run --manifest-path ../b/Cargo.toml | a/Cargo.toml a/a.rs b/Cargo.toml | a/run
+          run                   | java -cp b/target B           | Makefile A.java b/pom.xml b/target/B.class | run
           tools/run             | java A                        | pom.xml A.java                     | tools/run
           """)
   void a_shell_script_shows_what_it_starts_or_else_itself(
@@ -105,9 +116,16 @@ class OwnBuildSourceTest {
   void modules_belong_to_their_project_and_those_of_the_workbook_to_no_user() throws IOException {
     file("pom.xml", "<module>a</module>");
     files("a/pom.xml a/A.java b/pom.xml b/B.java");
-    assertThat(shown(script("run", "java A"))).isEqualTo("a/A.java");
+    assertThat(shown(script("run", "java -cp a A"))).isEqualTo("a/A.java");
     files("common/node.sh");
     assertThat(shown(script("a/target/run", "java A"))).isEqualTo("a/target/run");
+  }
+
+  @Test
+  void a_directory_that_the_build_file_excludes_is_not_a_module() throws IOException {
+    file("Cargo.toml", "exclude = [\"b\"]");
+    files("a.rs b/Cargo.toml b/b.rs");
+    assertThat(shown(file("target/node", BINARY))).isEqualTo("a.rs");
   }
 
   @Test
@@ -138,7 +156,7 @@ class OwnBuildSourceTest {
 
   private void files(String names) throws IOException {
     for (String name : names.split(" ", -1)) {
-      file(name, "");
+      file(name, name.contains("Echo") ? "" : "broadcast");
     }
   }
 

@@ -5,8 +5,12 @@ import glomers.workbench.program.language.Languages;
 import glomers.workbench.program.language.Trait.Build;
 import glomers.workbench.program.language.Trait.Interpreter;
 import glomers.workbench.text.TextFile;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,6 +39,15 @@ public record AuthorsCode(Optional<Path> project, List<Path> files) {
     return TextFile.firstLine(program).startsWith("#!") ? ofScript(program) : Optional.empty();
   }
 
+  /** Whether a file contains the word broadcast, in any letter case. */
+  public static boolean mentionsBroadcast(Path file) {
+    try (BufferedReader in = new BufferedReader(TextFile.open(file))) {
+      return in.lines().anyMatch(line -> line.toLowerCase(Locale.ROOT).contains("broadcast"));
+    } catch (IOException | UncheckedIOException e) {
+      return false;
+    }
+  }
+
   /** A script is its own source, unless a compiler made it from TypeScript. */
   private static Optional<AuthorsCode> ofScript(Path script) {
     boolean isBuilt =
@@ -54,7 +67,8 @@ public record AuthorsCode(Optional<Path> project, List<Path> files) {
             .filter(word -> word.matches(".*\\w\\.\\w+") && ProgramSources.isCode(Path.of(word)))
             .distinct()
             .toList();
-    if (sources.size() == 1) {
+    // With -m, Python runs a module, and the file is only its argument.
+    if (sources.size() == 1 && !words.contains("-m")) {
       return agreed(ShellScript.find(script, sources).map(AuthorsCode::ofScript));
     }
     List<Path> named = ShellScript.find(script, words).toList();
@@ -126,14 +140,16 @@ public record AuthorsCode(Optional<Path> project, List<Path> files) {
         == 1;
   }
 
+  /** Empty if the program may run another project, or if no file mentions what it must handle. */
   private static Optional<AuthorsCode> inProject(Path program, Predicate<Path> isInLanguage) {
     return UserProject.of(program)
+        .filter(project -> ShellScript.paths(program).noneMatch(project::isOfAnother))
         .map(
             project ->
                 new AuthorsCode(
                     Optional.of(project.directory()),
                     project.code().stream().filter(isInLanguage).toList()))
-        .filter(code -> !code.files.isEmpty());
+        .filter(code -> code.files.stream().anyMatch(AuthorsCode::mentionsBroadcast));
   }
 
   /** The code that was found; empty if the candidates differ. */

@@ -4,7 +4,6 @@ import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -62,21 +61,30 @@ final class ShellScript {
         .toList();
   }
 
-  /** The real paths that names may mean in a script's directory, or in one that it changes to. */
+  /**
+   * The real paths that names may mean in a script's directory, or in a directory that it names.
+   */
   static Stream<Path> find(Path script, List<String> names) {
-    List<Path> places = new ArrayList<>(List.of(script.getParent()));
-    UserProject.of(script).map(UserProject::directory).ifPresent(places::add);
-    List<String> words = words(script);
-    for (int i = 1; i < words.size(); i++) {
-      if (words.get(i - 1).equals("cd")) {
-        places.add(script.resolveSibling(words.get(i)));
-      }
-    }
-    return places.stream()
+    return Stream.concat(bases(script), paths(script).filter(Files::isDirectory))
         .flatMap(place -> names.stream().map(place::resolve))
         .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
         .map(UserProject::real)
         .distinct();
+  }
+
+  /** The real paths of the files and directories that a script's words may mean. */
+  static Stream<Path> paths(Path script) {
+    List<String> words = words(script);
+    return bases(script)
+        .flatMap(base -> words.stream().map(base::resolve))
+        .filter(Files::exists)
+        .map(UserProject::real)
+        .distinct();
+  }
+
+  private static Stream<Path> bases(Path script) {
+    return Stream.concat(
+        Stream.of(script.getParent()), UserProject.of(script).map(UserProject::directory).stream());
   }
 
   /** Whether a program is a script that another program replaces, which it need not name. */

@@ -20,6 +20,9 @@ record UserProject(Path directory) {
   /** Where a project keeps its executables and start scripts. */
   private static final Set<String> PLACES = Set.of("target", "build", "dist", "bin", "scripts");
 
+  /** Where people put the code of others, including an unpacked Maelstrom. */
+  private static final List<String> FOREIGN = List.of("deps", "third_party", "maelstrom/demo");
+
   private static final Pattern TESTS =
       Pattern.compile("(?i:(.*[._-])?tests?_*)|.*Tests?|test(data|Fixtures)|spec|benches");
 
@@ -60,7 +63,9 @@ record UserProject(Path directory) {
             "(\"|<module>)" + Pattern.quote(top.relativize(module).toString()) + "[\"<]");
     try {
       for (Path manifest : ProgramSources.manifests(top)) {
-        if (listed.matcher(TextFile.read(manifest)).find()) {
+        if (listed
+            .matcher(TextFile.read(manifest).replaceAll("exclude\\s*=\\s*\\[[^\\]]*", ""))
+            .find()) {
           return true;
         }
       }
@@ -81,6 +86,13 @@ record UserProject(Path directory) {
         .toList();
   }
 
+  /** Whether a real path is another project of the user's, or one of its programs. */
+  boolean isOfAnother(Path path) {
+    return of(Files.isDirectory(path) ? path.resolve("node") : path)
+        .filter(other -> !other.equals(this) && !hasModule(directory, other.directory))
+        .isPresent();
+  }
+
   private boolean owns(Path inner) {
     if (directory
         .relativize(inner)
@@ -91,7 +103,7 @@ record UserProject(Path directory) {
     // Stored runs have no source, so any source in "store" is a package of that name.
     return (ProgramSources.mayHaveSource(inner) || inner.endsWith("store"))
         && !TESTS.matcher(inner.getFileName().toString()).matches()
-        && !inner.endsWith("maelstrom/demo") // people unpack Maelstrom in their project
+        && FOREIGN.stream().noneMatch(inner::endsWith)
         && (!ProgramSources.isProject(inner) || hasModule(directory, inner));
   }
 
