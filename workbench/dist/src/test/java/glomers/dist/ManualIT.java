@@ -2,6 +2,7 @@ package glomers.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.program.OurProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,6 +57,9 @@ class ManualIT {
     for (Path page : pages()) {
       for (String command : found(COMMAND, Files.readString(page))) {
         FILE.matcher(command).results().forEach(file -> named.add(file.group()));
+        Stream.of(command.split("[ <>]"))
+            .flatMap(word -> OurProgram.named(word).filter(OurProgram::isExercise).stream())
+            .forEach(exercise -> named.add(exercise.source()));
       }
     }
     assertThat(named)
