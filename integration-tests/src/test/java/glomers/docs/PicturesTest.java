@@ -54,7 +54,13 @@ class PicturesTest {
     Path fresh = directory.resolve("fresh.svg");
     List<String> arguments =
         Stream.concat(
-                Arrays.stream(drawn.arguments.split(" ")), Stream.of("--svg", fresh.toString()))
+                Arrays.stream(drawn.arguments.split(" "))
+                    .map(
+                        word ->
+                            word.startsWith("docs/")
+                                ? PagesTest.HOME.resolve(word).toString()
+                                : word),
+                Stream.of("--svg", fresh.toString()))
             .toList();
     CommandRun.of(directory, arguments.toArray(String[]::new));
     if (REWRITE) {

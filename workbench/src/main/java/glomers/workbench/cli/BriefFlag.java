@@ -11,7 +11,8 @@ final class BriefFlag {
   @Option(
       names = "--brief",
       description =
-          "Print only the verdict, what was lost and why, how long values took, and the messages.")
+          "Print only the verdict, what was lost and why, how long values took, and the messages."
+              + " If a small scenario lists its operations, simulate still prints its events and last reads.")
   private boolean brief;
 
   /** Refuses it together with another flag. */

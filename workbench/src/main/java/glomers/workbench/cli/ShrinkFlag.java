@@ -32,6 +32,10 @@ final class ShrinkFlag {
       description = "If the test fails, look for the smallest scenario that fails the same way.")
   private boolean shrink;
 
+  boolean isGiven() {
+    return shrink;
+  }
+
   /** Refuses it together with another flag. */
   void refuse(ScenarioFlags flags, String other) {
     if (shrink) {

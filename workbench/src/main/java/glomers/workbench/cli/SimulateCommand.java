@@ -10,6 +10,7 @@ import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.FailureNarrative;
 import glomers.workbench.report.Store;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Simulation;
@@ -151,6 +152,10 @@ final class SimulateCommand implements Callable<Integer> {
               picture,
               logStderr,
               glomers.stop());
+      if (!store.json() && !shrink.isGiven()) {
+        FailureNarrative.ofWritten(ran.recording().outcome())
+            .forEach(line -> store.say(line.wrapped()));
+      }
       brief.show(ran, "", store);
       shrink.apply(
           ran,

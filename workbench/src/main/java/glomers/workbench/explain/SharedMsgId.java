@@ -1,8 +1,5 @@
 package glomers.workbench.explain;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import glomers.common.protocol.MalformedMessageException;
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.message.Packet;
@@ -51,22 +48,11 @@ final class SharedMsgId {
       while (messages.next()) {
         Transmission message = messages.message();
         if (message.src().equals(lost.src())) {
-          request(message, packet(message, bodies.read()), messages.carries(value));
+          request(message, bodies.packet(), messages.carries(value));
         } else if (message.dest().equals(lost.src()) && message.isDelivered()) {
-          answer(message, packet(message, bodies.read()));
+          answer(message, bodies.packet());
         }
       }
-    }
-  }
-
-  private static Packet packet(Transmission message, String body) {
-    String line =
-        "{\"src\":\"%s\",\"dest\":\"%s\",\"body\":%s}"
-            .formatted(message.src(), message.dest(), body);
-    try {
-      return Packet.parse(line.getBytes(UTF_8));
-    } catch (MalformedMessageException e) {
-      throw new IllegalStateException("the journal has a message that was no message", e);
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  * @param calls the broadcasts of the value, and of each node the first read with it and the last
  *     read without it, in the order in which they began
  * @param messages messages with the value, in the order in which they were sent
+ * @param replies the replies to them if there are two nodes; they would clutter a larger picture
  * @param between the number of messages with the value that are left out because they were not
  *     delivered, and others on their link were not delivered before and after them
  * @param later the number of delivered messages with the value that are left out because too many
@@ -41,6 +43,7 @@ public record ValueSpread(
     Map<String, List<Holding>> held,
     List<ClientCall> calls,
     List<Transmission> messages,
+    List<Reply> replies,
     long between,
     long later,
     OptionalLong limit,
@@ -98,6 +101,9 @@ public record ValueSpread(
         Stream.concat(delivered.stream(), others.values().stream().flatMap(Attempts::firstAndLast))
             .sorted(Comparator.comparingLong(Transmission::sent).thenComparing(Transmission::id))
             .toList(),
+        traced.nodes().size() == 2
+            ? Reply.to(new LinkedHashSet<>(delivered), value, messages)
+            : List.of(),
         others.values().stream().mapToLong(onLink -> Math.max(0, onLink.count() - 2)).sum(),
         later,
         messages.limit(),

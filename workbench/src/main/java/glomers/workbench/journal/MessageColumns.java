@@ -1,5 +1,7 @@
 package glomers.workbench.journal;
 
+import glomers.common.protocol.MalformedMessageException;
+import glomers.workbench.message.Packet;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -234,6 +236,18 @@ public final class MessageColumns {
       offset = bodyEnds.at(row);
       byte[] body = in.readNBytes((int) (offset - bodyBegins.at(row)));
       return new String(body, StandardCharsets.UTF_8);
+    }
+
+    /** Reads the body in the same way, and parses the message. */
+    public Packet packet() throws IOException {
+      String line =
+          "{\"src\":\"%s\",\"dest\":\"%s\",\"body\":%s}"
+              .formatted(srcs.get(row), dests.get(row), read());
+      try {
+        return Packet.parse(line.getBytes(StandardCharsets.UTF_8));
+      } catch (MalformedMessageException e) {
+        throw new IllegalStateException("the journal has a malformed message", e);
+      }
     }
 
     @Override

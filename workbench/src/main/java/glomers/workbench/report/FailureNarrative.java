@@ -9,6 +9,7 @@ import glomers.workbench.history.Operation.Type;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.Schedule;
 import glomers.workbench.shrink.Shrinker.Shrunk;
 import glomers.workbench.text.Line;
 import java.util.ArrayList;
@@ -17,10 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Describes the smallest failing scenario in a few lines: its events, and what nodes lack at its
- * end.
- */
+/** Describes a small run in a few lines: its events, and what the nodes show at its end. */
 public final class FailureNarrative {
   /** Maximum number of events that are shown. */
   private static final int MOST_EVENTS = 12;
@@ -33,16 +31,33 @@ public final class FailureNarrative {
   }
 
   /**
-   * Makes the lines.
+   * The lines about the smallest failing scenario.
    *
    * @param explanations those of the smallest scenario
    */
   public static List<Line> of(Shrunk shrunk, List<Explanation> explanations) {
     FailureNarrative narrative = new FailureNarrative(shrunk.outcome());
     narrative.title(shrunk);
-    narrative.events();
+    narrative.show(narrative.events());
     narrative.end();
     explanations.stream().filter(Explanation::isLost).forEach(narrative::why);
+    return narrative.lines;
+  }
+
+  /**
+   * The lines about a scenario that lists its operations, whatever the verdict; none if there are
+   * too many events to show them all.
+   */
+  public static List<Line> ofWritten(Outcome outcome) {
+    FailureNarrative narrative = new FailureNarrative(outcome);
+    Schedule written = outcome.scenario().schedule();
+    if (written.operations().isPresent() && written.invocations().size() <= MOST_EVENTS) {
+      List<Event> events = narrative.events();
+      if (events.size() <= MOST_EVENTS) {
+        narrative.show(events);
+        narrative.end();
+      }
+    }
     return narrative.lines;
   }
 
@@ -73,7 +88,7 @@ public final class FailureNarrative {
         .forEach(this::sentence);
   }
 
-  private void events() {
+  private List<Event> events() {
     List<Event> events = new ArrayList<>();
     List<Event> inHandlers = new ArrayList<>(); // crashes, which follow the request that is handled
     for (InjectedFault injected : outcome.injectedFaults()) {
@@ -84,6 +99,10 @@ public final class FailureNarrative {
     events.addAll(operations());
     events.addAll(inHandlers);
     events.sort(Comparator.comparingLong(Event::time)); // stable, so equal times keep this order
+    return events;
+  }
+
+  private void show(List<Event> events) {
     events.stream().limit(MOST_EVENTS).forEach(this::event);
     if (events.size() > MOST_EVENTS) {
       sentence("and " + (events.size() - MOST_EVENTS) + " more events, which the file lists");

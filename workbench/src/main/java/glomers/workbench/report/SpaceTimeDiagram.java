@@ -2,6 +2,7 @@ package glomers.workbench.report;
 
 import glomers.workbench.explain.ClientCall;
 import glomers.workbench.explain.Possession.Holding;
+import glomers.workbench.explain.Reply;
 import glomers.workbench.explain.ValueSpread;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Operation;
@@ -13,14 +14,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Draws a space-time diagram of how one value spread, as an SVG image. Each node has a vertical
  * line, and time goes down. There is one row for each time at which something happened, so
- * distances are not to scale. An arrow is a message with the value. A message that was not
- * delivered ends in a cross. A shaded band is a fault. A node's line is thick while the node has
- * the value. Not thread-safe. The class is long because its style sheet is in it.
+ * distances are not to scale. An arrow is a message with the value, or in a lighter stroke, a reply
+ * to one. A message that was not delivered ends in a cross. A shaded band is a fault. A node's line
+ * is thick while the node has the value. Not thread-safe. The class is long because its style sheet
+ * is in it.
  *
  * <p>The image has no script and refers to no other file. Its colours follow the reader's choice of
  * a light or dark theme.
@@ -56,6 +60,7 @@ public final class SpaceTimeDiagram {
       .head{fill:#0072b2}
       .lost,.cross{stroke:#c2410c;stroke-width:1.5;fill:none}
       .lost{stroke-dasharray:5 3}
+      .reply{opacity:.8}.reply *{stroke-width:1}
       .band{fill:#f59e0b;fill-opacity:.16}
       .mark{fill:#0072b2;stroke:#0072b2;stroke-width:1.5}
       .without{fill:#fff;stroke:#c2410c;stroke-width:1.5}
@@ -71,11 +76,13 @@ public final class SpaceTimeDiagram {
   private final ValueSpread spread;
   private final int width;
   private final List<Transmission> messages;
+  private final List<Transmission> replies;
   private final List<String> nodes;
   private final List<ClientCall> calls;
   private final List<InjectedFault> faults;
   private final TreeMap<Long, Integer> rows = new TreeMap<>(); // the top of each time's row
   private final Map<Transmission, Integer> places = new LinkedHashMap<>(); // index in the row
+  private final Map<Long, List<String>> labels = new TreeMap<>(); // of faults, by time
   private final int bottom;
   private final StringBuilder svg = new StringBuilder();
 
@@ -83,10 +90,20 @@ public final class SpaceTimeDiagram {
     this.width = width;
     this.spread = spread;
     messages = spread.messages().stream().limit(MAX_MESSAGES).toList();
+    replies =
+        spread.replies().stream()
+            .filter(reply -> messages.contains(reply.request()))
+            .map(Reply::message)
+            .toList();
+    List<Transmission> arrows =
+        Stream.concat(messages.stream(), replies.stream())
+            .sorted(Comparator.comparingLong(Transmission::id))
+            .toList();
     nodes = nodes();
     calls = spread.calls().stream().filter(call -> nodes.contains(call.node())).toList();
     faults = faults();
-    for (Transmission message : messages) {
+    faults.forEach(this::addLabels);
+    for (Transmission message : arrows) {
       rows.put(message.sent(), 0);
       if (message.arrived() != Transmission.NOT_YET) {
         rows.put(message.arrived(), 0);
@@ -99,13 +116,14 @@ public final class SpaceTimeDiagram {
         .flatMap(held -> held.stream().skip(1)) // after a crash
         .forEach(again -> rows.put(again.from(), 0));
     Map<Long, Integer> atOnce = new TreeMap<>();
-    for (Transmission message : messages) {
+    for (Transmission message : arrows) {
       if (message.arrived() == message.sent()) {
         places.put(message, atOnce.merge(message.sent(), 1, Integer::sum) - 1);
       }
     }
     int top = TOP;
     for (Map.Entry<Long, Integer> row : rows.entrySet()) {
+      top += headroom(row.getKey());
       row.setValue(top);
       top += Math.max(ROW, atOnce.getOrDefault(row.getKey(), 0) * PLACE + PLACE);
     }
@@ -127,7 +145,7 @@ public final class SpaceTimeDiagram {
   }
 
   private String draw(String about, String title) {
-    int height = bottom + 54;
+    int height = bottom + (replies.isEmpty() ? 54 : 70);
     svg.append(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\""
             .formatted(width, height, width, height));
@@ -141,33 +159,39 @@ public final class SpaceTimeDiagram {
     text("title", 16, 24, about);
     text("note", 16, 43, title);
     faults.forEach(this::band);
+    labels.forEach(this::labels);
     rows.forEach((time, row) -> text("time", LEFT - 30, y(time) + 4, seconds(time)));
     nodes.forEach(this::lane);
     messages.forEach(this::message);
+    if (!replies.isEmpty()) {
+      svg.append("<g class=\"reply\">\n");
+      replies.forEach(this::message);
+      svg.append("</g>\n");
+      text("note", 16, bottom + 56, "Replies are drawn in a lighter stroke.");
+    }
     calls.forEach(this::call);
     text(
         "note",
         16,
-        height - 30,
+        bottom + 24,
         "Time goes down, not to scale. A node's line is thick while it has the value.");
-    text("note", 16, height - 14, note());
+    text("note", 16, bottom + 40, note());
     return svg.append("</svg>\n").toString();
   }
 
   private String note() {
     List<String> parts = new ArrayList<>();
-    parts.add(
-        Phrases.count(messages.size(), "message")
-            + " with the value "
-            + (messages.size() == 1 ? "is" : "are")
-            + " drawn");
+    parts.add(counted(messages.size(), "message", " with the value %s drawn"));
     if (spread.between() > 0) {
       parts.add(
-          spread.between() + " undelivered ones between the first and the last on a link are not");
+          counted(
+              spread.between(),
+              "undelivered one",
+              " between the first and the last on a link %s not"));
     }
     long later = spread.later() + spread.messages().size() - messages.size();
     if (later > 0) {
-      parts.add(later + " later ones are not");
+      parts.add(counted(later, "later one", " %s not"));
     }
     spread
         .limit()
@@ -177,6 +201,10 @@ public final class SpaceTimeDiagram {
       parts.add(nodes.size() + " of " + spread.nodes().size() + " nodes are drawn");
     }
     return String.join("; ", parts) + ".";
+  }
+
+  private static String counted(long count, String noun, String restWithVerb) {
+    return Phrases.count(count, noun) + restWithVerb.formatted(count == 1 ? "is" : "are");
   }
 
   private List<String> nodes() {
@@ -204,6 +232,8 @@ public final class SpaceTimeDiagram {
         .filter(
             fault ->
                 fault.begin() <= last && fault.end().orElse(Long.MAX_VALUE) >= first
+                    || replies.stream()
+                        .anyMatch(reply -> reply.lostBy().equals(Optional.of(fault.name())))
                     || fault.fault().crashed().stream().anyMatch(node -> tookFrom(node, fault)))
         .sorted(Comparator.comparingLong(InjectedFault::begin))
         .toList();
@@ -216,7 +246,7 @@ public final class SpaceTimeDiagram {
     for (Holding held : held(node)) {
       Long row = rows.ceilingKey(held.from());
       if (row != null) {
-        int end = rows.containsKey(held.until()) ? y(held.until()) - ROW / 2 : bottom;
+        int end = rows.containsKey(held.until()) ? top(held.until()) : bottom;
         line("has", x, y(row), x, Math.max(y(row), end));
       }
     }
@@ -232,17 +262,29 @@ public final class SpaceTimeDiagram {
   }
 
   private void band(InjectedFault fault) {
-    int top = y(fault.begin());
-    int end = fault.end().isPresent() ? y(fault.end().getAsLong()) : bottom;
+    int top = top(fault.begin());
+    int end = fault.end().isPresent() ? top(fault.end().getAsLong()) : bottom - ROW / 2;
     svg.append(
         "<rect class=\"band\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n"
-            .formatted(LEFT - 24, top - ROW / 2, width - LEFT + 8, end - top));
+            .formatted(LEFT - 24, top, width - LEFT + 8, end - top));
+  }
+
+  private void addLabels(InjectedFault fault) {
     boolean isCrash = fault.fault().kind().crashes();
-    int x = isCrash ? LEFT + 9 : LEFT - 20; // beside the first node's line, which ends there
     String what = isCrash ? "%2$s crashed (%1$s)" : "%s: %s";
-    text("note halo", x, top + 3, what.formatted(fault.name(), fault.detail()));
-    if (isCrash && fault.end().isPresent() && end > top) {
-      text("note halo", x, end + 3, fault.detail() + " came back");
+    addLabel(fault.begin(), what.formatted(fault.name(), fault.detail()));
+    if (isCrash && fault.end().orElse(0) > fault.begin()) {
+      addLabel(fault.end().getAsLong(), fault.detail() + " came back");
+    }
+  }
+
+  private void addLabel(long time, String text) {
+    labels.computeIfAbsent(time, first -> new ArrayList<>()).add(text);
+  }
+
+  private void labels(long time, List<String> texts) {
+    for (int i = 0; i < texts.size(); i++) {
+      text("note halo", LEFT + 9, top(time) + ROW * i + ROW / 2 + 3, texts.get(i));
     }
   }
 
@@ -287,6 +329,16 @@ public final class SpaceTimeDiagram {
 
   private int placeOf(Transmission message) {
     return rows.get(message.sent()) + PLACE + PLACE * places.get(message);
+  }
+
+  /** The room above a row for the labels of faults that don't fit in it. */
+  private int headroom(long time) {
+    boolean hasCall = calls.stream().anyMatch(call -> call.begin().time() == time);
+    return ROW * Math.max(0, labels.getOrDefault(time, List.of()).size() - (hasCall ? 0 : 1));
+  }
+
+  private int top(long time) {
+    return rows.get(time) - headroom(time);
   }
 
   private int y(long time) {

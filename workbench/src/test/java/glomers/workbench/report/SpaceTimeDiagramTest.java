@@ -18,6 +18,7 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
+import glomers.workbench.scenario.file.ScenarioFile;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,6 +97,7 @@ class SpaceTimeDiagramTest {
             Map.of("<n0>", List.of(new Holding(5, 8))),
             List.of(),
             List.of(new Transmission(1, "<n0>", "n\"1", "x", 5, 9, Optional.empty())),
+            List.of(),
             0,
             0,
             OptionalLong.empty(),
@@ -118,6 +120,7 @@ class SpaceTimeDiagramTest {
             Map.of(),
             List.of(),
             many,
+            List.of(),
             7,
             3,
             OptionalLong.of(500),
@@ -138,6 +141,49 @@ class SpaceTimeDiagramTest {
     Recording run = record(scenario, directory.resolve("none.jsonl"));
     assertThat(Pictures.write(run, Optional.empty(), "none", file)).isFalse();
     assertThat(file).doesNotExist();
+  }
+
+  @Test
+  void one_message_that_is_left_out_is_named_in_the_singular() {
+    ValueSpread spread =
+        new ValueSpread(
+            1,
+            List.of("n0"),
+            Map.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            1,
+            1,
+            OptionalLong.empty(),
+            List.of());
+    assertThat(SpaceTimeDiagram.of(spread, "few"))
+        .contains(
+            "1 undelivered one between the first and the last on a link is not; 1 later one is not.");
+  }
+
+  @Test
+  void faults_and_a_broadcast_at_the_same_time_have_a_line_each() throws Exception {
+    String svg =
+        draw(
+            ScenarioFile.parse(
+                    "test",
+                    """
+        {"node-count": 3, "operations": [{"at": "0 s", "node": "n0", "broadcast": 7}],
+         "faults": [{"fault": "partition", "from": "0 s", "to": "1 s", "cut": ["n0 -> n1"]},
+                    {"fault": "slow", "from": "0 s", "to": "1 s"}]}
+        """)
+                .scenario());
+    List<Integer> lines =
+        Pattern.compile("y=\"(\\d+)\">(partition|slow|broadcast)")
+            .matcher(svg)
+            .results()
+            .map(label -> Integer.valueOf(label.group(1)))
+            .sorted()
+            .toList();
+    assertThat(lines).hasSize(3);
+    assertThat(List.of(lines.get(1) - lines.get(0), lines.get(2) - lines.get(1)))
+        .allMatch(gap -> gap >= 16);
   }
 
   private String draw(Scenario scenario) throws Exception {
