@@ -79,8 +79,26 @@ class ManualIT {
     found(BLOCK, page).stream().limit(2).forEach(block -> commands.addAll(found(COMMAND, block)));
     assertThat(commands).isNotEmpty();
     for (String command : commands) {
-      bash(home, "PATH=\"$PWD/bin:$PATH\"; " + text(command.replaceAll("</?span[^>]*>", "")));
+      run(command);
     }
+  }
+
+  @Test
+  void each_experiment_runs_from_the_package() throws Exception {
+    List<String> commands = new ArrayList<>();
+    for (String chapter : List.of("part-3c", "crash")) {
+      String page = Files.readString(home.resolve("manual/" + chapter + ".html"));
+      found(BLOCK, page).forEach(block -> commands.addAll(found(COMMAND, block)));
+    }
+    commands.removeIf(command -> !command.contains("docs/experiments/"));
+    assertThat(commands).hasSize(7);
+    for (String command : commands) {
+      run(command);
+    }
+  }
+
+  private static void run(String html) throws Exception {
+    bash(home, "PATH=\"$PWD/bin:$PATH\"; " + text(html.replaceAll("</?span[^>]*>", "")));
   }
 
   private static boolean exists(Path page, String link) throws IOException {
