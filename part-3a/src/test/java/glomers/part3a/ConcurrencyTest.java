@@ -39,11 +39,14 @@ class ConcurrencyTest {
         .isEqualTo(LongStream.range(0, THREADS * VALUES).boxed().toList());
   }
 
-  /** Each thread is a client. A read's id is the number of values that its client has sent. */
+  /**
+   * Each thread is a client. A read's id is the number of values that its client has sent, so the
+   * ids of broadcasts begin above these.
+   */
   private void writeAndRead(int thread) {
     for (int i = 0; i < VALUES; i++) {
       long value = (long) thread * VALUES + i;
-      runtime.receive(Message.request("c" + thread, "n0", i, new Broadcast(value)));
+      runtime.receive(Message.request("c" + thread, "n0", VALUES + 1 + i, new Broadcast(value)));
       if (i % VALUES_PER_READ == 0) {
         runtime.receive(Message.request("c" + thread, "n0", i + 1, new Read()));
       }

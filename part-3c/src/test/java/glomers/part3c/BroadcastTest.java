@@ -152,7 +152,8 @@ class BroadcastTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 7})
-  void after_every_acknowledgement_nothing_is_sent_and_no_timer_or_rpc_is_pending(int lostRetries) {
+  void after_every_acknowledgement_nothing_is_sent_and_no_timer_outlasts_the_rpc_timeout(
+      int lostRetries) {
     node.send("c1", new Broadcast(7));
     node.send("n2", new Broadcast(8));
     for (int i = 0; i < lostRetries; i++) {
@@ -179,9 +180,9 @@ class BroadcastTest {
   @ValueSource(strings = {"--relay origin", "--relay=origin"})
   void with_origin_a_value_from_a_node_is_not_forwarded(String args) {
     TestNode origin = start(args.split(" "));
-    assertThat(origin.ask("n3", new Broadcast(7))).isEqualTo(new BroadcastOk());
+    long id = origin.request("n3", new Broadcast(7));
     origin.advance(RETRY);
-    assertThat(origin.takeSent()).isEmpty();
+    assertThat(origin.takeSent()).containsExactly(Message.reply("n1", "n3", id, new BroadcastOk()));
     assertThat(origin.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(7L)));
     assertThat(origin.environment().pendingTimers()).isZero();
   }

@@ -97,8 +97,8 @@ class ClusterTest {
       deliverInRounds(message -> random.nextBoolean());
       advance(RETRY);
     }
+    assertThat(takeSent()).isEmpty(); // first, because a read drops what the node has sent
     assertEveryNodeHasAll();
-    assertThat(takeSent()).isEmpty();
   }
 
   private void start(String... args) {

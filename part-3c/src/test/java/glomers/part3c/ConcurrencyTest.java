@@ -47,12 +47,15 @@ class ConcurrencyTest {
     assertQuiescent();
   }
 
-  /** A thread is a client or a node. A read's id is the number of values that it has sent. */
+  /**
+   * A thread is a client or a node. A read's id is the number of values that it has sent, so the
+   * ids of broadcasts begin above these.
+   */
   private void writeAndRead(int thread) {
     String src = (thread % 2 == 0 ? "c" : "n") + thread;
     for (int i = 0; i < VALUES; i++) {
       long value = (long) thread / 2 * VALUES + i;
-      runtime.receive(Message.request(src, "n0", i, new Broadcast(value)));
+      runtime.receive(Message.request(src, "n0", VALUES + 1 + i, new Broadcast(value)));
       if (i % VALUES_PER_READ == 0) {
         runtime.receive(Message.request(src, "n0", i + 1, new Read()));
       }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the part in every schedule of a small state space: a proof, where seeds are a sample. */
 class ExplorationTest {
   @Test
-  void flood_converges_in_every_order_with_a_cut_at_every_moment() {
+  void flood_converges_with_a_cut_at_every_moment_if_links_keep_their_order() {
     assertConverges(Exploration.of(FaultTolerantBroadcast::new).nodes(3).values(2).cuts(1));
   }
 

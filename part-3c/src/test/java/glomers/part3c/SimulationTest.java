@@ -18,12 +18,12 @@ class SimulationTest {
 
   @ParameterizedTest
   @EnumSource
-  void it_survives_every_fault_with_many_seeds(FaultKind fault) {
+  void it_survives_each_fault_except_crashes_with_many_seeds(FaultKind fault) {
     assertSurvives(fault);
   }
 
   @Test
-  void it_survives_all_faults_at_once_with_many_seeds() {
+  void it_survives_all_faults_except_crashes_at_once_with_many_seeds() {
     assertSurvives(FaultKind.values());
   }
 
@@ -56,10 +56,7 @@ class SimulationTest {
     Outcome second = Simulation.run(scenario.build(), FaultTolerantBroadcast::new);
     assertThat(second.history()).isEqualTo(first.history());
     assertThat(second.net().servers().sent()).isEqualTo(first.net().servers().sent());
-    assertThat(
-            Simulation.run(
-                    ScenarioBuilder.of(Challenge.C3C).seed(10).build(), FaultTolerantBroadcast::new)
-                .history())
+    assertThat(Simulation.run(scenario.seed(10).build(), FaultTolerantBroadcast::new).history())
         .isNotEqualTo(first.history());
   }
 

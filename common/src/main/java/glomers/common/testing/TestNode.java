@@ -15,9 +15,10 @@ import java.util.List;
  *
  * <pre>{@code
  * TestNode node = TestNode.start(new MyProgram(), "n0", List.of("n0", "n1"));
- * assertThat(node.ask("c1", new Broadcast(7))).isEqualTo(new BroadcastOk());
+ * node.send("n1", new Broadcast(7));
  * node.advance(Duration.ofMillis(500));
  * assertThat(node.takeSent()).isEmpty();
+ * assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(7L)));
  * }</pre>
  */
 public final class TestNode {
