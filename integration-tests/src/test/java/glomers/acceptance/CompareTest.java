@@ -156,7 +156,7 @@ class CompareTest {
     assertThat(run.output())
         .contains(
             " passes 3a; fails 3b 3c 3d; not written for 3b 3c 3d\n",
-            " passes 3a 3b 3d; fails 3c; not written for 3c\n",
+            " passes 3a 3b; fails 3c; not written for 3c\n",
             "The verdict covers your programs: 4 of 4 valid\n")
         .containsPattern("\nb +invalid ")
         .doesNotContain("chapter 1");
@@ -244,7 +244,7 @@ class CompareTest {
     CommandRun run = compare(project("a", "3a", "3b"), "3c-origin", "--no-report");
     assertThat(run.output())
         .contains(
-            " passes 3a 3b 3d; fails 3c; not written for 3c\n",
+            " passes 3a 3b; fails 3c; not written for 3c\n",
             "a fails 3c, which the verdict leaves out because its pom.xml names 3a. To judge it in 3c, add --challenge 3c.\n",
             "1 of 1 valid");
     assertThat(run.status()).isZero();

@@ -20,11 +20,14 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   /** The longest idea, in characters. */
   private static final int IDEA_WIDTH = 32;
 
+  /** Targets are judged without faults, but their challenges also ask to survive partitions. */
+  private static final String MEETS = "meets%s targets";
+
   /** A line for each program, and then the failures that do not count. */
   static String text(List<Lesson> lessons) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        lessons.stream().anyMatch(lesson -> lesson.program.isOurs())
+        lessons.stream().allMatch(lesson -> lesson.program.isOurs())
             ? "Each of our programs, or parts, is written for one challenge, not for the next:"
             : "What each program passes:");
     int width = ComparisonTable.nameWidth(lessons.stream().map(Lesson::label));
@@ -37,7 +40,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   String line(int width) {
     Map<String, String> names = new LinkedHashMap<>(); // of the scenarios, by result
     // A single scenario is not named, because flags may have changed the challenge's settings.
-    for (Row row : rows) {
+    for (Row row : rows.stream().filter(this::isWorthTelling).toList()) {
       names.merge(
           result(row) + findings(row),
           rows.size() == 1 ? "" : " " + row.settings(),
@@ -76,8 +79,16 @@ record Lesson(ComparedProgram program, List<Row> rows) {
     return program.system().label();
   }
 
+  /** Met targets say little about a program that fails 3c, and would make its line too long. */
+  private boolean isWorthTelling(Row row) {
+    return !(result(row) + findings(row)).equals(MEETS)
+        || rows.stream()
+            .filter(other -> other.outcome().verdict() == Verdict.INVALID)
+            .noneMatch(other -> other.settings().equals(Challenge.C3C.id()));
+  }
+
   private String result(Row row) {
-    Status targets = row.outcome().targets().map(it -> it.status()).orElse(Status.MET);
+    Status targets = row.outcome().targets().map(it -> it.status()).orElse(Status.NOT_JUDGED);
     if (row.outcome().verdict() == Verdict.INVALID) {
       return program.isOurs() && rows.stream().noneMatch(this::isSurprise)
           ? "fails%s as intended"
@@ -86,7 +97,9 @@ record Lesson(ComparedProgram program, List<Row> rows) {
     if (row.outcome().verdict() == Verdict.UNKNOWN || targets == Status.IN_DOUBT) {
       return "undecided%s";
     }
-    return targets == Status.MISSED ? "misses%s targets" : "passes%s";
+    return targets == Status.MISSED
+        ? "misses%s targets"
+        : targets == Status.MET ? MEETS : "passes%s";
   }
 
   private static String findings(Row row) {

@@ -2,6 +2,7 @@ package glomers.workbench.report;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.network.Crashes;
@@ -41,7 +42,7 @@ public final class ComparisonTable {
   public static final String LEGEND =
       """
       lost: values missing at the end; retries: messages that were sent again
-      half ms, all ms: time until reads showed half, and all, of the values not lost
+      half ms, all ms: median and maximum time until reads showed a value, if not lost
       msgs/op, /value: messages between nodes per client request, and per value
       quiet ms: time until messages stopped; met, missed: targets for cost and speed
 
@@ -154,6 +155,10 @@ public final class ComparisonTable {
   }
 
   private static String cause(Row row) {
+    String exception = FindingKind.EXCEPTION.toString();
+    if (row.outcome.findings().stream().map(Finding::kind).anyMatch(exception::equals)) {
+      return "the run also has the finding " + exception;
+    }
     if (row.outcome.net().servers().sent() == 0) {
       return "its nodes send each other no messages";
     }

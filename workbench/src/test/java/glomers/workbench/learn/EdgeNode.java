@@ -100,7 +100,7 @@ final class EdgeNode implements NodeProgram {
       boolean isFull = is("queues 100 values") && unacknowledged.size() == 100;
       if (!isFull && !(is("knows ten peers") && peer.length() > 2)) {
         unacknowledged.add(peer + " " + value);
-        send(peer, value, attempts);
+        send(peer, value, is("retries only to ten peers") && peer.length() > 2 ? 1 : attempts);
       }
     }
   }

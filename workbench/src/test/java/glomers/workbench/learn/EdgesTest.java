@@ -6,6 +6,7 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.learn.steps.Check;
 import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.steps.RealRun;
 import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepResult;
@@ -24,8 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Written runs find the mistakes that seeds miss. */
 class EdgesTest {
-  private static final Ladder LADDER = Ladder.to(Challenge.CRASH);
-
   @TempDir private Path directory;
 
   @Tag("slow") // the failures are shrunk
@@ -39,6 +38,8 @@ class EdgesTest {
           has room for 128 values      | challenge-3b    | 140 values.
           compares sums                | partition       | a partition that leaves n0 with 0 and 3
           expects values to grow       | faults          | messages that overtake each other.
+          retries only to ten peers    | targets-3d      | 25 nodes and a partition.
+          retries only to ten peers    | targets-3e      | 25 nodes and a partition.
           searches its records         | received        | a partition while n1 gets 1 and 7
           resends only what peers sent | resend          | a crash of only the node that got
           searches its records         | challenge-crash | a crash of n0, which got 17 before
@@ -65,6 +66,7 @@ class EdgesTest {
           casts to int             | C3B   | n1 showed 705032704, which nobody had broadcast
           has room for 1000 values | C3A   | full
           knows ten peers          | C3B   | 25 nodes:
+          retries only to ten peers | C3C  | 25 nodes and a partition:
           tries fifty times        | C3C   | a partition of 40 s:
           queues 100 values        | C3C   | 140 values during a partition of 20 s:
           """)
@@ -102,12 +104,27 @@ class EdgesTest {
     assertThat(Ladder.to(Challenge.C3B).seeds()).isEqualTo(Ladder.SEEDS);
   }
 
+  @ParameterizedTest
+  @CsvSource({"C3D", "C3E"})
+  void processes_meet_the_partition_of_25_nodes_alone_and_without_targets(Challenge challenge) {
+    List<Step> steps = Ladder.ofProcesses(challenge).steps();
+    assertThat(steps.stream().flatMap(step -> step.check().real().stream()))
+        .filteredOn(run -> run.unusual().isPresent() && run.has(RealRun.Trait.ALONE))
+        .singleElement()
+        .satisfies(
+            run -> {
+              assertThat(run.unusual()).contains("25 nodes and a partition");
+              assertThat(run.scenario().targets()).isEmpty();
+            });
+  }
+
   private StepResult edgesOf(String id, String mistake) throws Exception {
+    Ladder ladder = Ladder.to(Challenge.of(id.replace("targets-", "")).orElse(Challenge.CRASH));
     Step step =
-        LADDER.steps().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
+        ladder.steps().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
     List<Check> checks = ((Check.All) step.check()).checks();
     return new Check.All(checks.subList(1, checks.size()))
-        .run(subject(mistake), LADDER.judge(step), new CounterexampleFiles(directory));
+        .run(subject(mistake), ladder.judge(step), new CounterexampleFiles(directory));
   }
 
   private Optional<Remark> beyond(Challenge challenge, String mistake) throws Exception {

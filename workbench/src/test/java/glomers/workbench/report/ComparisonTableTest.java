@@ -21,6 +21,7 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -80,6 +81,22 @@ class ComparisonTableTest {
     assertThat(outcome.findings().get(0).kind()).isEqualTo("reply-without-in-reply-to");
     assertThat(why(outcome, new RetransmissionCounter.Counts(0, 0, 0, 0, true)))
         .startsWith("no client broadcast");
+  }
+
+  @Test
+  void a_loss_beside_an_exception_names_that_finding() {
+    Supplier<NodeProgram> program =
+        SampleProgram.stateless(
+            (node, args) -> {
+              new RelayNode().start(node, args);
+              node.runLater(
+                  Duration.ofSeconds(1),
+                  () -> {
+                    throw new IllegalStateException("no retry");
+                  });
+            });
+    assertThat(why(schedule(cut("n1", "n0")), program))
+        .isEqualTo("lost value 7: the run also has the finding exception");
   }
 
   /** Sends replies that no node requested. */

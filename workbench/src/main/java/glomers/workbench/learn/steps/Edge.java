@@ -1,5 +1,6 @@
 package glomers.workbench.learn.steps;
 
+import glomers.workbench.learn.steps.RealRun.Trait;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.CrashKind;
 import glomers.workbench.scenario.Fault;
@@ -75,12 +76,17 @@ record Edge(String unusual, Scenario scenario) {
     };
   }
 
-  /** Processes make the run only if a step's own runs take at least as long. */
+  /**
+   * Processes make the run only if a step's own runs take at least as long. It runs alone if they
+   * do.
+   */
   Check besides(Check own) {
     boolean isFree =
         own.real().stream()
             .anyMatch(run -> run.scenario().timeLimitNanos() >= scenario.timeLimitNanos());
-    return new Required(this, isFree ? List.of(RealRun.of(this)) : List.of());
+    boolean isAlone = own.real().stream().allMatch(run -> run.has(Trait.ALONE));
+    RealRun real = isAlone ? RealRun.of(this).with(Trait.ALONE) : RealRun.of(this);
+    return new Required(this, isFree ? List.of(real) : List.of());
   }
 
   private record Required(Edge edge, List<RealRun> real) implements Check {

@@ -12,6 +12,11 @@ import java.util.stream.Stream;
 
 /** The steps to the Gossip Glomers challenges 3a to 3e, in order. */
 final class GlomersSteps {
+  private static final String PARTITION_TASK =
+      " A partition may delay values, but every value must still reach every node.";
+  private static final String PARTITION_HINT =
+      "If a partition stops a message on any hop of a value's way, which node sends it again?";
+
   static final List<Step> ALL =
       List.of(
           new Step(
@@ -258,22 +263,26 @@ final class GlomersSteps {
               new Guide(
                   "25 nodes, and each message takes 100 ms. Send fewer than 30 messages per"
                       + " operation. Half of the values must reach every node in 400 ms, and all in 600"
-                      + " ms.",
+                      + " ms."
+                      + PARTITION_TASK,
                   List.of(
                       "Count: how many messages does one value cost? The minimum is 24, one for each"
                           + " other node.",
                       "How many hops does a value need to reach the last node, and how long is a"
-                          + " hop?"))),
+                          + " hop?",
+                      PARTITION_HINT))),
           targets(
               Challenge.C3E,
               new Guide(
                       "25 nodes, and each message takes 100 ms. Send fewer than 20 messages per"
                           + " operation. Half of the values must reach every node in 1 s, and all in 2"
-                          + " s.",
+                          + " s."
+                          + PARTITION_TASK,
                       List.of(
                           "Fewer messages than values times nodes: can one message carry more than one"
                               + " value?",
-                          "The targets allow a second. What could a node do with that time?"))
+                          "The targets allow a second. What could a node do with that time?",
+                          PARTITION_HINT))
                   .inJava("node.runLater runs a task after a delay.")));
 
   private GlomersSteps() {}
