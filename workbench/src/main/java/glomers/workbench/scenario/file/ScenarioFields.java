@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.StreamSupport;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** The fields of one JSON object, read by name and format. Not thread-safe. */
 final class ScenarioFields {
   /** How many characters of a wrong value an error quotes. */
   private static final int MAX_QUOTED = 60;
+
+  private static final Pattern SPACES = Pattern.compile("\\h+");
 
   private final String file;
   private final String where; // the path in the file: "", or for example "operations[2]."
@@ -39,12 +42,18 @@ final class ScenarioFields {
     return object.has(name);
   }
 
-  /** The value of a field; empty if it is not there. */
+  /** The value of a field; empty if it is not there. Stray and no-break spaces do no harm. */
   <T> Optional<T> value(String name, Format<T> format) throws MalformedScenarioException {
+    return value(name, format, text -> SPACES.matcher(text).replaceAll(" ").strip());
+  }
+
+  /** The same, with another way to clean its strings. */
+  <T> Optional<T> value(String name, Format<T> format, UnaryOperator<String> clean)
+      throws MalformedScenarioException {
     if (!has(name)) {
       return Optional.empty();
     }
-    Optional<T> value = format.read().apply(plain(object.get(name)));
+    Optional<T> value = format.read().apply(plain(object.get(name), clean));
     return Optional.of(value.orElseThrow(() -> bad(name, format.expected())));
   }
 
@@ -95,16 +104,19 @@ final class ScenarioFields {
   }
 
   /** A value as a {@link Format} reads it. */
-  private static Object plain(JsonNode value) {
+  private static Object plain(JsonNode value, UnaryOperator<String> clean) {
     if (value.isArray()) {
-      return StreamSupport.stream(value.spliterator(), false).map(ScenarioFields::plain).toList();
+      return value.valueStream().map(element -> plain(element, clean)).toList();
     }
     if (value.isNumber()) {
-      boolean isLong = value.isIntegralNumber() && value.canConvertToLong();
+      // 7.0 is a whole number, too. From 2^53 on, such a number may have been rounded.
+      boolean isLong =
+          value.canConvertToLong()
+              && (value.isIntegralNumber() || Math.abs(value.doubleValue()) < 0x1p53);
       return isLong ? (Object) value.longValue() : (Object) value.doubleValue();
     }
     return value.isString()
-        ? value.stringValue()
+        ? clean.apply(value.stringValue())
         : value.isBoolean() ? (Object) value.booleanValue() : value;
   }
 }

@@ -40,7 +40,10 @@ final class ScenarioParser {
     fields.value("about", Format.text("a text"));
     Optional<String> program =
         fields.value("program", Format.text("a program's name, such as \"3b\""));
-    List<String> args = fields.value("args", Format.texts("a list of strings")).orElse(List.of());
+    List<String> args =
+        fields
+            .value("args", Format.texts("a list of strings"), verbatim -> verbatim)
+            .orElse(List.of());
     Schedule schedule = schedule(fields);
     ScenarioBuilder scenario = ScenarioBuilder.of(Challenge.NONE).schedule(schedule);
     for (Setting<?> setting : Settings.BY_SUBJECT) {

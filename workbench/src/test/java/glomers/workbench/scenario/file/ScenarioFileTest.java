@@ -179,6 +179,9 @@ class ScenarioFileTest {
           {"nemesis": ["loss"], "nemesis-interval": "0.1 ms"} | there would be more than 10000 faults
           {"repeat-values": 1e400}                   | repeat-values must be true, false, or a fraction
           {"availability": 1e400}                    | availability must be total, or a fraction
+          {"seed": 7.5}                              | seed must be a whole number, but is 7.5
+          {"seed": 9007199254740993.0}               | seed must be a whole number
+          {"latency": "1 0 ms"}                      | latency must be a time such as
           {"seed": 1e30}                             | seed must be a whole number, but is 1
           {"seed": 9223372036854775808}              | seed must be a whole number, but is 9223372036854775808
           {"operations": [], "rate": 3}              | operations are written out, so there must be no rate
@@ -229,6 +232,21 @@ class ScenarioFileTest {
     assertThat(most.timeLimitNanos()).isEqualTo(TimeUnit.DAYS.toNanos(1));
     assertThat(read("{\"rate\": 0.001, \"time-limit\": \"0 s\"}").scenario().rate())
         .isEqualTo(0.001);
+  }
+
+  @Test
+  void stray_spaces_and_a_decimal_point_change_nothing_but_arguments_stay_as_typed()
+      throws Exception {
+    String text =
+        """
+        {"latency": "%s", "args": [" a  b "], "availability": 1.0,
+         "operations": [{"at": "%s", "node": "%s", "broadcast": %s}],
+         "faults": [{"fault": "one-way", "from": "0 s", "to": "1 s", "cut": ["%s"]}]}
+        """;
+    ScenarioFile edited =
+        read(text.formatted("10\u00a0ms", "0.1 s ", " n0", "7.0", "n0  ->\u202fn1"));
+    assertThat(edited).isEqualTo(read(text.formatted("10 ms", "0.1 s", "n0", "7", "n0 -> n1")));
+    assertThat(edited.args()).containsExactly(" a  b ");
   }
 
   private void assertReadAgain(Scenario scenario) throws Exception {
