@@ -84,6 +84,19 @@ class WrittenScenarioTest {
     assertThat(picture).contains("one-way 1");
   }
 
+  @Test
+  void a_reply_that_comes_later_has_its_own_time() throws Exception {
+    String scenario =
+        """
+        {'node-count': 2, 'latency': '600 ms', 'operations': [
+          {'at': '0 s', 'node': 'n1', 'broadcast': 7}, {'at': '0.1 s', 'node': 'n0', 'read': true}]}
+        """;
+    assertThat(simulate("3b", scenario).lines())
+        .contains(
+            "  0.000 s       n1 is asked to broadcast 7, and acknowledges it",
+            "  0.100 s       n0 is asked to read, and shows [7] at 0.600 s");
+  }
+
   private static String replies(String picture) {
     String group = picture.replaceFirst("(?s).*?(<g class=\"reply\">|$)", "");
     return String.join(

@@ -267,9 +267,11 @@ class ComparisonPageTest {
       page.runAsync(
           """
           const { sentences } = await import("glomers/parting");
-          const run = (node) => ({ nodes: ["n0", "n1"], messages: { of: () => [], columns: {} }, values: { since: () => 5 },
+          const from = (node) => ({ of: () => [0], id: () => 1, src: () => node, dest: () => 1 - node, sent: () => 20_000, arrived: () => 20_000,
+            lostBy: () => null, columns: {} });
+          const run = (node) => ({ nodes: ["n0", "n1"], messages: from(node), values: { since: () => 5 },
             operations: { count: 1, isRead: () => false, value: () => 7, node: () => node, begin: () => 20_000 } });
-          const begin = (node) => sentences(["a", "b"], [run(0), run(node)], 7)[0];
+          const begin = (node) => sentences(["a", "b"], [run(0), run(node)], 7).slice(0, -1).join(" ");
           if (begin(1) !== "A client broadcasts it at n0 at 0.020 s in a, and at n1 at 0.020 s in b.") throw new Error(begin(1));
           if (begin(0).startsWith("A client")) throw new Error(begin(0));
           """);

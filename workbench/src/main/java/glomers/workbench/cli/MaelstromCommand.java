@@ -69,10 +69,14 @@ final class MaelstromCommand implements Callable<Integer> {
     List<String> args = program.args(glomers.nodeArgs(), flags);
     NamedProgram named = program.named(own, glomers, flags);
     Scenario scenario = flags.scenario(named);
+    if (scenario.hasCrashes()) {
+      throw flags.bad(
+          "a real Maelstrom can't crash nodes. To run the program there, use --challenge 3c"
+              + (flags.value(Settings.NEMESIS).isPresent() ? ", and leave out --nemesis" : ""));
+    }
     Optional<String> problem = Maelstrom.problem(scenario);
     if (problem.isPresent()) {
-      String crash = scenario.hasCrashes() ? ", so it can't run the challenge crash" : "";
-      throw flags.bad(problem.get() + crash);
+      throw flags.bad(problem.get());
     }
     own.warnIfNoFaults(scenario, flags);
     SystemUnderTest system = named.load(args, Use.MAELSTROM);

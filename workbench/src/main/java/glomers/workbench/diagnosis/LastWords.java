@@ -35,9 +35,7 @@ public final class LastWords {
     return Phrases.sentences(
         relativePath(stderr, language),
         stderr.first(Line.UNHANDLED).map(LastWords::unhandled).orElse(""),
-        quote.isEmpty()
-            ? "It wrote nothing on STDERR."
-            : "The last it wrote on STDERR:\n  " + quote);
+        quote.isEmpty() ? "It wrote nothing on STDERR." : "From its STDERR:\n  " + quote);
   }
 
   private static String runByShell(Path program, Language language) {

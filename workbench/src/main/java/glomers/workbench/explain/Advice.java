@@ -24,10 +24,11 @@ record Advice(Kind kind, String text) {
           "Another broadcast was in progress at the same time. In processes, a usual cause is that"
               + " handlers overwrite each other's values because there is no lock.");
 
-  /** The handler of a message. */
+  /** A message and its handler: the records don't show which of them is wrong. */
   static Advice lookAt(Transmission message) {
-    String what = message.type().isEmpty() ? "that message" : "a " + message.type();
+    String what = message.type().isEmpty() ? "the message" : "the " + message.type();
     return new Advice(
-        Kind.HANDLER, "Look at what a node does with " + what + " from another node.");
+        Kind.HANDLER,
+        "Look at what the sender put in " + what + ", and at what the receiver does with it.");
   }
 }

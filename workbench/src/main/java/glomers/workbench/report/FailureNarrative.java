@@ -150,13 +150,16 @@ public final class FailureNarrative {
   }
 
   private String answered(Operation begun, Operation end) {
+    String time = Operation.seconds(end.time());
+    boolean isLater = !end.timedOut() && !time.equals(Operation.seconds(begun.time()));
+    String when = isLater ? " at " + time + " s" : "";
     if (end.isOkRead()) {
-      return ", and shows " + end.reading();
+      return ", and shows " + end.reading() + when;
     }
     if (end.type() == Type.OK) {
-      return ", and acknowledges it";
+      return ", and acknowledges it" + when;
     }
-    return ", and " + outcome.failures().of(begun, end);
+    return ", and" + when + " " + outcome.failures().of(begun, end);
   }
 
   /** What each node showed in its final read. */

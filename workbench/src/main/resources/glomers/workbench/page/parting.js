@@ -67,16 +67,19 @@ export function sentences(names, runs, value) {
   const all = runs.map((run) => sends(run, value));
   const { alike, first } = part(...all);
   const texts = [];
-  const begun = runs.map((run) => broadcastText(run, value));
+  const origins = runs.map((run) => origin(run, value));
+  const begun = origins.map((it) => (it ? `at ${it.node} at ${seconds(it.time)}` : "at no known time"));
+  // If the value starts at different nodes, even equal programs send different messages.
+  const isComparable = origins[0]?.node === origins[1]?.node;
   if (begun[0] !== begun[1]) {
     texts.push(`A client broadcasts it ${begun[0]} in ${names[0]}, and ${begun[1]} in ${names[1]}.`);
   }
-  if (alike.length > 0) {
+  if (isComparable && alike.length > 0) {
     texts.push(`${names[0]} and ${names[1]} ${first ? "begin alike" : "do the same"}: ${alikeText(alike, runs[0].nodes)}.`);
   }
-  if (first) {
+  if (isComparable && first) {
     texts.push(`${alike.length > 0 ? "They part" : `${names.join(" and ")} differ from the first message on,`} at ${seconds(first.message.sent)}: ${partText(first, names, runs, all)}.`);
-  } else if (alike.length === 0) {
+  } else if (!first && alike.length === 0) {
     texts.push(`Neither ${names[0]} nor ${names[1]} sends it to another node.`);
   }
   runs.forEach((run, r) => {
@@ -89,14 +92,14 @@ export function sentences(names, runs, value) {
   return texts;
 }
 
-function broadcastText(run, value) {
+function origin(run, value) {
   const { operations } = run;
   for (let i = 0; i < operations.count; i++) {
     if (!operations.isRead(i) && operations.value(i) === value) {
-      return `at ${run.nodes[operations.node(i)]} at ${seconds(operations.begin(i))}`;
+      return { node: run.nodes[operations.node(i)], time: operations.begin(i) };
     }
   }
-  return "at no known time";
+  return null;
 }
 
 /** Such as: n2 sends it to n0, n1 at 0.179 s; partition 1 stops both. */

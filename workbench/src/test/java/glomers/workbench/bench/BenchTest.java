@@ -90,7 +90,7 @@ class BenchTest {
           stray-print           | should have answered with init_ok, and wrote hello from n0
           wrong-in-reply-to     | should have answered each broadcast once
           no-in-reply-to        | should have answered each broadcast once
-          dies-on-the-third     | exit status 3. The last it wrote on STDERR:\\n  I have had enough
+          dies-on-the-third     | exit status 3. From its STDERR:\\n  I have had enough
           killed                | exit status 137 (signal 9)
           forgets-a-value       | has 40 values, and showed 39
           wrong-reply-type      | should have answered with read_ok

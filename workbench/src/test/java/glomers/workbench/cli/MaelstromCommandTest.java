@@ -210,8 +210,8 @@ class MaelstromCommandTest {
   @CsvSource({
     "--nemesis=one-way, 'no --nemesis but partition, or none'",
     "'--nemesis=partition,pause', 'no --nemesis but partition, or none'",
-    "--nemesis=crash, 'a real Maelstrom has no --nemesis but partition, or none'",
-    "--challenge=crash, run the challenge crash",
+    "--nemesis=crash, 'use --challenge 3c, and leave out --nemesis'",
+    "--challenge=crash, 'can''t crash nodes. To run the program there, use --challenge 3c'",
     "--repeat-values, no --repeat-values",
     "--strict, no --strict",
     "--latency-dist=exponential, must have a --latency of 1 or more",

@@ -22,7 +22,7 @@ class LastWordsTest {
   @Test
   void the_last_five_lines_are_described() throws IOException {
     Path log = Files.writeString(directory.resolve("log"), "1\n2\n3\n4\n5\n6\n");
-    assertThat(describe(log)).isEqualTo("The last it wrote on STDERR:\n  2\n  3\n  4\n  5\n  6");
+    assertThat(describe(log)).isEqualTo("From its STDERR:\n  2\n  3\n  4\n  5\n  6");
   }
 
   /** The usual forms of a crash, as the languages print them, and what is quoted of each. */
@@ -228,7 +228,7 @@ class LastWordsTest {
   void a_crash_is_quoted_with_its_reason_and_its_place(
       String language, String log, List<String> quoted) throws IOException {
     assertThat(describe(Files.writeString(directory.resolve("log"), log)))
-        .isEqualTo("The last it wrote on STDERR:\n  " + String.join("\n  ", quoted));
+        .isEqualTo("From its STDERR:\n  " + String.join("\n  ", quoted));
   }
 
   @Test

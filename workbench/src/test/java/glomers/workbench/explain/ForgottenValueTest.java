@@ -119,7 +119,7 @@ class ForgottenValueTest {
             "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 1.002"
                 + " s.",
             "No read of n1 ever showed it.",
-            "Look at what a node does with a broadcast from another node.");
+            "Look at what the sender put in the broadcast, and at what the receiver does with it.");
   }
 
   @Test
