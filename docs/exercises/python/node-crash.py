@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-import json, os, sys, tempfile, threading, time
+import contextlib, json, os, sys, tempfile, threading, time
 
 lock = threading.Lock()
 node_id, peers = None, []
@@ -8,6 +8,11 @@ unacked = set()  # pairs of a peer and a value that it may lack
 # On macOS, fsync does not empty the drive's own cache, so a power failure can take even synced values.
 directory = os.environ.get("GLOMERS_DISK")
 disk = open(os.path.join(directory, "values"), "a+") if directory else tempfile.TemporaryFile("a+")
+if directory:  # a new file survives a power failure only if its directory is synced, too
+    names = os.open(directory, os.O_RDONLY)
+    with contextlib.suppress(OSError):  # network shares can't sync a directory
+        os.fsync(names)
+    os.close(names)
 disk.seek(0)
 whole = "".join(line for line in disk if line.endswith("\n"))  # a crash may cut the last line
 disk.truncate(len(whole))
