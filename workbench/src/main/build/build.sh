@@ -75,7 +75,8 @@ build() {
   for module in common workbench; do
     [ -z "$(find "$home/$module/src/main" -type d -newer "$home/workbench/target/built" 2>/dev/null)" ] || rm -rf "$home/$module/target/classes"
   done
-  (cd "$home" && mvn -B package -Dmaven.test.skip=true) 2>&1 </dev/null | tee "$log" | progress >&2
+  # The workbench compiles an exercise when a command names it, so a broken one must not stop this build.
+  (cd "$home" && mvn -B package -Dmaven.test.skip=true -am -pl "workbench,${parts//$'\n'/,}") 2>&1 </dev/null | tee "$log" | progress >&2
   if [ "${PIPESTATUS[0]}" != 0 ]; then
     messages=$(compiler_messages "$log")
     # For any other failure, prints Maven's error without its hints on how to run Maven.

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -336,6 +337,17 @@ class LauncherTest {
         """);
     assertThat(start("bash", compare.toString(), "/17/x64", "/25/x64").output())
         .contains("results.json is not the same");
+  }
+
+  @Test
+  void the_build_leaves_out_the_exercises() throws Exception {
+    Files.writeString(
+        home.resolve("pom.xml"), "<module>docs/exercises</module>\n", StandardOpenOption.APPEND);
+    script("bin/mvn", "echo \"$@\" >arguments\n" + MAVEN);
+    launch();
+    assertThat(home.resolve("arguments"))
+        .content()
+        .endsWith(" -am -pl workbench,part-3a,part-3b,part-3c\n");
   }
 
   private Run launch(String... words) throws IOException, InterruptedException {
