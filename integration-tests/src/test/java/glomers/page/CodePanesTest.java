@@ -6,6 +6,7 @@ import glomers.acceptance.CommandRun;
 import glomers.acceptance.Executables;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -203,9 +204,27 @@ class CodePanesTest {
       assertThat(page.one("#show-differences").isDisplayed()).isFalse();
       page.select("pick-left", "binary");
       assertThat(page.texts("#code .difference"))
-          .containsExactly("There is no source file beside its executable.", "");
+          .containsExactly(
+              "We can't tell which source it was built from, or that source is too long to show.",
+              "");
       assertThat(page.count(LEFT + ".line")).isZero();
       assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_pane_says_that_a_file_is_newer_than_its_binary() throws Exception {
+    Path source = Files.writeString(directory.resolve("main.rs"), "fn main() {}\n");
+    Path binary = Files.copy(Path.of("/usr/bin/true"), directory.resolve("tiny"));
+    Executables.make(binary);
+    Files.setLastModifiedTime(binary, FileTime.fromMillis(0));
+    Files.writeString(
+        directory.resolve("tiny.d"), "tiny: " + source.toString().replace(" ", "\\ "));
+    try (Browser page = compare("./tiny", "3a", "--challenge", "3a", "--time-limit", "0.5")) {
+      assertThat(page.texts(LEFT + ".text")).containsExactly("fn main() {}");
+      assertThat(page.texts("#code .difference"))
+          .containsExactly(
+              "The binary is older than main.rs, so this may not be the code that ran.", "");
     }
   }
 

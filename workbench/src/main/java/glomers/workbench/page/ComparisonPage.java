@@ -67,6 +67,7 @@ public final class ComparisonPage {
       Optional<ProgramSource> source = sources.get(columns.indexOf(program));
       if (source.isPresent()) {
         map.put("file", source.get().name());
+        map.put("newer", source.get().newer());
         map.put("lines", source.get().lines().stream().map(ComparisonPage::line).toList());
         IntPredicate hasDiff = i -> lineup.hasDiff(columns.get(i), program);
         map.put("changes", changes(source.get(), hasDiff, sources));

@@ -24,8 +24,9 @@ import java.util.regex.Pattern;
  *
  * @param name the name of the file, after that of its project
  * @param lines all lines; of several files, one after the other, each after a line with its name
+ * @param newer the names of the files that are newer than the binary
  */
-record ProgramSource(String name, List<SourceLine> lines) {
+record ProgramSource(String name, List<SourceLine> lines, List<String> newer) {
   /** The longest file that is shown, in bytes. */
   private static final long MAX_BYTES = 256 << 10;
 
@@ -40,6 +41,11 @@ record ProgramSource(String name, List<SourceLine> lines) {
 
   ProgramSource {
     lines = List.copyOf(lines);
+    newer = List.copyOf(newer);
+  }
+
+  ProgramSource(String name, List<SourceLine> lines) {
+    this(name, lines, List.of());
   }
 
   /** Finds the source; empty if there is none, or if it is no text. */
@@ -52,14 +58,15 @@ record ProgramSource(String name, List<SourceLine> lines) {
     }
     Path file = ((SystemUnderTest.Executable) origin).executable();
     Optional<AuthorsCode> code = AuthorsCode.of(file);
-    if (code.isPresent()) {
-      List<Path> files = code.get().files();
-      Optional<Path> project = code.get().project();
-      return project.isPresent() ? ofFiles(project.get(), files) : ofFile(files.get(0));
+    if (code.isEmpty()) {
+      return Optional.empty();
     }
-    return Files.isDirectory(file.resolveSibling("src/main/java"))
-        ? ofProject(file.getParent())
-        : ofFile(file);
+    List<Path> files = code.get().files();
+    Optional<Path> project = code.get().project();
+    List<String> newer =
+        code.get().newer().stream().map(it -> it.getFileName().toString()).toList();
+    return (project.isPresent() ? ofFiles(project.get(), files) : ofFile(files.get(0)))
+        .map(source -> new ProgramSource(source.name, source.lines, newer));
   }
 
   private static Optional<ProgramSource> ofFile(Path file) throws IOException {

@@ -7,7 +7,7 @@ import { split } from "glomers/split";
 /**
  * @typedef {import("glomers/split").Line} Line
  * @typedef {import("glomers/split").Change} Change
- * @typedef {{label: string, args: string[], isOurs: boolean, before: number, file?: string, lines?: Line[], changes?: Record<number, Change[]>}} Program
+ * @typedef {{label: string, args: string[], isOurs: boolean, before: number, file?: string, newer?: string[], lines?: Line[], changes?: Record<number, Change[]>}} Program
  */
 
 /** A wrapped line continues below its own indentation, but no further right than this, in characters. */
@@ -86,7 +86,8 @@ function pane(programs, chosen, side, onChange) {
   const listing = h("div", { class: "listing" });
   const show = (/** @type {Program} */ program, /** @type {string} */ sentence, /** @type {HTMLElement[]|undefined} */ lines) => {
     about.replaceChildren(program.isOurs ? "ours " : "yours ", program.file ? h("code", {}, program.file) : "");
-    said.textContent = lines ? sentence : `There is no source file beside its executable${startedWith(program)}.`;
+    const stale = program.newer?.length ? `The binary is older than ${program.newer.join(", ")}, so this may not be the code that ran. ` : "";
+    said.textContent = lines ? (stale + sentence).trim() : "We can't tell which source it was built from, or that source is too long to show.";
     listing.replaceChildren(...(lines ?? []));
   };
   return { options, chosen: () => options.findIndex(({ selected }) => selected), show, article: h("article", {}, h("div", {}, h("p", { class: "controls" }, pick, about), said), listing) };

@@ -6,6 +6,7 @@ import glomers.workbench.program.SystemUnderTest.Executable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,27 +36,75 @@ class OwnBuildSourceTest {
       delimiter = '|',
       textBlock =
           """
-          node                | go.mod main.go main_test.go plot.py fast.c     | main.go
-          bin/node            | go.mod cmd/a/main.go store/set.go vendor/x.go  | cmd/a/main.go store/set.go
-          node                | go.mod main.go other/go.mod other/node.go      | main.go
-          target/release/node | Cargo.toml src/main.rs tests/all.rs            | src/main.rs
-          build/node          | CMakeLists.txt a.c a.h build/Makefile build/CMakeCache.txt | a.c a.h
-          node                | Makefile a.cpp maelstrom/demo/c++/echo.cpp     | a.cpp
-          bin/Debug/net8/node | a.csproj A.cs obj/B.cs                         | A.cs
-          node                | main.go                                        | ''
-          downloads/node      | go.mod main.go                                 | ''
-          node                | Makefile a.c b.rs                              | ''
-          node                | pom.xml src/main/java/A.java                   | src/main/java/A.java
-          node                | Makefile homework/Echo.c                       | ''
-          bin/node            | Makefile a/go.mod a/main.go tools/Echo.go      | ''
-          node                | Makefile a.c deps/b.c third_party/c.c          | a.c
-          node                | common/node.sh go.mod docs/nodes/node.go       | ''
-          mine/node           | common/node.sh pom.xml mine/go.mod mine/a.go   | mine/a.go
+          bin/first       | cmd/first/main.go                     | go.mod cmd/second/main.go _scratch/a.go | cmd/first/main.go
+          cmd/first/first | cmd/first/main.go                     | go.mod                  | cmd/first/main.go
+          home/bin/first  | p/main.go lib/set.go                  | p/go.mod p/other.go     | lib/set.go p/main.go
+          node            | a.go vendor/b/b.go mod/c@v1.2/d/c.go  | go.mod                  | a.go
+          node            | go/src/fmt/print.go go/src2/a.go a.s  | go.mod                  | go/src2/a.go
+          node            | Echo.go p/runtime/proc.go             | go.mod                  | p/runtime/proc.go Echo.go
           """)
-  void a_binary_shows_its_projects_files_in_its_language(
-      String program, String files, String expected) throws IOException {
+  void a_go_binary_shows_the_authors_files_that_it_names(
+      String program, String named, String others, String expected) throws IOException {
+    files(named + " " + others);
+    assertThat(shown(goBinary(program, named + " deleted.go"))).isEqualTo(expected);
+  }
+
+  @Test
+  void a_cargo_binary_shows_the_rust_files_of_its_rule() throws IOException {
+    files("Cargo.toml src/other.rs key.txt");
+    file("my src/main.rs", "");
+    String top = directory.toString().replace(" ", "\\ ");
+    file(
+        "target.tmp/debug/tiny.d",
+        "%1$s/target.tmp/debug/tiny: %1$s/key.txt src/other.rs %1$s/my\\ src/main.rs"
+            .formatted(top));
+    assertThat(shown(file("target.tmp/debug/tiny", BINARY))).isEqualTo("my src/main.rs");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"go.mod main.go", "Makefile a.c", "Cargo.toml a.rs", "pom.xml src/main/java/A.java"})
+  void a_binary_that_names_no_source_shows_none(String files) throws IOException {
     files(files);
-    assertThat(shown(file(program, BINARY))).isEqualTo(expected);
+    Path trimmed = file("node", BINARY + "runtime/proc.go\0./main.go\0");
+    assertThat(ProgramSource.of(new Executable(trimmed))).isEmpty();
+    assertThat(shown(script("run", "exec ./node"))).isEqualTo("run");
+  }
+
+  @Test
+  void files_that_are_newer_than_their_binary_are_named() throws IOException {
+    files("a.go b.go");
+    Path binary = goBinary("node", "a.go b.go");
+    Files.setLastModifiedTime(directory.resolve("a.go"), FileTime.fromMillis(1000));
+    Files.setLastModifiedTime(binary, FileTime.fromMillis(1000));
+    assertThat(ProgramSource.of(new Executable(binary)).orElseThrow().newer())
+        .containsExactly("b.go");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "go build -o node a.go; exec ./node, a.go b.go",
+    "./node | python3 c.py, run",
+    "./node || ./other, run",
+    "exec node d.js, d.js"
+  })
+  void a_script_shows_a_binarys_source_only_if_it_names_no_other_program(
+      String command, String expected) throws IOException {
+    files("a.go b.go c.py d.js");
+    goBinary("node", "a.go b.go");
+    goBinary("other", "b.go");
+    assertThat(shown(script("run", command))).isEqualTo(expected);
+  }
+
+  @Test
+  void a_script_with_a_long_substitution_shows_itself() throws IOException {
+    assertThat(shown(script("run", "python3 -c \"$(echo " + "x = 1;".repeat(1600) + ")\"")))
+        .isEqualTo("run");
+  }
+
+  @Test
+  void a_parts_script_shows_that_part() throws IOException {
+    assertThat(ProgramSource.of(new Executable(Path.of("../part-3c/node"))).orElseThrow().name())
+        .isEqualTo("part-3c: FaultTolerantBroadcast.java");
   }
 
   @ParameterizedTest
@@ -75,9 +124,9 @@ class OwnBuildSourceTest {
           run                   | java -jar a/target/a.jar      | a/pom.xml a/A.java a/target/a.jar  | a/A.java
           run                   | java -jar lib/other.jar       | pom.xml A.java lib/other.jar       | run
           run                   | java -cp lib/json.jar:out A   | pom.xml A.java lib/json.jar        | A.java
-          run                   | exec cargo run                | Cargo.toml a.rs go.mod b.go        | a.rs
-          run                   | npm start                     | package.json a.js node_modules/b.js | a.js
-          run                   | npm start                     | tsconfig.json a.ts lint.js         | a.ts
+          run                   | exec cargo run                | Cargo.toml a.rs go.mod b.go        | run
+          run                   | npm start                     | package.json a.js node_modules/b.js | run
+          run                   | npm start                     | tsconfig.json a.ts lint.js         | run
           run                   | node dist/a.js                | tsconfig.json a.ts b.ts dist/a.js  | a.ts b.ts
           run                   | exec jq .                     | go.mod main.go                     | run
           run                   | while read line; do :; done   | pom.xml src/main/java/A.java       | run
@@ -87,6 +136,13 @@ class OwnBuildSourceTest {
           run                   | cd b && go run .              | go.mod a.go b/go.mod b/b.go        | run
           a/run                 | cargo run --manifest-path ../b/Cargo.toml | a/Cargo.toml a/a.rs b/Cargo.toml | a/run
           run                   | java -cp b/target B           | Makefile A.java b/pom.xml b/target/B.class | run
+          run                   | java A 2> >(python3 b.py)     | pom.xml A.java b.py                | A.java
+          run                   | python3 b.py; java A          | pom.xml A.java b.py                | A.java
+          run                   | ruby a.rb 2> >(java A b.py)   | pom.xml A.java a.rb b.py           | a.rb
+          run                   | JAVA_HOME=x python3 b.py      | pom.xml A.java b.py                | b.py
+          run                   | java -version; python3 b.py   | b.py                               | b.py
+          run                   | python3 $here/${B:-b}/a.py    | a.py b/a.py                        | run
+          run                   | java -cp b/target B           | src/main/java/A.java b/pom.xml b/target/B.class | run
           tools/run             | java A                        | pom.xml A.java                     | tools/run
           """)
   void a_shell_script_shows_what_it_starts_or_else_itself(
@@ -105,7 +161,7 @@ class OwnBuildSourceTest {
   @Test
   void a_link_or_a_script_leads_to_the_project_but_no_link_leads_out_of_it() throws IOException {
     files("go.mod other.go a/go.mod a/main.go");
-    Path binary = file("a/node", BINARY);
+    Path binary = goBinary("a/node", "a/main.go a/link.go");
     Files.createSymbolicLink(directory.resolve("a/link.go"), directory.resolve("other.go"));
     assertThat(shown(Files.createSymbolicLink(directory.resolve("node"), binary)))
         .isEqualTo("a/main.go");
@@ -122,16 +178,9 @@ class OwnBuildSourceTest {
   }
 
   @Test
-  void a_directory_that_the_build_file_excludes_is_not_a_module() throws IOException {
-    file("Cargo.toml", "exclude = [\"b\"]");
-    files("a.rs b/Cargo.toml b/b.rs");
-    assertThat(shown(file("target/node", BINARY))).isEqualTo("a.rs");
-  }
-
-  @Test
   void files_with_the_same_name_are_told_apart_by_their_directories() throws IOException {
     files("go.mod a/main.go b/main.go");
-    assertThat(lines(file("node", BINARY))).contains("a/main.go", "b/main.go");
+    assertThat(lines(goBinary("node", "a/main.go b/main.go"))).contains("a/main.go", "b/main.go");
   }
 
   private String shown(Path program) throws IOException {
@@ -148,6 +197,14 @@ class OwnBuildSourceTest {
         .flatMap(source -> source.lines().stream())
         .map(SourceLine::text)
         .toList();
+  }
+
+  private Path goBinary(String name, String sources) throws IOException {
+    StringBuilder text = new StringBuilder(BINARY);
+    for (String source : ("go/src/runtime/proc.go " + sources).split(" ", -1)) {
+      text.append(directory.toRealPath().resolve(source)).append('\0');
+    }
+    return file(name, text.toString());
   }
 
   private Path script(String name, String command) throws IOException {

@@ -71,7 +71,8 @@ class ProgramSourceTest {
     Files.writeString(sources.resolve("Values.java"), "class Values {}");
     Files.writeString(
         sources.resolve("Lambda.java"), "void main() { run(n -> n.on(R.class, r)); }");
-    assertThat(ProgramSource.of(new Executable(directory.resolve("node"))).orElseThrow().lines())
+    Path script = Files.writeString(directory.resolve("node"), "exec java BroadcastNode\n");
+    assertThat(ProgramSource.of(new Executable(script)).orElseThrow().lines())
         .extracting(SourceLine::text)
         .contains(program, "class Values {}", "void main() { run(n -> n.on(R.class, r)); }");
   }

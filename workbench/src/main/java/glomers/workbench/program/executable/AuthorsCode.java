@@ -1,14 +1,11 @@
 package glomers.workbench.program.executable;
 
-import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Languages;
-import glomers.workbench.program.language.Trait.Build;
-import glomers.workbench.program.language.Trait.Interpreter;
 import glomers.workbench.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,10 +18,12 @@ import java.util.stream.Stream;
  *
  * @param project the directory of the files; empty if the program is a single script
  * @param files at least one
+ * @param newer those of them that were saved after their binary was built
  */
-public record AuthorsCode(Optional<Path> project, List<Path> files) {
+public record AuthorsCode(Optional<Path> project, List<Path> files, List<Path> newer) {
   public AuthorsCode {
     files = List.copyOf(files);
+    newer = List.copyOf(newer);
   }
 
   /** Finds the code without starting the program; empty if it is unclear which files it is. */
@@ -33,10 +32,8 @@ public record AuthorsCode(Optional<Path> project, List<Path> files) {
     if (ProgramFile.isCompiled(program)) {
       return ofBinary(program);
     }
-    if (ShellScript.is(program)) {
-      return ofShellScript(program);
-    }
-    return TextFile.firstLine(program).startsWith("#!") ? ofScript(program) : Optional.empty();
+    return Optional.of(
+        ShellScript.isRunByShell(program) ? ofShellScript(program) : ofScript(program));
   }
 
   /** Whether a file contains the word broadcast, in any letter case. */
@@ -49,107 +46,95 @@ public record AuthorsCode(Optional<Path> project, List<Path> files) {
   }
 
   /** A script is its own source, unless a compiler made it from TypeScript. */
-  private static Optional<AuthorsCode> ofScript(Path script) {
+  private static AuthorsCode ofScript(Path script) {
     boolean isBuilt =
         JavaScript.isGenerated(script)
             || (JavaScript.is(script)
                 && UserProject.of(script)
                     .filter(project -> !project.code().contains(script))
                     .isPresent());
-    Optional<AuthorsCode> itself = Optional.of(new AuthorsCode(Optional.empty(), List.of(script)));
-    return isBuilt ? inProject(script, JavaScript::isTyped).or(() -> itself) : itself;
+    return isBuilt ? inProject(script, JavaScript::isTyped).orElse(itself(script)) : itself(script);
   }
 
-  private static Optional<AuthorsCode> ofShellScript(Path script) {
+  private static AuthorsCode itself(Path script) {
+    return new AuthorsCode(Optional.empty(), List.of(script), List.of());
+  }
+
+  private static AuthorsCode ofShellScript(Path script) {
     List<String> words = ShellScript.words(script);
     List<String> sources =
         words.stream()
             .filter(word -> word.matches(".*\\w\\.\\w+") && ProgramSources.isCode(Path.of(word)))
             .distinct()
             .toList();
-    // With -m, Python runs a module, and the file is only its argument.
-    if (sources.size() == 1 && !words.contains("-m")) {
-      return agreed(ShellScript.find(script, sources).map(AuthorsCode::ofScript));
-    }
+    // A JVM can run a single source file, which need not belong to the project.
+    boolean isOneFile = sources.size() == 1 && LoadedClasses.isSource(Path.of(sources.get(0)));
+    Optional<AuthorsCode> jvm = isOneFile ? Optional.empty() : ofJvm(script, words);
+    return jvm.or(() -> ofNamed(script, words, sources)).orElse(itself(script));
+  }
+
+  private static Optional<AuthorsCode> ofJvm(Path script, List<String> words) {
     List<Path> named = ShellScript.find(script, words).toList();
-    List<Path> jars = named.stream().filter(file -> file.toString().endsWith(".jar")).toList();
-    if (words.contains("-jar") && !jars.isEmpty()) {
-      return agreed(jars.stream().map(AuthorsCode::ofJvm));
-    }
     // Gradle writes a start script of its own, which the user's script may call.
-    Stream<Path> launchers =
-        Stream.concat(Stream.of(script), named.stream()).filter(ShellScript::mentionsJava);
-    return agreed(named.stream().filter(ProgramFile::isCompiled).map(AuthorsCode::ofBinary))
-        .or(() -> agreed(launchers.map(AuthorsCode::ofJvm)))
-        .or(() -> ofBuildTool(script, words))
-        .or(() -> isNode(script, words) ? ofScript(script) : Optional.empty());
+    List<Path> launchers =
+        Stream.concat(Stream.of(script), named.stream()).filter(ShellScript::startsJvm).toList();
+    List<Path> jars = named.stream().filter(file -> file.toString().endsWith(".jar")).toList();
+    List<Path> started = words.contains("-jar") && !jars.isEmpty() ? jars : launchers;
+    return agreed(started.stream().map(program -> inProject(program, LoadedClasses::isSource)))
+        .or(() -> started.isEmpty() ? Optional.empty() : beside(script));
   }
 
-  /** Whether a shell script reads the messages itself. */
-  private static boolean isNode(Path script, List<String> words) {
-    return words.contains("read") && !ShellScript.mentionsJava(script);
+  /** Our parts are not a user's projects, and neither is a directory without a build file. */
+  private static Optional<AuthorsCode> beside(Path script) {
+    Path sources = script.resolveSibling("src/main/java");
+    return in(
+        new UserProject(script.getParent()),
+        script,
+        file -> file.startsWith(sources) && LoadedClasses.isSource(file));
   }
 
-  /** The code that a script leaves to a command such as {@code cargo run} or {@code npm start}. */
-  private static Optional<AuthorsCode> ofBuildTool(Path script, List<String> words) {
-    if (words.contains("mvn") || words.contains("gradle")) {
-      return ofJvm(script);
-    }
-    if (words.contains("npm")) {
-      return inProject(script, JavaScript::isTyped).or(() -> inProject(script, JavaScript::is));
-    }
-    Predicate<Build> isCalled = build -> words.contains(build.command().split(" ", 2)[0]);
-    return agreed(
-        Languages.ALL.stream()
-            .filter(language -> language.get(Build.class).filter(isCalled).isPresent())
-            .map(language -> inProject(script, language::isSource)));
+  /** The code of the one source file or binary that a script names. */
+  private static Optional<AuthorsCode> ofNamed(
+      Path script, List<String> words, List<String> sources) {
+    // A shell looks for a command without a slash on the PATH.
+    List<AuthorsCode> binaries =
+        ShellScript.find(script, words.stream().filter(word -> word.contains("/")).toList())
+            .filter(ProgramFile::isCompiled)
+            .flatMap(binary -> ofBinary(binary).stream())
+            .toList();
+    // With -m, Python runs a module, and the file is only its argument.
+    Stream<AuthorsCode> scripts =
+        ShellScript.find(script, sources.size() == 1 && !words.contains("-m") ? sources : List.of())
+            .filter(file -> binaries.stream().noneMatch(binary -> binary.files.contains(file)))
+            .map(AuthorsCode::ofScript);
+    return agreed(Stream.concat(binaries.stream(), scripts).map(Optional::of));
   }
 
-  private static Optional<AuthorsCode> ofJvm(Path program) {
-    return inProject(program, LoadedClasses::isSource);
-  }
-
-  /**
-   * A binary's language is that of the build file, or else the only compiled one in the project.
-   */
   private static Optional<AuthorsCode> ofBinary(Path binary) {
-    List<Path> manifests =
-        UserProject.of(binary)
-            .map(UserProject::directory)
-            .map(ProgramSources::manifests)
-            .orElse(List.of());
-    Stream<Language> built =
-        Languages.ALL.stream().filter(language -> manifests.stream().anyMatch(language::builds));
-    return agreed(built.map(one -> inProject(binary, file -> one.isSource(file) && isNative(file))))
-        .or(() -> inProject(binary, AuthorsCode::isNative).filter(AuthorsCode::hasOneLanguage));
+    List<Path> files = BinarySources.of(binary);
+    FileTime built = ProgramSources.modified(binary);
+    List<Path> newer =
+        files.stream().filter(file -> ProgramSources.modified(file).compareTo(built) > 0).toList();
+    return ProgramSources.main(files, binary.getFileName().toString())
+        .or(() -> files.stream().findFirst())
+        .map(main -> new ProgramSources(main).directory())
+        .map(project -> new AuthorsCode(Optional.of(project), files, newer));
   }
 
-  private static boolean isNative(Path source) {
-    return !JavaScript.isTyped(source)
-        && !LoadedClasses.isSource(source)
-        && Languages.ALL.stream()
-            .noneMatch(one -> one.isSource(source) && one.get(Interpreter.class).isPresent());
-  }
-
-  private boolean hasOneLanguage() {
-    return files.stream()
-            .map(file -> file.toString().replaceFirst(".*\\.", ""))
-            .filter(ending -> !ending.matches("h|hh|hpp|mli")) // headers
-            .distinct()
-            .count()
-        == 1;
-  }
-
-  /** Empty if the program may run another project, or if no file mentions what it must handle. */
+  /** Empty if no file mentions what the program must handle. */
   private static Optional<AuthorsCode> inProject(Path program, Predicate<Path> isInLanguage) {
     return UserProject.of(program)
-        .filter(project -> ShellScript.paths(program).noneMatch(project::isOfAnother))
-        .map(
-            project ->
-                new AuthorsCode(
-                    Optional.of(project.directory()),
-                    project.code().stream().filter(isInLanguage).toList()))
+        .flatMap(project -> in(project, program, isInLanguage))
         .filter(code -> code.files.stream().anyMatch(AuthorsCode::mentionsBroadcast));
+  }
+
+  /** Empty if the program may run another project. */
+  private static Optional<AuthorsCode> in(
+      UserProject project, Path program, Predicate<Path> isShown) {
+    List<Path> files = project.code().stream().filter(isShown).toList();
+    return files.isEmpty() || ShellScript.paths(program).anyMatch(project::isOfAnother)
+        ? Optional.empty()
+        : Optional.of(new AuthorsCode(Optional.of(project.directory()), files, List.of()));
   }
 
   /** The code that was found; empty if the candidates differ. */

@@ -105,7 +105,8 @@ public record ProgramSources(Path program) {
   /** The files that people edit, the outermost first, and not what a build writes. */
   public List<Path> files() throws IOException {
     Path top = directory();
-    List<Path> files = walk(top, ProgramSources::mayHaveSource);
+    boolean isCached = !isProject(top) && (isCache(top) || isCache(top.resolve("..")));
+    List<Path> files = isCached ? List.of() : walk(top, ProgramSources::mayHaveSource);
     Path own = program.toAbsolutePath().normalize().getParent();
     boolean isOutput = !own.equals(top) && JavaScript.isOutput(own, files);
     return files.stream()
@@ -136,7 +137,12 @@ public record ProgramSources(Path program) {
 
   static boolean mayHaveSource(Path directory) {
     String name = directory.getFileName().toString();
-    return !name.startsWith(".") && !OTHERS.contains(name);
+    return !name.startsWith(".") && !OTHERS.contains(name) && !isCache(directory);
+  }
+
+  /** Cargo marks its target directory like this, whatever its name. */
+  private static boolean isCache(Path directory) {
+    return Files.exists(directory.resolve("CACHEDIR.TAG"));
   }
 
   private static List<Path> entries(Path directory, int most) {

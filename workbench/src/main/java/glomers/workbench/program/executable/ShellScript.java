@@ -14,9 +14,12 @@ import java.util.stream.Stream;
 final class ShellScript {
   private static final Pattern SHELL = Pattern.compile("#!.*\\b(ba|da|k|z)?sh\\b.*");
 
+  /** Nested up to three deep. The loops are possessive, or a long text would overflow the stack. */
+  private static final String PARENTHESES = "\\((?:[^()]++|\\((?:[^()]++|\\([^()]*+\\))*+\\))*+\\)";
+
   /** What a shell replaces, such as {@code $(dirname "$0")}, {@code ${0%/*}} or {@code $here}. */
   private static final Pattern REPLACED =
-      Pattern.compile("\\$\\((?:[^()]|\\([^()]*\\))*\\)|\\$\\{[^}]*\\}|\\$\\w+");
+      Pattern.compile("\\$" + PARENTHESES + "|\\$\\{[^}]*\\}|\\$\\w+");
 
   private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
   private static final Pattern WORD = Pattern.compile("[\\w.@%+/-]*\\w");
@@ -27,6 +30,11 @@ final class ShellScript {
   /** The command, or a variable such as {@code $JAVACMD}; not a part of another name or path. */
   private static final Pattern JAVA =
       Pattern.compile("(?<![\\w.])(?<!\\w-)java(?![\\w./-])|\\bJAVA");
+
+  /** The commands that start a JVM. Setting {@code JAVA_HOME} starts none. */
+  private static final Pattern JVM =
+      Pattern.compile(
+          "(?<![\\w.])(?<!\\w-)(java|kotlin|scala|mvnw?|gradlew?)(?![\\w./-])|\\$\\{?JAVA(_?(CMD|BIN|EXE))?\\b");
 
   private static final int MOST_BYTES = 10_000;
 
@@ -45,20 +53,24 @@ final class ShellScript {
   }
 
   /**
-   * The words of a script's commands. In a path, any variable but {@code $HOME} becomes a dot: it
-   * usually holds the script's directory.
+   * The words of a script's commands. At the start of a path, any variable but {@code $HOME}
+   * becomes a dot: it usually holds the script's directory. A path with a variable elsewhere is
+   * left out.
    */
   static List<String> words(Path program) {
     String home = Matcher.quoteReplacement(System.getProperty("user.home"));
-    String commands =
-        text(program)
-            .replaceAll("\\s#.*", "")
-            .replace("\"", "")
-            .replaceAll("~|\\$\\{?HOME\\b\\}?", home);
-    return WORD.matcher(REPLACED.matcher(commands).replaceAll("."))
-        .results()
+    String commands = commands(program).replaceAll("~|\\$\\{?HOME\\b\\}?", home);
+    return Stream.of(REPLACED.matcher(commands).replaceAll("\\$").split("[^\\w.@%+/$-]+"))
+        .filter(word -> word.lastIndexOf('$') <= 0)
+        .flatMap(word -> WORD.matcher(word.replaceFirst("\\$/?", "./")).results())
         .map(MatchResult::group)
         .toList();
+  }
+
+  /** Leaves out what stands in {@code >(…)}, which only filters the program's output. */
+  private static String commands(Path program) {
+    String text = isRunByShell(program) ? withoutComments(program) : "";
+    return text.replaceAll("\\s#.*", "").replaceAll(">" + PARENTHESES + "|[\"']", "");
   }
 
   /**
@@ -97,14 +109,31 @@ final class ShellScript {
     return SHELL.matcher(TextFile.firstLine(program)).matches();
   }
 
+  /**
+   * A shell also runs a script that names no interpreter, such as {@code run} or {@code env.sh}.
+   */
+  static boolean isRunByShell(Path program) {
+    return is(program)
+        || (ProgramFile.namesNoInterpreter(program)
+            && program.toString().matches(".*(/[^./]+|\\.sh)"));
+  }
+
+  static boolean startsJvm(Path program) {
+    return JVM.matcher(commands(program)).find();
+  }
+
   static boolean mentionsJava(Path program) {
     return JAVA.matcher(text(program)).find();
   }
 
   /** The text of a script without its comments; empty if it is no script. */
   private static String text(Path program) {
+    return is(program) ? withoutComments(program) : "";
+  }
+
+  private static String withoutComments(Path program) {
     try {
-      return is(program) && Files.size(program) <= MOST_BYTES
+      return Files.size(program) <= MOST_BYTES
           ? COMMENT.matcher(TextFile.read(program)).replaceAll("")
           : "";
     } catch (IOException e) {

@@ -24,7 +24,7 @@ record UserProject(Path directory) {
   private static final List<String> FOREIGN = List.of("deps", "third_party", "maelstrom/demo");
 
   private static final Pattern TESTS =
-      Pattern.compile("(?i:(.*[._-])?tests?_*)|.*Tests?|test(data|Fixtures)|spec|benches");
+      Pattern.compile("(?i:(.*[._-])?tests?_*)|.*Tests?|test(data|Fixtures)|spec");
 
   /** The project of a program, given its real path; empty if it has none. */
   static Optional<UserProject> of(Path program) {
@@ -39,7 +39,6 @@ record UserProject(Path directory) {
   static Optional<UserProject> of(Path program, List<Path> homes) {
     Path own = program.getParent();
     return upFrom(own)
-        .filter(one -> !Files.exists(one.resolve("CMakeCache.txt"))) // its Makefile is generated
         .filter(ProgramSources::isProject)
         .findFirst()
         .filter(
@@ -63,9 +62,7 @@ record UserProject(Path directory) {
             "(\"|<module>)" + Pattern.quote(top.relativize(module).toString()) + "[\"<]");
     try {
       for (Path manifest : ProgramSources.manifests(top)) {
-        if (listed
-            .matcher(TextFile.read(manifest).replaceAll("exclude\\s*=\\s*\\[[^\\]]*", ""))
-            .find()) {
+        if (listed.matcher(TextFile.read(manifest)).find()) {
           return true;
         }
       }
@@ -80,10 +77,14 @@ record UserProject(Path directory) {
     return ProgramSources.walk(directory, this::owns).stream()
         .filter(file -> !ProgramSources.isManifest(file) && !ProgramSources.isTest(file))
         .filter(file -> !file.endsWith("module-info.java"))
-        .filter(
-            file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(file))
+        .filter(UserProject::isPlainFile)
         .sorted()
         .toList();
+  }
+
+  /** A link may lead to any private file. */
+  static boolean isPlainFile(Path file) {
+    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(file);
   }
 
   /** Whether a real path is another project of the user's, or one of its programs. */

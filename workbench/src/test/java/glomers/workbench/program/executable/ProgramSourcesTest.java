@@ -160,4 +160,15 @@ class ProgramSourcesTest {
     Path source = project.file(main, 1, "");
     assertThat(ProgramSources.toEdit(script)).contains(source);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Cargo.toml", "elsewhere/Cargo.toml"})
+  void a_directory_with_a_cache_tag_holds_no_source(String manifest) throws IOException {
+    project.file(manifest, 1, "");
+    Path binary = project.program("target.tmp/debug/tiny", 2);
+    project.file("target.tmp/debug/tiny.d", 3, "");
+    assertThat(BuiltFile.remark(binary)).isPresent();
+    project.file("target.tmp/CACHEDIR.TAG", 1, "");
+    assertThat(BuiltFile.remark(binary)).isEmpty();
+  }
 }

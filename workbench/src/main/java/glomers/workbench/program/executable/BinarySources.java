@@ -1,0 +1,56 @@
+package glomers.workbench.program.executable;
+
+import glomers.workbench.text.TextFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Scanner;
+import java.util.stream.Stream;
+
+/** Reads the paths of a binary's source files where Go or Cargo recorded them. */
+final class BinarySources {
+  /** Every Go binary names this file of Go's own library, before any file of the user's. */
+  private static final String GO_RUNTIME = "runtime/proc.go";
+
+  private BinarySources() {}
+
+  /** The files that still exist, without downloaded libraries; none if the build names none. */
+  static List<Path> of(Path binary) {
+    try {
+      return (ProgramFile.contains(binary, GO_RUNTIME) ? ofGo(binary) : ofCargo(binary))
+          .filter(name -> name.startsWith("/") && !name.matches(".*(/vendor|@v[^/]*)/.*"))
+          .map(name -> Path.of(name).normalize())
+          .filter(UserProject::isPlainFile)
+          .distinct()
+          .sorted()
+          .toList();
+    } catch (IOException | InvalidPathException e) {
+      return List.of(); // then the source is unknown
+    }
+  }
+
+  /** A Go binary has the paths between NUL bytes. */
+  private static Stream<String> ofGo(Path binary) throws IOException {
+    List<String> names;
+    try (Scanner strings = new Scanner(Files.newInputStream(binary), StandardCharsets.UTF_8)) {
+      names = strings.useDelimiter("\0+").tokens().filter(name -> name.endsWith(".go")).toList();
+    }
+    return names.stream()
+        .filter(name -> name.endsWith("/" + GO_RUNTIME))
+        .limit(1)
+        .map(runtime -> runtime.substring(0, runtime.length() - GO_RUNTIME.length()))
+        .flatMap(library -> names.stream().filter(name -> !name.startsWith(library)));
+  }
+
+  /** Cargo writes a rule for make beside the binary, with a backslash before a path's spaces. */
+  private static Stream<String> ofCargo(Path binary) throws IOException {
+    Path rule = binary.resolveSibling(binary.getFileName() + ".d");
+    String text = Files.isRegularFile(rule) ? TextFile.read(rule) : "";
+    return Stream.of(text.split("(?<!\\\\)\\s"))
+        .map(name -> name.replace("\\ ", " "))
+        .filter(name -> name.endsWith(".rs"));
+  }
+}
