@@ -16,6 +16,7 @@ if directory:  # a new file survives a power failure only if its directory is sy
 disk.seek(0)
 whole = "".join(line for line in disk if line.endswith("\n"))  # a crash may cut the last line
 disk.truncate(len(whole))
+os.fsync(disk.fileno())  # the last process may have died before its sync
 values = [int(line) for line in whole.split()]
 
 
