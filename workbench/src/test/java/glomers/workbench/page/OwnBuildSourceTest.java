@@ -51,12 +51,12 @@ class OwnBuildSourceTest {
 
   @Test
   void a_cargo_binary_shows_the_rust_files_of_its_rule() throws IOException {
-    files("Cargo.toml src/other.rs key.txt");
+    files("Cargo.toml src/other.rs key.txt build/a/out/key.rs");
     file("my src/main.rs", "");
     String top = directory.toString().replace(" ", "\\ ");
     file(
         "target.tmp/debug/tiny.d",
-        "%1$s/target.tmp/debug/tiny: %1$s/key.txt src/other.rs %1$s/my\\ src/main.rs"
+        "%1$s/target.tmp/debug/tiny: %1$s/key.txt %1$s/build/a/out/key.rs src/other.rs %1$s/my\\ src/main.rs"
             .formatted(top));
     assertThat(shown(file("target.tmp/debug/tiny", BINARY))).isEqualTo("my src/main.rs");
   }
@@ -139,10 +139,13 @@ class OwnBuildSourceTest {
           run                   | java A 2> >(python3 b.py)     | pom.xml A.java b.py                | A.java
           run                   | python3 b.py; java A          | pom.xml A.java b.py                | A.java
           run                   | ruby a.rb 2> >(java A b.py)   | pom.xml A.java a.rb b.py           | a.rb
-          run                   | JAVA_HOME=x python3 b.py      | pom.xml A.java b.py                | b.py
+          run                   | JAVA_HOME=/opt/java python3 b.py | pom.xml A.java b.py                | b.py
           run                   | java -version; python3 b.py   | b.py                               | b.py
           run                   | python3 $here/${B:-b}/a.py    | a.py b/a.py                        | run
           run                   | java -cp b/target B           | src/main/java/A.java b/pom.xml b/target/B.class | run
+          run                   | echo not java; python3 b.py   | pom.xml A.java b.py                | b.py
+          run                   | python3 ${V}b.py              | b.py                               | run
+          run                   | exec $JAVA17 A                | pom.xml A.java                     | A.java
           tools/run             | java A                        | pom.xml A.java                     | tools/run
           """)
   void a_shell_script_shows_what_it_starts_or_else_itself(

@@ -76,8 +76,10 @@ public record AuthorsCode(Optional<Path> project, List<Path> files, List<Path> n
   private static Optional<AuthorsCode> ofJvm(Path script, List<String> words) {
     List<Path> named = ShellScript.find(script, words).toList();
     // Gradle writes a start script of its own, which the user's script may call.
+    Stream<Path> scripts =
+        named.stream().filter(file -> ShellScript.is(file) || file.toString().endsWith(".sh"));
     List<Path> launchers =
-        Stream.concat(Stream.of(script), named.stream()).filter(ShellScript::startsJvm).toList();
+        Stream.concat(Stream.of(script), scripts).filter(ShellScript::startsJvm).toList();
     List<Path> jars = named.stream().filter(file -> file.toString().endsWith(".jar")).toList();
     List<Path> started = words.contains("-jar") && !jars.isEmpty() ? jars : launchers;
     return agreed(started.stream().map(program -> inProject(program, LoadedClasses::isSource)))

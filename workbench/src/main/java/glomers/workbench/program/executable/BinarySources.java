@@ -51,6 +51,7 @@ final class BinarySources {
     String text = Files.isRegularFile(rule) ? TextFile.read(rule) : "";
     return Stream.of(text.split("(?<!\\\\)\\s"))
         .map(name -> name.replace("\\ ", " "))
-        .filter(name -> name.endsWith(".rs"));
+        .filter(name -> name.endsWith(".rs"))
+        .filter(name -> !name.matches(".*/build/[^/]+/out/.*")); // generated, perhaps with secrets
   }
 }

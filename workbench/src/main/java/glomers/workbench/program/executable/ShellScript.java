@@ -31,10 +31,11 @@ final class ShellScript {
   private static final Pattern JAVA =
       Pattern.compile("(?<![\\w.])(?<!\\w-)java(?![\\w./-])|\\bJAVA");
 
-  /** The commands that start a JVM. Setting {@code JAVA_HOME} starts none. */
+  /** The commands that start a JVM, but not a directory such as {@code /opt/java}. */
   private static final Pattern JVM =
       Pattern.compile(
-          "(?<![\\w.])(?<!\\w-)(java|kotlin|scala|mvnw?|gradlew?)(?![\\w./-])|\\$\\{?JAVA(_?(CMD|BIN|EXE))?\\b");
+          "((bin/|(?<![\\w./])(?<!\\w-))(java|kotlin|scala|mvn|gradle)|/mvnw|/gradlew)(?![\\w./-])"
+              + "|\\$\\{?JAVA_?(CMD|BIN|EXE|\\d*)\\b");
 
   private static final int MOST_BYTES = 10_000;
 
@@ -62,15 +63,16 @@ final class ShellScript {
     String commands = commands(program).replaceAll("~|\\$\\{?HOME\\b\\}?", home);
     return Stream.of(REPLACED.matcher(commands).replaceAll("\\$").split("[^\\w.@%+/$-]+"))
         .filter(word -> word.lastIndexOf('$') <= 0)
-        .flatMap(word -> WORD.matcher(word.replaceFirst("\\$/?", "./")).results())
+        .flatMap(word -> WORD.matcher(word.replace("$..", "..").replace('$', '.')).results())
         .map(MatchResult::group)
         .toList();
   }
 
-  /** Leaves out what stands in {@code >(…)}, which only filters the program's output. */
+  /** Leaves out what {@code echo} prints, and {@code >(…)}, which only filters the output. */
   private static String commands(Path program) {
     String text = isRunByShell(program) ? withoutComments(program) : "";
-    return text.replaceAll("\\s#.*", "").replaceAll(">" + PARENTHESES + "|[\"']", "");
+    return text.replaceAll("\\s#.*", "")
+        .replaceAll(">" + PARENTHESES + "|(?<!\\S)echo [^;&|()\\n]*|[\"']", "");
   }
 
   /**

@@ -24,7 +24,7 @@ record UserProject(Path directory) {
   private static final List<String> FOREIGN = List.of("deps", "third_party", "maelstrom/demo");
 
   private static final Pattern TESTS =
-      Pattern.compile("(?i:(.*[._-])?tests?_*)|.*Tests?|test(data|Fixtures)|spec");
+      Pattern.compile("(?i:(.*[._-])?tests?_*)|.*Tests?|test(data|Fixtures)|spec|benches");
 
   /** The project of a program, given its real path; empty if it has none. */
   static Optional<UserProject> of(Path program) {
