@@ -97,6 +97,21 @@ class WrittenScenarioTest {
             "  0.100 s       n0 is asked to read, and shows [7] at 0.600 s");
   }
 
+  @Test
+  void a_crash_in_a_handler_is_drawn_below_its_request() throws Exception {
+    String picture =
+        picture(
+            """
+        {'node-count': 2, 'operations': [{'at': '0.1 s', 'node': 'n0', 'broadcast': 7}],
+         'faults': [{'fault': 'crash', 'from': '0 s', 'to': '1 s', 'nodes': ['n0'], 'at-output': 2}]}
+        """);
+    assertThat(y(picture, "n0 crashed")).isGreaterThan(y(picture, "broadcast") + 12);
+  }
+
+  private static int y(String picture, String label) {
+    return Integer.parseInt(picture.replaceFirst("(?s).*y=\"(\\d+)\">" + label + ".*", "$1"));
+  }
+
   private static String replies(String picture) {
     String group = picture.replaceFirst("(?s).*?(<g class=\"reply\">|$)", "");
     return String.join(

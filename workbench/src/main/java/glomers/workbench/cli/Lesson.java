@@ -97,9 +97,10 @@ record Lesson(ComparedProgram program, List<Row> rows) {
     if (row.outcome().verdict() == Verdict.UNKNOWN || targets == Status.IN_DOUBT) {
       return "undecided%s";
     }
-    return targets == Status.MISSED
-        ? "misses%s targets"
-        : targets == Status.MET ? MEETS : "passes%s";
+    if (targets == Status.NOT_JUDGED) {
+      return row.outcome().targets().isEmpty() ? "passes%s" : "valid%s, but targets not judged";
+    }
+    return targets == Status.MET ? MEETS : "misses%s targets";
   }
 
   private static String findings(Row row) {

@@ -139,7 +139,7 @@ public final class ComparisonTable {
     Outcome outcome = row.outcome;
     List<Long> lost = outcome.workload().lost();
     if (outcome.completed() && !lost.isEmpty()) {
-      return "lost " + some(lost) + ": " + cause(row);
+      return "lost " + some(lost) + (threw(row) ? " (finding: exception): " : ": ") + cause(row);
     }
     List<Finding> findings = outcome.findings();
     return outcome
@@ -149,16 +149,18 @@ public final class ComparisonTable {
         .orElse("");
   }
 
+  private static boolean threw(Row row) {
+    return row.outcome.findings().stream()
+        .map(Finding::kind)
+        .anyMatch(FindingKind.EXCEPTION.toString()::equals);
+  }
+
   private static String some(List<Long> values) {
     String others = values.size() == 1 ? "" : " and " + (values.size() - 1) + " more";
     return "value " + values.get(0) + others;
   }
 
   private static String cause(Row row) {
-    String exception = FindingKind.EXCEPTION.toString();
-    if (row.outcome.findings().stream().map(Finding::kind).anyMatch(exception::equals)) {
-      return "the run also has the finding " + exception;
-    }
     if (row.outcome.net().servers().sent() == 0) {
       return "its nodes send each other no messages";
     }
@@ -184,8 +186,9 @@ public final class ComparisonTable {
             : copies ? " copies of messages were" : " messages were";
     return stopped
         + what
-        + " stopped, "
-        + repeated(row.retries)
+        + " stopped"
+        // An exception may have ended the retries, and then their number misleads.
+        + (threw(row) && row.retries.repeated() > 0 ? "" : ", " + repeated(row.retries))
         + (replies == 0 ? "" : "; " + Phrases.count(replies, "reply") + " stopped, too");
   }
 

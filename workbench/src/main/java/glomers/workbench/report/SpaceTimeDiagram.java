@@ -110,7 +110,7 @@ public final class SpaceTimeDiagram {
       }
     }
     calls.forEach(call -> rows.put(call.begin().time(), 0));
-    faults.forEach(fault -> rows.put(fault.begin(), 0));
+    faults.forEach(fault -> rows.put(begin(fault), 0));
     faults.forEach(fault -> fault.end().ifPresent(end -> rows.put(end, 0)));
     spread.held().values().stream()
         .flatMap(held -> held.stream().skip(1)) // after a crash
@@ -246,7 +246,7 @@ public final class SpaceTimeDiagram {
     for (Holding held : held(node)) {
       Long row = rows.ceilingKey(held.from());
       if (row != null) {
-        int end = rows.containsKey(held.until()) ? top(held.until()) : bottom;
+        int end = rows.containsKey(held.until()) ? top(rows.floorKey(held.until() + 1)) : bottom;
         line("has", x, y(row), x, Math.max(y(row), end));
       }
     }
@@ -262,7 +262,7 @@ public final class SpaceTimeDiagram {
   }
 
   private void band(InjectedFault fault) {
-    int top = top(fault.begin());
+    int top = top(begin(fault));
     int end = fault.end().isPresent() ? top(fault.end().getAsLong()) : bottom - ROW / 2;
     svg.append(
         "<rect class=\"band\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n"
@@ -272,7 +272,7 @@ public final class SpaceTimeDiagram {
   private void addLabels(InjectedFault fault) {
     boolean isCrash = fault.fault().kind().crashes();
     String what = isCrash ? "%2$s crashed (%1$s)" : "%s: %s";
-    addLabel(fault.begin(), what.formatted(fault.name(), fault.detail()));
+    addLabel(begin(fault), what.formatted(fault.name(), fault.detail()));
     if (isCrash && fault.end().orElse(0) > fault.begin()) {
       addLabel(fault.end().getAsLong(), fault.detail() + " came back");
     }
@@ -333,8 +333,16 @@ public final class SpaceTimeDiagram {
 
   /** The room above a row for the labels of faults that don't fit in it. */
   private int headroom(long time) {
-    boolean hasCall = calls.stream().anyMatch(call -> call.begin().time() == time);
-    return ROW * Math.max(0, labels.getOrDefault(time, List.of()).size() - (hasCall ? 0 : 1));
+    return ROW * Math.max(0, labels.getOrDefault(time, List.of()).size() - (hasCall(time) ? 0 : 1));
+  }
+
+  private boolean hasCall(long time) {
+    return calls.stream().anyMatch(call -> call.begin().time() == time);
+  }
+
+  /** A crash in a handler follows the request that is handled, so it gets the next row. */
+  private long begin(InjectedFault fault) {
+    return fault.begin() + (fault.fault().atOutput() > 0 && hasCall(fault.begin()) ? 1 : 0);
   }
 
   private int top(long time) {

@@ -60,6 +60,8 @@ class LessonTest {
     Row met = new Row("3d", "ours", outcome, new Counts(0, 0, 0, 0, true));
     Row passed = row("3b", ScenarioBuilder.of(Challenge.C3B), RelayNode::new);
     Row failed = row("3c", ScenarioBuilder.of(Challenge.C3C), DEAF);
+    Row brief = row("3d", ScenarioBuilder.of(Challenge.C3D), RelayNode::new);
+    assertThat(line(Challenge.C3B, brief)).endsWith(" valid, but targets not judged");
     assertThat(line(Challenge.C3B, met)).endsWith(" meets targets");
     assertThat(line(Challenge.C3B, passed, met)).endsWith(" passes 3b; meets 3d targets");
     assertThat(line(Challenge.C3B, passed, failed, met))

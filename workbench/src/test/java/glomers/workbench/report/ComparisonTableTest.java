@@ -96,7 +96,11 @@ class ComparisonTableTest {
                   });
             });
     assertThat(why(schedule(cut("n1", "n0")), program))
-        .isEqualTo("lost value 7: the run also has the finding exception");
+        .isEqualTo("lost value 7 (finding: exception): 1 message was stopped, none was repeated");
+    Outcome outcome = outcome(schedule(cut("n1", "n0")), program, Journal.NONE);
+    assertThat(why(outcome, new RetransmissionCounter.Counts(2, 2, 2, 2, true)))
+        .contains("(finding: exception): 2 messages were stopped")
+        .doesNotContain("repeated");
   }
 
   /** Sends replies that no node requested. */
