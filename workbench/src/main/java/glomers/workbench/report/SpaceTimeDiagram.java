@@ -159,9 +159,9 @@ public final class SpaceTimeDiagram {
     text("title", 16, 24, about);
     text("note", 16, 43, title);
     faults.forEach(this::band);
-    labels.forEach(this::labels);
     rows.forEach((time, row) -> text("time", LEFT - 30, y(time) + 4, seconds(time)));
     nodes.forEach(this::lane);
+    labels.forEach(this::labels);
     messages.forEach(this::message);
     if (!replies.isEmpty()) {
       svg.append("<g class=\"reply\">\n");
