@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /** A message that answers a request with some value, but does not carry that value. Immutable. */
 public record Reply(Transmission request, Transmission message) {
-  private record RequestId(String src, String dest, long msgId) {}
+  private record RequestId(String caller, String callee, long msgId) {}
 
   /**
    * Finds the replies to some delivered messages. A program may reuse a {@code msg_id}, so a reply
