@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
 import glomers.acceptance.Executables;
+import glomers.docs.Shell;
 import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -282,9 +285,22 @@ class ComparisonPageTest {
   void a_program_of_the_user_has_a_column_with_its_source() throws Exception {
     Path own =
         Files.createDirectories(directory.resolve("mine/src/main/java")).resolve("Mine.java");
-    Files.writeString(own, Files.readString(MULTI).replace("MultiNodeBroadcast", "Mine"));
+    String main =
+        "public static void main(String[] args) { glomers.common.io.StdioNode.main(Mine::new, args); }\n}\n";
+    Files.writeString(
+        own,
+        Files.readString(MULTI).replace("MultiNodeBroadcast", "Mine").replaceFirst("}\n$", main));
+    String classes = directory.resolve("mine/classes").toString();
+    String path = Shell.classPath(Optional.of(Path.of(classes)));
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-cp", path, "-d", classes, own.toString()))
+        .isZero();
+    Path options = Files.writeString(directory.resolve("options"), "-cp \"" + path + "\"");
     Path node = directory.resolve("mine/node");
-    String script = "#!/bin/sh\nexec '" + HOME.resolve("part-3b/node") + "' \"$@\"\n";
+    String script =
+        "#!/bin/sh\nexec '%s/bin/java' '@%s' glomers.part3b.Mine\n"
+            .formatted(System.getProperty("java.home"), options);
     Files.writeString(node, script);
     Executables.make(node);
     CommandRun run =
