@@ -337,8 +337,7 @@ class CompareTest {
       throws Exception {
     Path own = Part.HOME.resolve("part-3b/node");
     CommandRun run =
-        compare(
-            "--bin", own.toString(), "--node-count", "2", "--time-limit", "0.5", "--rate", "20");
+        compare("--bin", own.toString(), "--node-count", "2", "--time-limit", "2", "--rate", "20");
     assertThat(run.status()).as(run.output()).isZero();
     assertThat(run.output())
         .startsWith("5 tests in real time, one after another: about 1 minute.\n")

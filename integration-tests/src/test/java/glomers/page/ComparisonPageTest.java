@@ -304,7 +304,7 @@ class ComparisonPageTest {
     Files.writeString(node, script);
     Executables.make(node);
     CommandRun run =
-        run("--bin", node.toString(), "--node-count", "2", "--time-limit", "0.5", "--rate", "20");
+        run("--bin", node.toString(), "--node-count", "2", "--time-limit", "2", "--rate", "20");
     try (Browser page = Browser.open(page())) {
       assertThat(page.texts(".scoreboard thead th")).as(run.output()).hasSize(5).startsWith("mine");
       page.one("#show-asides").click();
