@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A message that answers a request with some value, but does not carry that value. Immutable. */
+/** The reply to a request that carried a value. The reply itself does not carry it. Immutable. */
 public record Reply(Transmission request, Transmission message) {
   private record RequestId(String caller, String callee, long msgId) {}
 

@@ -246,6 +246,7 @@ public final class SpaceTimeDiagram {
     for (Holding held : held(node)) {
       Long row = rows.ceilingKey(held.from());
       if (row != null) {
+        // The row of a crash may be a nanosecond late: see begin.
         int end = rows.containsKey(held.until()) ? top(rows.floorKey(held.until() + 1)) : bottom;
         line("has", x, y(row), x, Math.max(y(row), end));
       }

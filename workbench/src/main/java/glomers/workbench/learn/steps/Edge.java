@@ -77,8 +77,8 @@ record Edge(String unusual, Scenario scenario) {
   }
 
   /**
-   * Processes make the run only if a step's own runs take at least as long. It runs alone if they
-   * do.
+   * Processes make the run only if a step's own runs take at least as long. If those all run alone,
+   * so does this one.
    */
   Check besides(Check own) {
     boolean isFree =
