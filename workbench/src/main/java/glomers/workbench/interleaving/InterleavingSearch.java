@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -30,6 +31,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
 
   private final RewrittenProgram program;
   private final boolean usesReference; // whether every run gives each node its own class loader
+  private final Predicate<FindingKind> counts; // the search continues past other failures
   private final ProgramGuard guard;
   private int runs;
   private int accessCount;
@@ -75,9 +77,14 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   record FailingRun(
       ConcurrentCalls concurrentCalls, ScheduledRun run, InterleavingFailure failure) {}
 
-  InterleavingSearch(RewrittenProgram program, boolean usesReference, ProgramGuard guard) {
+  InterleavingSearch(
+      RewrittenProgram program,
+      boolean usesReference,
+      Predicate<FindingKind> counts,
+      ProgramGuard guard) {
     this.program = program;
     this.usesReference = usesReference;
+    this.counts = counts;
     this.guard = guard;
   }
 
@@ -178,8 +185,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   }
 
   /** Returns the run's first failure that did not occur in the sequential runs. */
-  private static Optional<InterleavingFailure> concurrencyFailure(
-      Frontier frontier, ScheduledRun run) {
+  private Optional<InterleavingFailure> concurrencyFailure(Frontier frontier, ScheduledRun run) {
     Set<InterleavingFailure> failures = new LinkedHashSet<>(run.failures());
     failures.removeAll(frontier.sequentialFailures);
     if (failures.isEmpty() && run.timers() > frontier.maxSequentialTimers) {
@@ -189,7 +195,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
               "%d timers repeat for ever, but only %d if the calls come one after another"
                   .formatted(run.timers(), frontier.maxSequentialTimers)));
     }
-    return failures.stream().findFirst();
+    return failures.stream().filter(failure -> counts.test(failure.kind())).findFirst();
   }
 
   /** Runs the calls once in a new cluster. Returns an empty run if the program throws an error. */

@@ -1,10 +1,12 @@
 package glomers.workbench.interleaving;
 
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.races.Sharing;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds an interleaving of a few concurrent calls that makes a program fail. The search is bounded
@@ -32,8 +34,17 @@ public final class Interleavings {
    * @param usesReference whether to give each node its own class loader from the start
    */
   public static Report find(RewrittenProgram program, Sharing sharing, boolean usesReference) {
+    return find(program, sharing, usesReference, kind -> true);
+  }
+
+  /** Searches for an interleaving that fails with a kind of finding that {@code counts} accepts. */
+  public static Report find(
+      RewrittenProgram program,
+      Sharing sharing,
+      boolean usesReference,
+      Predicate<FindingKind> counts) {
     ProgramGuard guard = new ProgramGuard();
-    InterleavingSearch search = new InterleavingSearch(program, usesReference, guard);
+    InterleavingSearch search = new InterleavingSearch(program, usesReference, counts, guard);
     List<ConcurrentCalls> callSets =
         ConcurrentCalls.ALL.stream().filter(calls -> calls.sharing() == sharing).toList();
     Optional<InterleavingSearch.FailingRun> found =
@@ -41,7 +52,7 @@ public final class Interleavings {
             () -> search.find(callSets, MAX_PREEMPTIONS),
             overrun -> search.recordProblem(overrun.text()));
     return search.isRefuted
-        ? find(program, sharing, true)
+        ? find(program, sharing, true, counts)
         : new Report(found.map(failing -> explain(failing, program)), search.problem);
   }
 

@@ -31,6 +31,7 @@ final class Edges {
       faults          | 2  | n0          | 150  | 0 1             | reorder 2000      | messages that overtake each other
       faults          | 2  | n0          | 330  | 0 1             | reorder 2000      | messages that overtake each other
       faults          | 2  | n0          | 700  | 0 1             | reorder 2000      | messages that overtake each other
+      challenge-3c    | 2  | n0          | 0    | 7               | partition 8000    | only one value, and a partition of 8 s
       targets-3d      | 25 | all         | 50   | 0..24           | partition 3000    | 25 nodes and a partition
       targets-3d      | 25 | all         | 50   | 0..24           | parity 3000       | 25 nodes and a partition between odd and even nodes
       targets-3e      | 25 | all         | 50   | 0..24           | partition 3000    | 25 nodes and a partition

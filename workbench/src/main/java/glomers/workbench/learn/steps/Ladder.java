@@ -100,7 +100,8 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
 
   /**
    * What counts at a step: everything that no later or skipped step is about. What only a later
-   * challenge asks for is remarked on.
+   * challenge asks for is remarked on. Skipping a step does not let the required steps after it
+   * pass with aborted runs.
    */
   public StepJudge judge(Step step) {
     Set<FindingKind> others = new LinkedHashSet<>();
@@ -111,8 +112,11 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
         next.kinds().forEach(kind -> later.putIfAbsent(kind, next.challenge()));
       }
     }
-    ALL.stream().filter(this::skips).forEach(next -> others.addAll(next.kinds()));
-    return new StepJudge(others, later);
+    Set<FindingKind> fatal = new LinkedHashSet<>();
+    ALL.stream().filter(this::skips).forEach(next -> fatal.addAll(next.kinds()));
+    fatal.removeAll(others);
+    others.addAll(fatal);
+    return new StepJudge(others, later, step.extra().isEmpty() ? fatal : Set.of());
   }
 
   private static List<String> ids() {

@@ -60,8 +60,8 @@ record MistakeCheck(Search search) implements Check {
     return new MistakeCheck(
         subject ->
             subject
-                .interleaving(sharing)
-                .filter(found -> found.failure().kind() != ignored)
+                .threads()
+                .flatMap(threads -> threads.interleavingExcept(ignored, sharing))
                 .map(found -> interleavingFailure(found, subject)));
   }
 

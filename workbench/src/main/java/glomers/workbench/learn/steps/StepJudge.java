@@ -28,8 +28,11 @@ import java.util.stream.Stream;
  *
  * @param others the kinds of findings that a later step is about, or one that is skipped
  * @param later those of them that only a later challenge is about, with the challenge
+ * @param fatal those of them that still count if they abort a run, because such a run proves
+ *     nothing
  */
-public record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> later) {
+public record StepJudge(
+    Set<FindingKind> others, Map<FindingKind, Challenge> later, Set<FindingKind> fatal) {
   /** Habits that say why a client got no reply. */
   private static final Set<FindingKind> WRONG_REPLIES =
       Set.of(FindingKind.REPLY_TO_NO_REQUEST, FindingKind.REPLY_WITHOUT_IN_REPLY_TO);
@@ -47,6 +50,11 @@ public record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> lat
   public StepJudge {
     others = Set.copyOf(others);
     later = Map.copyOf(later);
+    fatal = Set.copyOf(fatal);
+  }
+
+  StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> later) {
+    this(others, later, Set.of());
   }
 
   /** What speaks against the program in a run; empty if nothing does. */
@@ -55,6 +63,7 @@ public record StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> lat
         .or(() -> missed(outcome).filter(missed -> isWasteful(outcome))) // explains missing answers
         .or(() -> first(outcome, finding -> !finding.has(Trait.LESSER)))
         .map(finding -> finding.is(FindingKind.NO_ANSWER) ? reason(outcome, finding) : finding)
+        .or(() -> outcome.abortedBy().filter(finding -> fatal.contains(finding.what())))
         .or(() -> refused(outcome))
         .or(() -> lost(outcome))
         .or(() -> first(outcome, finding -> true))

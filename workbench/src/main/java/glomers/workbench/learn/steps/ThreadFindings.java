@@ -1,5 +1,6 @@
 package glomers.workbench.learn.steps;
 
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.interleaving.Interleavings;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Finds a program's data races, and thread interleavings that make it fail. The searches run ahead
@@ -61,6 +63,19 @@ public final class ThreadFindings {
     return report.found();
   }
 
+  /**
+   * Like {@link #interleaving}, but ignores one kind of failure. A search ends at its first
+   * failure, so if that is of this kind, another search continues past it.
+   */
+  Optional<Interleaving> interleavingExcept(FindingKind ignored, Sharing sharing) {
+    return interleaving(sharing)
+        .flatMap(
+            found ->
+                found.failure().kind() == ignored
+                    ? search(sharing, kind -> kind != ignored).found()
+                    : Optional.of(found));
+  }
+
   /** Returns a warning if any of the searches requested so far could not be completed. */
   public Optional<String> remark() {
     return problem.map("threads were not checked in full. During the check, "::concat);
@@ -68,18 +83,19 @@ public final class ThreadFindings {
 
   private synchronized Search startSearch(Sharing sharing) {
     return searches.computeIfAbsent(
-        sharing, any -> new Search(CompletableFuture.supplyAsync(() -> search(sharing))));
+        sharing,
+        any -> new Search(CompletableFuture.supplyAsync(() -> search(sharing, kind -> true))));
   }
 
   /**
    * Searches for a failing interleaving. If the search is inconclusive and the nodes use the same
    * loaded classes, it is repeated with a class loader for each node.
    */
-  private Interleavings.Report search(Sharing sharing) {
-    Interleavings.Report report = Interleavings.find(program, sharing, false);
+  private Interleavings.Report search(Sharing sharing, Predicate<FindingKind> counts) {
+    Interleavings.Report report = Interleavings.find(program, sharing, false, counts);
     boolean isInconclusive = report.problem().isPresent() && races.join().problem().isEmpty();
     return isInconclusive && program.nodes().isPooled()
-        ? Interleavings.find(program, sharing, true)
+        ? Interleavings.find(program, sharing, true, counts)
         : report;
   }
 }
