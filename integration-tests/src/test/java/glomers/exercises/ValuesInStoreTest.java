@@ -69,7 +69,7 @@ class ValuesInStoreTest {
             LongStream.range(0, 40)
                 .mapToObj(seed -> ScenarioBuilder.of(Challenge.C3B).seconds(2).seed(seed).build())
                 .map(scenario -> Simulation.run(scenario, ValuesInStore::new, "seq-kv"))
-                .filter(outcome -> outcome.verdict() == Verdict.INVALID)
+                .filter(outcome -> !outcome.workload().lost().isEmpty())
                 .count())
         .isBetween(14L, 30L);
   }

@@ -150,16 +150,17 @@ class CodePanesTest {
   @Test
   void the_panes_open_on_the_first_two_words_and_a_cell_names_what_strict_would_fail()
       throws Exception {
-    project("mine", Files.readString(MULTI));
-    String cut =
-        """
-        {"node-count": 3, "operations": [{"at": "0 s", "node": "n0", "broadcast": 0}],
-         "faults": [{"fault": "partition", "from": "0 s", "to": "2 s", "cut": ["n0 -> n1"]}]}""";
-    try (Browser page = compare("3c", "mine", "3c-batch", "--scenario", cut)) {
+    project(
+        "mine",
+        Files.readString(MULTI)
+            .replace(
+                "Set<Long> values = new LinkedHashSet",
+                "List<Long> values = new java.util.ArrayList"));
+    try (Browser page = compare("3c", "mine", "3c-batch", "--node-count", "2", "--repeat-values")) {
       assertThat(page.texts(".scoreboard thead th"))
           .containsExactly("3c flood", "3c origin", "mine", "3c-batch");
       assertThat(page.texts(".scoreboard tbody td"))
-          .containsExactly("Valid", "Valid", "Validnot-everywhere", "Valid");
+          .containsExactly("Valid", "Valid", "Validduplicate-in-read", "Valid");
       assertThat(chosen(page)).containsExactly("3c flood", "mine");
       page.select("pick-left", "3c-batch");
       assertThat(page.texts("#code .hint"))

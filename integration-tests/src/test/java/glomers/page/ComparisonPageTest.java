@@ -60,13 +60,13 @@ class ComparisonPageTest {
     for (int i = 0; i < rows.size(); i++) {
       JsonNode results = rows.get(i).get("results");
       boolean valid = results.get("valid?").asBoolean();
-      int lost = results.at("/workload/lost-count").asInt();
+      int missing = results.get("missing-count").asInt();
       int values = results.at("/workload/attempt-count").asInt();
       String targets = results.has("targets") ? results.at("/targets/status").asString() : "";
       assertThat(cells.get(i))
           .isEqualTo(
               (valid ? "Valid" : "Invalid")
-                  + (lost == 0 ? "" : "lost " + lost + " of " + values + " values")
+                  + (missing == 0 ? "" : missing + " of " + values + " values missing")
                   + (targets.isEmpty() ? "" : "targets " + targets));
     }
     List<String> whys =
@@ -95,7 +95,13 @@ class ComparisonPageTest {
         .isEqualTo(inC.stream().map(ComparisonPageTest::messagesPerValue).toList());
     assertThat(page.texts(block.formatted("all")))
         .isEqualTo(
-            inC.stream().map(row -> grouped(row, "/results/workload/stable-latencies/1")).toList());
+            inC.stream()
+                .map(
+                    row ->
+                        row.at("/results/missing-count").asInt() > 0
+                            ? "never"
+                            : grouped(row, "/results/workload/stable-latencies/1"))
+                .toList());
     assertThat(page.texts(block.formatted("retries")))
         .isEqualTo(inC.stream().map(row -> grouped(row, "/retries")).toList());
     assertThat(page.texts(block.formatted("quiet")))
@@ -272,7 +278,7 @@ class ComparisonPageTest {
           const { sentences } = await import("glomers/parting");
           const from = (node) => ({ of: () => [0], id: () => 1, src: () => node, dest: () => 1 - node, sent: () => 20_000, arrived: () => 20_000,
             lostBy: () => null, columns: {} });
-          const run = (node) => ({ nodes: ["n0", "n1"], messages: from(node), values: { since: () => 5 },
+          const run = (node) => ({ nodes: ["n0", "n1"], messages: from(node), values: { since: () => 5, columns: { unread: [] } }, showsArrival: () => true,
             operations: { count: 1, isRead: () => false, value: () => 7, node: () => node, begin: () => 20_000 } });
           const begin = (node) => sentences(["a", "b"], [run(0), run(node)], 7).slice(0, -1).join(" ");
           if (begin(1) !== "A client broadcasts it at n0 at 0.020 s in a, and at n1 at 0.020 s in b.") throw new Error(begin(1));

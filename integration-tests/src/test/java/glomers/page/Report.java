@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openqa.selenium.io.TemporaryFilesystem;
 import tools.jackson.databind.JsonNode;
@@ -47,6 +49,14 @@ record Report(CommandRun run, Path store) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--store", directory.resolve("store").toString()));
     return CommandRun.of(directory, all.toArray(String[]::new));
+  }
+
+  /** Runs a command, and returns the page that its output names. */
+  static Path pageOf(Path directory, String command) throws Exception {
+    String output = run(directory, command.split(" ", -1)).output();
+    Matcher page = Pattern.compile("store/\\S+\\.html").matcher(output);
+    assertThat(page.find()).as(output).isTrue();
+    return directory.resolve(page.group());
   }
 
   Path page() {

@@ -282,7 +282,12 @@ class ReportPageTest {
         all.stream()
             .filter(value -> lastReads.values().stream().allMatch(shown -> shown.contains(value)))
             .count();
-    return reached + " of " + all.size() + " values reached every node";
+    return reached
+        + " of "
+        + all.size()
+        + (reached == all.size()
+            ? " values reached every node"
+            : " values are on every node at the end");
   }
 
   /** The number of marks that some paths consist of. */

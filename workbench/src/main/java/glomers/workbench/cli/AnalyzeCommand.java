@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
       "Judges a stored history again, and explains it.",
       "If the real Maelstrom's net-journal is beside the history, its messages show why values were"
           + " lost or stale. Maelstrom's logs show refused lines and exceptions. For a run of ours,"
-          + " it shows the stored explanations and names its page."
+          + " it shows the stored verdict and explanations, and names its page."
     },
     customSynopsis = "glomers analyze HISTORY [--strict] [--json] [--open]",
     footerHeading = "%nExamples:%n",
@@ -147,6 +147,7 @@ final class AnalyzeCommand implements Callable<Integer> {
     Map<String, Object> results =
         Results.of(run.checked(), run.findings(), run.explanations(), again);
     results.put("valid?", run.verdict().toJson());
+    run.missing().ifPresent(count -> results.put(Results.MISSING_COUNT, count));
     run.recording().ifPresent(it -> Results.addNetwork(it.outcome(), results));
     return results;
   }
@@ -190,7 +191,9 @@ final class AnalyzeCommand implements Callable<Integer> {
     }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
     findings.stream()
-        .filter(it -> verdict == Verdict.VALID && (it.has(Trait.INVALID) || it.has(Trait.ENDS)))
+        .filter(it -> verdict == Verdict.VALID)
+        .filter(
+            it -> it.has(Trait.INVALID) || it.has(Trait.ENDS) || it.is(FindingKind.NOT_EVERYWHERE))
         .findFirst()
         .map(it -> Lines.wrapped(LUCK.formatted(RepeatCommand.launcher(), it.kind())))
         .ifPresent(System.out::println);

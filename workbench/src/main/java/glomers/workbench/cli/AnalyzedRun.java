@@ -13,6 +13,7 @@ import java.util.Optional;
  * What the {@link Analyzer} found in a stored run. Immutable.
  *
  * @param recording the run and its messages, if Maelstrom's journal could be read
+ * @param missing the number of missing values; a history alone does not show it
  * @param lacksCause whether a Maelstrom run is missing replies, and no cause was found
  * @param quotesError whether a finding quotes an error from a node's log
  * @param lacksGnuplot whether Maelstrom could not draw its plots
@@ -23,6 +24,7 @@ record AnalyzedRun(
     Optional<Recording> recording,
     List<Finding> findings,
     Verdict verdict,
+    Optional<Integer> missing,
     List<Explanation> explanations,
     boolean lacksCause,
     boolean quotesError,

@@ -5,7 +5,7 @@ import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Reasons;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explainer;
-import glomers.workbench.explain.Explanation;
+import glomers.workbench.explain.FinalReads;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -15,7 +15,7 @@ import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.Operation;
 import glomers.workbench.maelstrom.MaelstromStore;
 import glomers.workbench.maelstrom.RecordingConverter;
-import glomers.workbench.report.Results;
+import glomers.workbench.report.StoredResults;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.text.FileError;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class Analyzer {
   private final long finalReadsStart;
   private final MaelstromStore store;
   private final CheckResult checked;
-  private final Optional<List<Explanation>> storedExplanations; // Maelstrom stores no explanations
+  private final Optional<StoredResults> stored; // only for a run of the workbench
 
   /**
    * Checks the history, and loads the results that are stored with it.
@@ -48,14 +48,12 @@ final class Analyzer {
     source = HistoryReader.file(file);
     store = new MaelstromStore(file, !history.isEmpty());
     checked = CheckResult.of(history);
-    storedExplanations = Results.explanationsBeside(source, checked);
+    stored = StoredResults.beside(source, checked);
   }
 
   /** Returns the HTML report that the workbench stored with the run, if there is one. */
   Optional<Path> storedPage() {
-    return storedExplanations
-        .map(any -> source.resolveSibling("report.html"))
-        .filter(Files::exists);
+    return stored.map(any -> source.resolveSibling("report.html")).filter(Files::exists);
   }
 
   /**
@@ -83,15 +81,23 @@ final class Analyzer {
     Optional<MaelstromStore.Failure> failure = store.failure(!history.isEmpty());
     String quotes = has(findings, FindingKind.NO_ANSWER) ? "" : errors;
     failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text() + quotes)));
+    List<Finding> storedReasons = stored.map(StoredResults::reasons).orElse(List.of());
+    findings.removeIf(finding -> has(storedReasons, finding.what()));
+    findings.addAll(0, storedReasons);
     return new AnalyzedRun(
         history,
         checked,
         run,
         List.copyOf(findings),
         verdict(findings, failure, strict),
+        outcome
+            .map(it -> FinalReads.of(it).missing().size())
+            .or(() -> stored.flatMap(StoredResults::missing)),
         run.isPresent()
             ? run.get().explanations()
-            : storedExplanations.orElseGet(() -> Explainer.explain(history, checked.workload())),
+            : stored
+                .map(StoredResults::explanations)
+                .orElseGet(() -> Explainer.explain(history, checked.workload())),
         !hasCause && isMaelstromRun() && lacksReplies(findings),
         !errors.isEmpty(),
         store.lacksGnuplot());
@@ -160,7 +166,9 @@ final class Analyzer {
       return Verdict.INVALID;
     }
     boolean isUnfinished = has(findings, FindingKind.UNFINISHED);
-    return checked.verdict().and(isUnfinished ? Verdict.UNKNOWN : Verdict.VALID);
+    return stored
+        .map(StoredResults::verdict)
+        .orElse(checked.verdict().and(isUnfinished ? Verdict.UNKNOWN : Verdict.VALID));
   }
 
   private boolean lacksReplies(List<Finding> findings) {

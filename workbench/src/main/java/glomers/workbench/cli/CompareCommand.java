@@ -102,16 +102,18 @@ final class CompareCommand implements Callable<Integer> {
     try {
       List<ComparedRun> runs = new Comparison(entries, isReal()).run(flags, store, glomers.stop());
       List<Row> rows = runs.stream().map(ComparedRun::row).toList();
-      Summary summary = summary(lineup, entries, rows);
       List<Lesson> lessons = new ArrayList<>();
       for (ComparedProgram program : lineup.all()) {
         List<Row> its = summary("", entries, rows, entry -> entry.program().equals(program)).rows();
         lessons.add(new Lesson(program, its));
       }
+      Summary summary =
+          summary(lineup, entries, rows)
+              .without(lessons.stream().flatMap(Lesson::excused).toList());
       boolean stopped = rows.size() < entries.size() || glomers.stop().isRequested();
       Optional<Path> page = Optional.empty();
       if (store.wantsPage() && !stopped) {
-        List<String> notes = lessons.stream().flatMap(it -> it.uncounted().stream()).toList();
+        List<String> notes = lessons.stream().flatMap(Lesson::notes).toList();
         Heading heading = new Heading(summary.verdict(), summary.toString(), notes, command());
         page = Optional.of(Store.createComparison(store.store()));
         ComparisonPage.write(page.get(), heading, lineup, runs);

@@ -5,6 +5,7 @@ import glomers.workbench.page.ComparedProgram;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.report.ComparisonTable;
 import glomers.workbench.report.ComparisonTable.Row;
+import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.TargetsResult.Status;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Lines;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Summarises one program's results in a comparison: the idea behind the program, and the scenarios
@@ -29,7 +31,11 @@ record Lesson(ComparedProgram program, List<Row> rows) {
    */
   private static final String MEETS_TARGETS = "meets%s targets";
 
-  /** Formats a summary line for each program, followed by any {@link #uncounted} notes. */
+  private static final String EXCUSED =
+      "%s has missing values in 3d, which the verdict leaves out because correct gossip may be too slow"
+          + " for 25 nodes. To judge it in 3d, add --challenge 3d.";
+
+  /** Formats a summary line for each program, followed by any {@link #notes}. */
   static String text(List<Lesson> lessons) {
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -38,7 +44,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
             : "What each program passes:");
     int width = ComparisonTable.nameWidth(lessons.stream().map(Lesson::label));
     lessons.forEach(lesson -> lines.add(lesson.line(width)));
-    lessons.forEach(lesson -> lesson.uncounted().map(Lines::wrapped).ifPresent(lines::add));
+    lessons.forEach(lesson -> lesson.notes().map(Lines::wrapped).forEach(lines::add));
     return String.join("\n", lines) + "\n";
   }
 
@@ -62,11 +68,46 @@ record Lesson(ComparedProgram program, List<Row> rows) {
             others.isEmpty() ? "" : "; not written for " + others);
   }
 
+  /** Returns the runs that don't count although the program's challenge covers their scenario. */
+  Stream<Row> excused() {
+    return rows.stream().filter(this::isExcused);
+  }
+
+  /**
+   * Whether a run fails only because its final reads differ, in the default scenario for 3d, and
+   * the program is not written for that.
+   */
+  private boolean isExcused(Row row) {
+    return rows.size() > 1
+        && row.settings().equals(Challenge.C3D.id())
+        && program.challenge().flatMap(Challenge::targets).isEmpty()
+        && row.outcome().failsOnlyByFinalReads();
+  }
+
+  /**
+   * Returns notes on failures that the verdict leaves out, and on the first that Maelstrom would
+   * miss.
+   */
+  Stream<String> notes() {
+    List<Row> written =
+        rows.stream().filter(row -> !program.notWrittenFor().contains(row.settings())).toList();
+    Stream<String> excused =
+        written.stream().filter(this::isExcused).map(row -> EXCUSED.formatted(label()));
+    Stream<String> lucky =
+        written.stream().filter(row -> !isExcused(row)).flatMap(this::checkersLuck).limit(1);
+    return Stream.of(lucky, uncounted().stream(), excused).flatMap(notes -> notes);
+  }
+
+  private Stream<String> checkersLuck(Row row) {
+    String run = label() + (rows.size() == 1 ? "" : " at " + row.settings());
+    return VerdictText.checkersLuck(row.outcome(), run).stream();
+  }
+
   /**
    * Returns a note if the user's program fails scenarios beyond its own challenge. The note
    * explains why these failures don't count towards the verdict, and how to make them count.
    */
-  Optional<String> uncounted() {
+  private Optional<String> uncounted() {
     List<String> failed = uncountedScenarios(verdict -> verdict == Verdict.INVALID);
     String all = String.join(", ", failed).replaceFirst(", (\\w+)$", " and $1");
     String text =
@@ -118,7 +159,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   }
 
   private static String findings(Row row) {
-    List<String> kinds = row.strictFindings();
+    List<String> kinds = row.outcome().strictFindings();
     return kinds.isEmpty() ? "" : " with " + String.join(", ", kinds);
   }
 

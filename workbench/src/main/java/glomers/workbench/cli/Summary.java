@@ -16,6 +16,10 @@ record Summary(String about, List<Row> rows) {
     rows = List.copyOf(rows);
   }
 
+  Summary without(List<Row> excused) {
+    return new Summary(about, rows.stream().filter(row -> !excused.contains(row)).toList());
+  }
+
   Verdict verdict() {
     return rows.stream().map(row -> row.outcome().verdict()).reduce(Verdict.VALID, Verdict::and);
   }

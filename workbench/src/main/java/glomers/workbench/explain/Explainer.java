@@ -49,11 +49,7 @@ public final class Explainer {
    */
   public static List<Explanation> explain(Outcome outcome, Optional<TracedRun> traced)
       throws IOException {
-    List<Long> lost =
-        Stream.concat(outcome.workload().lost().stream(), FinalReads.of(outcome).missing().stream())
-            .distinct()
-            .limit(MOST)
-            .toList();
+    List<Long> lost = FinalReads.of(outcome).missing().stream().limit(MOST).toList();
     List<Long> stale =
         outcome.workload().worstStale().stream()
             .map(late -> late.value())

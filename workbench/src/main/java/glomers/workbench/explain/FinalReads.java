@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What the nodes showed in the final reads of a test, which begin when recovery is over. Immutable.
@@ -18,9 +19,11 @@ public final class FinalReads {
       new LinkedHashMap<>(); // by node: a successful read, if there is one
   private final List<String> unread = new ArrayList<>();
   private final Calls calls;
+  private final List<Long> lost;
 
   private FinalReads(Outcome outcome, Calls calls) {
     this.calls = calls;
+    lost = outcome.workload().lost();
     Map<String, ClientCall> found = new LinkedHashMap<>();
     calls.all().stream()
         .skip(outcome.schedule().invocations().size())
@@ -55,7 +58,7 @@ public final class FinalReads {
 
   /** What a node showed in its successful final read; empty if none succeeded. */
   public Optional<ReadSnapshot> shown(String node) {
-    return Optional.of(last.get(node))
+    return Optional.ofNullable(last.get(node))
         .filter(ClientCall::worked)
         .map(read -> read.end().orElseThrow().reading());
   }
@@ -72,17 +75,19 @@ public final class FinalReads {
   }
 
   /**
-   * The broadcast values that some nodes showed and others did not. Jepsen's checker calls them
-   * stable if the read that began last shows them.
+   * The missing values: first the lost ones, and then the other broadcast values that some nodes
+   * showed and others did not. Jepsen's checker calls those stable if the read that began last
+   * shows them.
    */
   public List<Long> missing() {
-    return last.values().stream()
-        .filter(ClientCall::worked)
-        .flatMap(read -> read.end().orElseThrow().reading().values().stream())
-        .distinct()
-        .filter(value -> !lacking(value).isEmpty() && !calls.broadcastsOf(value).isEmpty())
-        .sorted()
-        .toList();
+    Stream<Long> notEverywhere =
+        last.values().stream()
+            .filter(ClientCall::worked)
+            .flatMap(read -> read.shown().stream())
+            .distinct()
+            .filter(value -> !lacking(value).isEmpty() && !calls.broadcastsOf(value).isEmpty())
+            .sorted();
+    return Stream.concat(lost.stream(), notEverywhere).distinct().toList();
   }
 
   List<String> showing(long value) {

@@ -30,7 +30,7 @@ public final class Possession {
   /**
    * An interval in which a node had a value.
    *
-   * @param until the time of the crash that ended it, or {@link #NEVER}
+   * @param until when it ended, usually by a crash, or {@link #NEVER}
    */
   public record Holding(long from, long until) {}
 

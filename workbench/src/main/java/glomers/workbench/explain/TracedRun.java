@@ -1,10 +1,13 @@
 package glomers.workbench.explain;
 
+import glomers.workbench.explain.Possession.Holding;
 import glomers.workbench.journal.MessageColumns;
+import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +26,8 @@ public record TracedRun(
     Calls calls,
     MessageColumns messages,
     Possession possession,
-    Crashes crashes) {
+    Crashes crashes,
+    FinalReads finalReads) {
   /**
    * Limit on starts of nodes times values. Above it, messages are not followed, because that would
    * take too much memory.
@@ -43,8 +47,7 @@ public record TracedRun(
   public static Optional<TracedRun> of(Outcome outcome, Path journal) throws IOException {
     boolean toExplain =
         outcome.completed()
-            && !(outcome.workload().lost().isEmpty()
-                && outcome.workload().worstStale().isEmpty()
+            && !(outcome.workload().worstStale().isEmpty()
                 && FinalReads.of(outcome).missing().isEmpty());
     return of(outcome, journal, toExplain ? Long.MAX_VALUE : MAX_MESSAGES);
   }
@@ -67,6 +70,38 @@ public record TracedRun(
     MessageColumns messages = new MessageColumns(journal, new LinkedHashSet<>(nodes), most);
     Possession possession = new Possession(nodes, calls, crashes);
     Carriers.find(messages, possession);
-    return Optional.of(new TracedRun(nodes, calls, messages, possession, crashes));
+    return Optional.of(
+        new TracedRun(nodes, calls, messages, possession, crashes, FinalReads.of(outcome, calls)));
+  }
+
+  /**
+   * Returns the intervals in which pages and pictures show that a node has a value. A final read
+   * outweighs a delivered message: if it lacks the value, the last interval ends with the last read
+   * that showed the value, or is left out if no read did.
+   */
+  public List<Holding> held(String node, long value) {
+    List<Holding> held = new ArrayList<>(possession.of(node, value));
+    boolean lacks = finalReads.shown(node).filter(read -> !read.contains(value)).isPresent();
+    if (lacks && !held.isEmpty() && held.get(held.size() - 1).until() == Possession.NEVER) {
+      long from = held.remove(held.size() - 1).from();
+      calls.readsOf(node).stream()
+          .filter(read -> read.shows(value))
+          .mapToLong(read -> read.end().orElseThrow().time())
+          .filter(time -> time >= from)
+          .max()
+          .ifPresent(until -> held.add(new Holding(from, until)));
+    }
+    return held;
+  }
+
+  /** When the last of the messages that were read was delivered or lost; 0 if none was. */
+  public long lastArrival() throws IOException {
+    long last = 0;
+    messages.rewind();
+    while (messages.next()) {
+      long arrived = messages.message().arrived();
+      last = arrived == Transmission.NOT_YET ? last : Math.max(last, arrived);
+    }
+    return last;
   }
 }

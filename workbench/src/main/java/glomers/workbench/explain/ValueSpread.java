@@ -52,7 +52,7 @@ public record ValueSpread(
   static final int MAX_DELIVERED = 1000;
 
   /**
-   * Follows the value that shows most about a run: the first lost value, or else the most stale
+   * Follows the value that shows most about a run: the first missing value, or else the most stale
    * value, or else the first value that was broadcast.
    *
    * @return empty if no value was broadcast
@@ -113,7 +113,7 @@ public record ValueSpread(
   private static Map<String, List<Holding>> held(TracedRun traced, long value) {
     Map<String, List<Holding>> held = new LinkedHashMap<>();
     for (String node : traced.nodes()) {
-      List<Holding> own = traced.possession().of(node, value);
+      List<Holding> own = traced.held(node, value);
       if (!own.isEmpty()) {
         held.put(node, own);
       }
@@ -122,7 +122,7 @@ public record ValueSpread(
   }
 
   static Optional<Long> mostTelling(Outcome outcome) {
-    return outcome.workload().lost().stream()
+    return FinalReads.of(outcome).missing().stream()
         .findFirst()
         .or(() -> mostStale(outcome))
         .or(

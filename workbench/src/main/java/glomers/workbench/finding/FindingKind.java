@@ -117,7 +117,11 @@ public enum FindingKind {
               + " over?",
           "Does the node hand over its own collection, or a copy?")),
   NOT_EVERYWHERE(
-      "not-everywhere", "every value in the last read of every node", LESSER, DEPENDS_ON_TIME),
+      "not-everywhere",
+      "every value in the last read of every node",
+      INVALID,
+      LESSER,
+      DEPENDS_ON_TIME),
   /**
    * A value was acknowledged, but no later read succeeded. This does not fail a step of {@code
    * learn}, because a correct node may reject reads. Unanswered reads are reported separately.
@@ -235,8 +239,9 @@ public enum FindingKind {
     /** The finding aborts the test immediately and makes it invalid. */
     ENDS,
     /**
-     * The finding makes even a non-strict test invalid. Maelstrom would either fail the test too,
-     * or stop reading the node's output. In the latter case, a test can pass only by luck.
+     * The finding makes even a non-strict test invalid. Maelstrom would fail the test too, or pass
+     * it only by luck: it may stop reading the node's output, and its checker believes only one
+     * final read.
      */
     INVALID,
     /** The finding suggests that the test proved nothing, so it can explain an unknown verdict. */

@@ -137,7 +137,7 @@ public final class ComparisonPage {
     }
     Map<String, Object> map = new LinkedHashMap<>(run.json());
     map.put("messages", sent);
-    map.put("strictFindings", run.row().strictFindings());
+    map.put("strictFindings", run.row().outcome().strictFindings());
     return map;
   }
 }

@@ -4,8 +4,6 @@ import glomers.workbench.checker.SetFull.ValueFate;
 import glomers.workbench.explain.TracedRun;
 import glomers.workbench.explain.ValueSpread;
 import glomers.workbench.history.Operation;
-import glomers.workbench.journal.MessageColumns;
-import glomers.workbench.journal.Transmission;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import java.io.IOException;
@@ -77,23 +75,14 @@ final class Journeys {
       if (messages.isEmpty()) {
         return Optional.empty();
       }
-      boolean isWhole = outcome.net().servers().sent() < ComparedRun.MAX_MESSAGES;
-      long followed = isWhole ? Long.MAX_VALUE : lastArrival(messages.get().messages());
+      boolean isWhole =
+          outcome.net().servers().sent() < ComparedRun.MAX_MESSAGES
+              && messages.get().messages().limit().isEmpty();
+      long followed = isWhole ? Long.MAX_VALUE : messages.get().lastArrival();
       return Optional.of(new Traced(run, messages.get(), followed));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** When the last of the messages was delivered or lost; 0 if none was. */
-  private static long lastArrival(MessageColumns messages) throws IOException {
-    long last = 0;
-    messages.rewind();
-    while (messages.next()) {
-      long arrived = messages.message().arrived();
-      last = arrived == Transmission.NOT_YET ? last : Math.max(last, arrived);
-    }
-    return last;
   }
 
   private static Map<String, Object> journey(Traced traced, List<ValueFate> fates, Set<Long> chosen)
@@ -120,9 +109,7 @@ final class Journeys {
     map.put(
         "messages",
         new ShownMessages(traced.messages, chosen, false)
-            .toMap(
-                outcome.net().servers().sent(),
-                isWhole && traced.messages.possession().hasUnseenArrivals()));
+            .toMap(outcome.net().servers().sent(), isWhole));
     if (!isWhole) {
       map.put("followed", RunData.micros(traced.followed));
     }

@@ -1,5 +1,6 @@
 package glomers.workbench.page;
 
+import glomers.workbench.explain.FinalReads;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
@@ -149,10 +150,10 @@ final class RunData {
     return links;
   }
 
-  /** The values whose messages a page keeps first: lost ones, stale ones, and the first one. */
+  /** The values whose messages a page keeps first: missing ones, stale ones, and the first one. */
   static Set<Long> telling(Outcome outcome, int most) {
     Set<Long> values = new LinkedHashSet<>();
-    outcome.workload().lost().stream().limit(most).forEach(values::add);
+    FinalReads.of(outcome).missing().stream().limit(most).forEach(values::add);
     outcome.workload().worstStale().stream()
         .limit(most)
         .forEach(stale -> values.add(stale.value()));

@@ -3,6 +3,7 @@ package glomers.workbench.page;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.explain.TracedRun;
 import glomers.workbench.report.ResultRows;
+import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The page of one run: {@code report.html} in its directory of the store. */
 public final class RunPage {
-  /** How many lost values, and how many stale ones, keep their messages in any case. */
+  /** How many missing values, and how many stale ones, keep their messages in any case. */
   private static final int TELLING = 8;
 
   /** The version of the format of the data. */
@@ -54,6 +55,7 @@ public final class RunPage {
     data.put("format", FORMAT);
     data.put("title", title);
     data.put("lines", RunData.lines(ResultRows.of(outcome)));
+    VerdictText.checkersLuck(outcome, "this run").ifPresent(text -> data.put("remark", text));
     data.put("links", links);
     data.put("results", results);
     data.put("nodes", nodes);
@@ -71,11 +73,12 @@ public final class RunPage {
     recording.stderr().ifPresent(stderr -> data.put("stderr", stderr));
     if (run.isPresent()) {
       Set<Long> telling = RunData.telling(outcome, TELLING);
-      boolean unseen = run.get().possession().hasUnseenArrivals();
-      data.put(
-          "messages",
-          new ShownMessages(run.get(), telling, true)
-              .toMap(outcome.net().servers().sent(), unseen));
+      ShownMessages shown = new ShownMessages(run.get(), telling, true);
+      boolean isWhole = run.get().messages().limit().isEmpty();
+      data.put("messages", shown.toMap(outcome.net().servers().sent(), isWhole));
+      if (!isWhole) {
+        data.put("followed", RunData.micros(run.get().lastArrival()));
+      }
     }
     return data;
   }

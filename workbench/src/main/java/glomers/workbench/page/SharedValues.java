@@ -3,6 +3,7 @@ package glomers.workbench.page;
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.SetFull.Fate;
 import glomers.workbench.checker.SetFull.ValueFate;
+import glomers.workbench.explain.FinalReads;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import glomers.workbench.run.Outcome;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The values that were broadcast in all runs of a scenario, and which of them show most about the
@@ -27,7 +29,8 @@ final class SharedValues {
 
   private final List<Outcome> outcomes;
   private final List<Map<Long, ValueFate>> fates = new ArrayList<>(); // by run, then by value
-  private final List<Long> values; // in the order of their broadcasts
+  private final List<Set<Long>> missing = new ArrayList<>(); // by run
+  private final Set<Long> values = new LinkedHashSet<>(); // in the order of their broadcasts
 
   /**
    * @param outcomes the outcomes of the programs, in their order
@@ -40,18 +43,18 @@ final class SharedValues {
       Map<Long, ValueFate> ofRun = new LinkedHashMap<>();
       SetFull.fates(outcome.history()).forEach(fate -> ofRun.put(fate.value(), fate));
       fates.add(ofRun);
+      missing.add(new LinkedHashSet<>(FinalReads.of(outcome).missing()));
     }
-    Set<Long> shared = new LinkedHashSet<>();
+
     for (Operation operation : outcomes.get(0).history()) {
       if (operation.byClient()
           && operation.type() == Type.INVOKE
           && operation.isBroadcast()
           && operation.time() <= until
           && fates.stream().allMatch(ofRun -> ofRun.containsKey(operation.broadcastValue()))) {
-        shared.add(operation.broadcastValue());
+        values.add(operation.broadcastValue());
       }
     }
-    values = List.copyOf(shared);
   }
 
   /**
@@ -77,11 +80,11 @@ final class SharedValues {
 
   private void addLostAndKept(Set<Long> telling, boolean sends) {
     for (int run = 0; run < outcomes.size(); run++) {
-      Map<Long, ValueFate> ofRun = fates.get(run);
       if ((outcomes.get(run).net().servers().sent() > 0) == sends) {
-        values.stream()
-            .filter(value -> ofRun.get(value).fate() == Fate.LOST)
-            .filter(value -> fates.stream().anyMatch(other -> isKept(other.get(value))))
+        missing.get(run).stream()
+            .filter(values::contains)
+            .filter(
+                value -> IntStream.range(0, fates.size()).anyMatch(other -> isKept(other, value)))
             .limit(OF_A_KIND)
             .forEach(telling::add);
       }
@@ -98,8 +101,8 @@ final class SharedValues {
   }
 
   /** A value that was never read is not kept: its node may have been down. */
-  private static boolean isKept(ValueFate fate) {
-    return fate.fate() == Fate.STABLE || fate.fate() == Fate.STALE;
+  private boolean isKept(int run, long value) {
+    return fates.get(run).get(value).fate() != Fate.NEVER_READ && !missing.get(run).contains(value);
   }
 
   /** What became of values in a run. */

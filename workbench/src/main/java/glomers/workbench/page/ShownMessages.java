@@ -30,6 +30,7 @@ final class ShownMessages {
   /** About how many characters a number takes in the page. */
   private static final int CHARACTERS_OF_A_NUMBER = 4;
 
+  private final TracedRun run;
   private final List<String> nodes;
   private final Set<Long> chosen;
   private final BodyTemplates templates = new BodyTemplates();
@@ -46,6 +47,7 @@ final class ShownMessages {
    * @param others whether there are other messages, too
    */
   ShownMessages(TracedRun run, Set<Long> chosen, boolean others) throws IOException {
+    this.run = run;
     nodes = run.nodes();
     this.chosen = chosen;
     Stream.of("id", "src", "dest", "sent", "took", "lostBy", "template", "valueCount")
@@ -101,13 +103,13 @@ final class ShownMessages {
    * The columns by name.
    *
    * @param total the number of messages between nodes in the run
-   * @param unseen whether values also reached nodes in ways that no message shows
+   * @param isWhole whether all of them were read. Otherwise, the unread ones may carry any value
    */
-  Map<String, Object> toMap(long total, boolean unseen) {
+  Map<String, Object> toMap(long total, boolean isWhole) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("total", total);
-    map.put("unseen", unseen);
-    map.put("whole", chosen.stream().filter(value -> !partly.contains(value)).toList());
+    map.put("unseen", isWhole && run.possession().hasUnseenArrivals());
+    map.put("whole", chosen.stream().filter(value -> isWhole && !partly.contains(value)).toList());
     map.put("templates", templates.all());
     map.put("causes", causes);
     columns.forEach((name, column) -> map.put(name, column.toArray()));

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts a run's broadcast values to columnar page data. {@code run.js} documents the format. */
 final class ValueColumns {
@@ -27,11 +28,15 @@ final class ValueColumns {
   private static final List<SetFull.Fate> FATES =
       List.of(SetFull.Fate.STABLE, SetFull.Fate.STALE, SetFull.Fate.LOST, SetFull.Fate.NEVER_READ);
 
+  /** The outcome of a value that is missing but not lost. Jepsen's checker has no such fate. */
+  private static final int MISSING = FATES.size();
+
   private ValueColumns() {}
 
   /**
    * Returns columns with each value's outcome and its arrival time at each node. A large run is
-   * sampled, but lost values and the stale values with the highest latency are always included.
+   * sampled, but lost values, the first missing ones, and the stale values with the highest latency
+   * are always included.
    *
    * @param run the source of the arrival times; if empty, those times are omitted
    */
@@ -48,12 +53,14 @@ final class ValueColumns {
             .sorted(Comparator.comparingLong(fate -> -fate.latencyMillis().orElseThrow()))
             .limit(MAX_STALE)
             .collect(Collectors.toSet());
+    Set<Long> missing = missing(run).limit(MAX_STALE).collect(Collectors.toSet());
     List<ValueFate> fates = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       ValueFate fate = all.get(i);
       if (stride <= 1
           || i % stride == 0
           || fate.fate() == SetFull.Fate.LOST
+          || missing.contains(fate.value())
           || stalest.contains(fate)) {
         fates.add(fate);
       }
@@ -72,7 +79,8 @@ final class ValueColumns {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("total", total);
     map.put("value", fates.stream().map(ValueFate::value).toList());
-    map.put("fate", fates.stream().map(fate -> FATES.indexOf(fate.fate())).toList());
+    Set<Long> missing = missing(run).collect(Collectors.toSet());
+    map.put("fate", fates.stream().map(fate -> index(fate, missing)).toList());
     map.put("known", fates.stream().map(fate -> RunData.micros(fate.known())).toList());
     map.put("latency", fates.stream().map(fate -> fate.latencyMillis().orElse(-1)).toList());
     if (run.isPresent()) {
@@ -80,8 +88,10 @@ final class ValueColumns {
       Map<Integer, List<List<long[]>>> held = new LinkedHashMap<>();
       for (String node : nodes) {
         List<List<Holding>> holdings =
-            fates.stream().map(fate -> run.get().possession().of(node, fate.value())).toList();
-        if (!run.get().crashes().of(node).isEmpty()) {
+            fates.stream().map(fate -> run.get().held(node, fate.value())).toList();
+        if (holdings.stream()
+            .flatMap(List::stream)
+            .anyMatch(it -> it.until() != Possession.NEVER)) {
           held.put(had.size(), holdings.stream().map(ValueColumns::times).toList());
         }
         had.add(
@@ -90,11 +100,26 @@ final class ValueColumns {
                 .toList());
       }
       map.put("had", had);
+      map.put(
+          "unread",
+          nodes.stream()
+              .filter(node -> run.get().finalReads().shown(node).isEmpty())
+              .map(nodes::indexOf)
+              .toList());
       if (!held.isEmpty()) {
         map.put("held", held);
       }
     }
     return map;
+  }
+
+  private static Stream<Long> missing(Optional<TracedRun> run) {
+    return run.stream().flatMap(traced -> traced.finalReads().missing().stream());
+  }
+
+  private static int index(ValueFate fate, Set<Long> missing) {
+    boolean isOnlyMissing = missing.contains(fate.value()) && fate.fate() != SetFull.Fate.LOST;
+    return isOnlyMissing ? MISSING : FATES.indexOf(fate.fate());
   }
 
   private static List<long[]> times(List<Holding> held) {

@@ -1,6 +1,6 @@
 package glomers.workbench.report;
 
-import glomers.workbench.checker.Verdict;
+import glomers.workbench.explain.FinalReads;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
@@ -13,17 +13,16 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Line;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** A table of outcomes, one line each, at most 80 columns wide; their problems may be longer. */
 public final class ComparisonTable {
-  private static final String ROW = "%s %-7s %4s %8s %7s %7s %7s %8s %8s %s%n";
+  private static final String ROW = "%s %-7s %7s %7s %7s %7s %6s %7s %8s %s%n";
   private static final String HEADS =
       line(
           "",
           "verdict",
-          "lost",
+          "missing",
           "half ms",
           "all ms",
           "msgs/op",
@@ -41,8 +40,8 @@ public final class ComparisonTable {
   /** What the columns mean. */
   public static final String LEGEND =
       """
-      lost: values missing at the end; retries: messages that were sent again
-      half ms, all ms: median and maximum time until reads showed a value, if not lost
+      missing: values that some node lacks at the end; retries: messages sent again
+      half ms, all ms: median and maximum time until reads showed a value
       msgs/op, /value: messages between nodes per client request, and per value
       quiet ms: time until messages stopped; met, missed: targets for cost and speed
 
@@ -63,16 +62,7 @@ public final class ComparisonTable {
    * @param retries counts of retransmitted messages, and of messages that faults stopped
    */
   public record Row(
-      String settings, String name, Outcome outcome, RetransmissionCounter.Counts retries) {
-    /** The kinds of findings for which {@code --strict} would fail this run, if it is valid. */
-    public List<String> strictFindings() {
-      return outcome.findings().stream()
-          .filter(finding -> outcome.verdict() == Verdict.VALID && finding.isAgainstProgram())
-          .map(Finding::kind)
-          .distinct()
-          .toList();
-    }
-  }
+      String settings, String name, Outcome outcome, RetransmissionCounter.Counts retries) {}
 
   /** The width of a column with these names. */
   public static int nameWidth(Stream<String> names) {
@@ -109,16 +99,16 @@ public final class ComparisonTable {
 
   private static String line(Row row, int width) {
     Outcome outcome = row.outcome;
-    Map<String, Long> latencies = outcome.workload().stableLatencies();
+    RunFigures figures = RunFigures.of(outcome);
     int room = width - row.name.length();
     return line(
         row.name + (room < 0 ? "\n" + " ".repeat(width) : " ".repeat(room)),
         outcome.verdict().toString().toLowerCase(Locale.ROOT),
-        outcome.workload().lost().size(),
-        latencies.isEmpty() ? "-" : latencies.get("0.5"),
-        latencies.isEmpty() ? "-" : latencies.get("1"),
+        figures.missing(),
+        figures.missing() > 0 ? "-" : RunFigures.text(figures.halfMillis(), 0),
+        RunFigures.text(figures.allMillis(), 0),
         ResultRows.messagesPerOperation(outcome),
-        String.format(Locale.ROOT, "%.1f", outcome.messagesPerValue()),
+        RunFigures.text(figures.messagesPerValue(), 1),
         row.retries.retries() + (row.retries.complete() ? "" : "+"),
         outcome.quiescence().map(quiescence -> quiet(quiescence)).orElse("-"),
         outcome.targets().map(targets -> targets.status().toString()).orElse(""));
@@ -137,9 +127,12 @@ public final class ComparisonTable {
    */
   public static String why(Row row) {
     Outcome outcome = row.outcome;
-    List<Long> lost = outcome.workload().lost();
-    if (outcome.completed() && !lost.isEmpty()) {
-      return "lost " + some(lost) + (threw(row) ? " (finding: exception): " : ": ") + cause(row);
+    List<Long> missing = FinalReads.of(outcome).missing();
+    boolean isForValues =
+        !outcome.workload().lost().isEmpty()
+            || outcome.reason().filter(it -> it.is(FindingKind.NOT_EVERYWHERE)).isPresent();
+    if (outcome.completed() && isForValues && !missing.isEmpty()) {
+      return missing(missing) + (threw(row) ? " (finding: exception): " : ": ") + cause(row);
     }
     List<Finding> findings = outcome.findings();
     return outcome
@@ -155,9 +148,10 @@ public final class ComparisonTable {
         .anyMatch(FindingKind.EXCEPTION.toString()::equals);
   }
 
-  private static String some(List<Long> values) {
-    String others = values.size() == 1 ? "" : " and " + (values.size() - 1) + " more";
-    return "value " + values.get(0) + others;
+  private static String missing(List<Long> values) {
+    return values.size() == 1
+        ? "value " + values.get(0) + " is missing"
+        : values.size() + " values are missing";
   }
 
   private static String cause(Row row) {

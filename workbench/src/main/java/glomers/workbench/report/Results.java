@@ -3,6 +3,7 @@ package glomers.workbench.report;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explanation;
+import glomers.workbench.explain.FinalReads;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.network.InjectedFault;
@@ -13,17 +14,11 @@ import glomers.workbench.run.TargetsResult;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Targets;
 import glomers.workbench.text.DeepJson;
-import glomers.workbench.text.Printable;
 import java.math.BigDecimal;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamWriteFeature;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
  * the workbench's own.
  */
 public final class Results {
+  /** The key for the number of {@linkplain FinalReads#missing missing} values. */
+  public static final String MISSING_COUNT = "missing-count";
+
   private static final JsonMapper JSON =
       JsonMapper.builder(DeepJson.ofRecords().build())
           .enable(SerializationFeature.INDENT_OUTPUT)
@@ -55,6 +53,7 @@ public final class Results {
     results.put("net", MaelstromResults.net(outcome.net(), outcome.stats().invoked()));
     results.put("workload", MaelstromResults.workload(outcome.workload()));
     results.put("valid?", outcome.verdict().toJson());
+    results.put(MISSING_COUNT, FinalReads.of(outcome).missing().size());
     results.put("seed", outcome.scenario().seed());
     results.put("command", command);
     results.put("nemesis", nemesis(outcome));
@@ -67,6 +66,7 @@ public final class Results {
     outcome.targets().ifPresent(result -> results.put("targets", targets(outcome, result)));
     if (outcome.stopped()) {
       results.put("stopped", true);
+      results.remove(MISSING_COUNT);
       results.put(
           "workload", Map.of("valid?", outcome.verdict().toJson())); // there were no final reads
     }
@@ -101,24 +101,6 @@ public final class Results {
   public static void addNetwork(Outcome outcome, Map<String, Object> results) {
     results.put("net", MaelstromResults.net(outcome.net(), outcome.stats().invoked()));
     results.put("nemesis", nemesis(outcome));
-  }
-
-  /** The explanations in the {@code results.json} of a history, if both have the same losses. */
-  public static Optional<List<Explanation>> explanationsBeside(Path history, CheckResult checked) {
-    try {
-      JsonNode results = JSON.readTree(history.resolveSibling("results.json"));
-      List<Explanation> stored = new ArrayList<>();
-      for (JsonNode one : results.path("explanations")) {
-        List<String> text = new ArrayList<>();
-        one.path("text").forEach(it -> text.add(Printable.text(it.asString(), Integer.MAX_VALUE)));
-        long value = one.path("value").asLong();
-        stored.add(new Explanation(value, one.path("outcome").asString(), text, List.of()));
-      }
-      boolean same = json(results.at("/workload/lost")).equals(json(checked.workload().lost()));
-      return same && history.endsWith("history.jsonl") ? Optional.of(stored) : Optional.empty();
-    } catch (JacksonException e) {
-      return Optional.empty(); // the history can be judged without it
-    }
   }
 
   /** A results map, or a part of one, as JSON with fixed formatting. */

@@ -247,7 +247,10 @@ public final class SpaceTimeDiagram {
       Long row = rows.ceilingKey(held.from());
       if (row != null) {
         // The row of a crash may be a nanosecond late: see begin.
-        int end = rows.containsKey(held.until()) ? top(rows.floorKey(held.until() + 1)) : bottom;
+        int end =
+            held.until() > rows.lastKey()
+                ? bottom
+                : top(rows.floorKey(Math.max(row, held.until() + 1)));
         line("has", x, y(row), x, Math.max(y(row), end));
       }
     }

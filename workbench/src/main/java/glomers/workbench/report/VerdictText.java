@@ -6,6 +6,7 @@ import glomers.workbench.finding.Finding;
 import glomers.workbench.run.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The text at the end of a test: a short block, and Maelstrom's last line. */
@@ -28,12 +29,37 @@ public final class VerdictText {
   /** What the last line of a valid test leaves out. */
   private static final String ACCEPTED = "With %s, the test would be invalid.";
 
+  private static final String LUCK =
+      "Maelstrom's checker would have passed %s, because it believes only the read that began last.";
+
+  private static final String STILL_SENDING =
+      " Nodes %s sending, so ten seconds of recovery may have been too short.";
+
   private VerdictText() {}
 
   /** The block of text, without the last line. */
   public static String block(Outcome outcome, List<Explanation> explanations) {
-    return block(
-        ResultRows.of(outcome), outcome.findings(), outcome.verdict(), explanations, STRICT);
+    return block(ResultRows.of(outcome), findings(outcome), explanations, shown(explanations));
+  }
+
+  /**
+   * Says why Maelstrom's checker would have passed a run whose final reads differ. Returns empty
+   * for any other run.
+   *
+   * @param run what to call the run, such as "this run"
+   */
+  public static Optional<String> checkersLuck(Outcome outcome, String run) {
+    String sending =
+        outcome
+            .quiescence()
+            .filter(end -> !end.quiet())
+            .map(
+                end ->
+                    STILL_SENDING.formatted(end.undecided() ? "may still have been" : "were still"))
+            .orElse("");
+    return outcome.failsOnlyByFinalReads()
+        ? Optional.of(LUCK.formatted(run) + sending)
+        : Optional.empty();
   }
 
   /**
@@ -46,8 +72,7 @@ public final class VerdictText {
         ResultRows.of(outcome).stream().filter(row -> BRIEF.contains(row.name())).toList();
     boolean lost = outcome.completed() && !outcome.workload().lost().isEmpty();
     List<Explanation> lacking = explanations.stream().filter(Explanation::isLost).toList();
-    return block(
-        rows, lost ? "" : findings(outcome.findings(), outcome.verdict(), STRICT), lacking, 1);
+    return block(rows, lost ? "" : findings(outcome), lacking, 1);
   }
 
   /**
@@ -62,12 +87,19 @@ public final class VerdictText {
       Verdict verdict,
       List<Explanation> explanations,
       String strictly) {
-    boolean lost = explanations.stream().anyMatch(one -> one.outcome().equals("lost"));
-    return block(
-        summary,
-        findings(findings, verdict, strictly),
-        explanations,
-        lost ? EXPLANATIONS_SHOWN : 1);
+    return block(summary, findings(findings, verdict, strictly), explanations, shown(explanations));
+  }
+
+  /** Returns how many of the explanations are printed. */
+  private static int shown(List<Explanation> explanations) {
+    return explanations.stream().anyMatch(one -> one.outcome().equals("lost"))
+        ? EXPLANATIONS_SHOWN
+        : 1;
+  }
+
+  private static String findings(Outcome outcome) {
+    return findings(outcome.findings(), outcome.verdict(), STRICT)
+        + checkersLuck(outcome, "this run").map(text -> new Row("", text) + "\n").orElse("");
   }
 
   private static String findings(List<Finding> findings, Verdict verdict, String strictly) {

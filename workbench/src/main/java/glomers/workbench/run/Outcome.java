@@ -175,11 +175,31 @@ public record Outcome(
     boolean vacuous =
         has(FindingKind.VACUOUS)
             && injectedFaults.stream().allMatch(injected -> injected.affected() == 0);
-    return workload
-        .verdict()
-        .and(stats.verdict())
-        .and(availability)
-        .and(vacuous ? Verdict.UNKNOWN : Verdict.VALID);
+    return checkersVerdict().and(vacuous ? Verdict.UNKNOWN : Verdict.VALID);
+  }
+
+  /** The verdict of Maelstrom's checkers, which see only the history. */
+  private Verdict checkersVerdict() {
+    return workload.verdict().and(stats.verdict()).and(availability);
+  }
+
+  /**
+   * Whether the test is invalid only because the nodes' final reads differ. Maelstrom's checker
+   * passes such a test, because it believes the read that began last.
+   */
+  public boolean failsOnlyByFinalReads() {
+    List<FindingKind> deciding =
+        findings.stream().filter(this::makesInvalid).map(Finding::what).distinct().toList();
+    return completed
+        && checkersVerdict() == Verdict.VALID
+        && deciding.equals(List.of(FindingKind.NOT_EVERYWHERE));
+  }
+
+  /** The kinds of findings for which {@code --strict} would fail this test, if it is valid. */
+  public List<String> strictFindings() {
+    return verdict() == Verdict.VALID
+        ? findings.stream().filter(Finding::isAgainstProgram).map(Finding::kind).distinct().toList()
+        : List.of();
   }
 
   /**
@@ -199,13 +219,14 @@ public record Outcome(
     };
   }
 
-  /** Whether a finding makes the test invalid, even if no value is lost. */
+  /**
+   * Whether a finding makes the test invalid. If values are lost, differing final reads are usually
+   * only a symptom, so they don't count as a second failure that shrinking must preserve.
+   */
   public boolean makesInvalid(Finding finding) {
-    // Jepsen's checker believes the read that began last. After a crash, each node counts.
-    boolean isOfOneNode =
-        finding.is(FindingKind.NOT_EVERYWHERE) || finding.is(FindingKind.NO_ANSWER);
-    return finding.has(Trait.INVALID)
+    boolean isSymptom = finding.is(FindingKind.NOT_EVERYWHERE) && !workload.lost().isEmpty();
+    return (finding.has(Trait.INVALID) && !isSymptom)
         || (scenario.strict() && finding.isAgainstProgram())
-        || (scenario.hasCrashes() && isOfOneNode);
+        || (scenario.hasCrashes() && (isSymptom || finding.is(FindingKind.NO_ANSWER)));
   }
 }

@@ -10,7 +10,7 @@
 //   scenarios  {name, settings, seed, nodes, targets, runs, journeys}; nodes is their number; runs are what --json prints, one a program, and "messages" with the number of
 //              messages of each kind, and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
 //              journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
-//              the values and no others; "followed" in them is the time to which messages were read, if not all were
+//              the values and no others
 import { commandLine, h } from "glomers/dom";
 import { soon } from "glomers/parts";
 import { verdictOf } from "glomers/verdict";

@@ -11,12 +11,12 @@ const KINDS = [
   ["reply", "replies"],
 ];
 
-/** The kinds of costs: a name, the number of a run (null if it has none, Infinity for without end), its text, and the target for it. */
+/** The kinds of costs: a name, the number of a run (null if it has none, Infinity for without end), its text, the text for none, and the target. */
 export const COSTS = [
   { id: "msgs-per-op", name: "Messages an operation", of: (run) => run.results.net.servers["msgs-per-op"] ?? null, text: one, target: "msgs-per-op-under" },
   { id: "msgs-per-value", name: "Messages a value", of: perValue, text: one, parts: true },
   { id: "half", name: "Stable latency of half of the values, ms", of: (run) => latency(run, "0.5"), text: whole, target: "median-ms-under" },
-  { id: "all", name: "Stable latency of all values, ms", of: (run) => latency(run, "1"), text: whole, target: "max-ms-under" },
+  { id: "all", name: "Stable latency of all values, ms", of: (run) => latency(run, "1"), text: whole, target: "max-ms-under", none: (run) => (hasMissing(run) ? "never" : "-") },
   { id: "retries", name: "Retries", of: (run) => run.retries, text: (retries, run) => whole(retries) + (run["retries-complete?"] ? "" : "+") },
   { id: "quiet", name: "Time to quiet, ms", of: quiet, text: (ms) => (ms === Infinity ? "never" : whole(ms)) },
 ];
@@ -26,8 +26,12 @@ function perValue(run) {
   return values ? run.results.net.servers["send-count"] / values : null;
 }
 
+function hasMissing(run) {
+  return run.results["missing-count"] > 0;
+}
+
 function latency(run, quantile) {
-  return run.results.workload["stable-latencies"]?.[quantile] ?? null;
+  return hasMissing(run) ? null : (run.results.workload["stable-latencies"]?.[quantile] ?? null);
 }
 
 function quiet(run) {
@@ -92,7 +96,7 @@ function nothing(runs) {
 
 /** Why a verdict is not valid, and which targets were missed. */
 function whys(run) {
-  const texts = [run.why === "" ? null : run.why, run.results.targets && run.results.targets["met?"] !== true ? `targets ${run.results.targets.status}: ${run.results.targets.reasons.join("; ")}` : null];
+  const texts = [run.why === "" ? null : run.why, run.results.targets && run.results.targets["met?"] !== true && !hasMissing(run) ? `targets ${run.results.targets.status}: ${run.results.targets.reasons.join("; ")}` : null];
   return texts.filter((text) => text !== null).map((text) => h("li", { class: "said" }, h("strong", {}, `${run.node}: `), text));
 }
 
@@ -129,7 +133,7 @@ function rows(cost, { runs, targets }) {
         h(
           "td",
           {},
-          h("span", { class: "number" }, numbers[r] === null ? "-" : cost.text(numbers[r], run)),
+          h("span", { class: "number" }, numbers[r] === null ? (cost.none?.(run) ?? "-") : cost.text(numbers[r], run)),
           h("div", { class: "bar", "aria-hidden": "true" }, filling(cost, run, numbers[r], most), target === null ? null : mark(target / most)),
         ),
       ),

@@ -77,9 +77,16 @@ function during(run, name) {
   return fault === undefined || run.steps ? "" : ` (${seconds(fault.begin)} to ${fault.open ? "the end" : seconds(fault.end)})`;
 }
 
+/** Whether the records prove that a value never reached a node. */
+export function neverGot({ values, messages, operations }, node, value) {
+  const brings = (i) => messages.dest(i) === node && messages.isDelivered(i);
+  const asks = (i) => !operations.isRead(i) && operations.value(i) === value && operations.node(i) === node;
+  return values.had(node, value) === Infinity && messages.hasAllOf(value) && !messages.of(value).some(brings) && !d3.range(operations.count).some(asks);
+}
+
 /** What is known about a node that does not have the value in the end; nothing is said that the page can't know. */
-export function neverText(run, value, { name, had, tries: failed }) {
-  if (had !== Infinity || !run.messages?.hasAllOf(value)) {
+export function neverText(run, value, { name, node, tries: failed }) {
+  if (!neverGot(run, node, value)) {
     return null;
   }
   if (failed.length === 0) {
@@ -106,8 +113,9 @@ export function spreadText(run, value, nodes) {
     const brought = nodes.filter((each) => each.message !== null).length;
     const lost = all.filter((i) => m.lostBy(i) !== null).length;
     const hops = Math.max(...nodes.map((each) => each.hops));
-    parts.push(`${holders.length} of ${nodes.length} nodes had it ${within}, over at most ${count(hops, "hop")}.`);
-    parts.push(`${count(all.length, "message")} carried it: ${brought} brought it to a node first, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
+    const isTraced = holders.every(({ from }) => from === "a client" || (from !== null && nodes[from].had < Infinity));
+    parts.push(`${holders.length} of ${nodes.length} nodes had it${isTraced ? ` ${within}, over at most ${count(hops, "hop")}` : ""}.`);
+    parts.push(`${count(all.length, "message")}${m.hasAllOf(value) ? "" : " on this page"} carried it: ${brought} brought it to a node first, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
   }
   return parts.join(" ");
 }

@@ -11,8 +11,9 @@ const SHADES = 12;
 
 export function knowledge(run, selection) {
   const { values, nodes } = run;
-  const [has, anywhere] = run.faults.some((fault) => fault.down.length > 0) ? countersAfterCrashes(run) : counters(run);
-  const lacks = (n, time) => anywhere(time) - has[n](time);
+  const [has, anywhere] = values.columns.held ? countersAfterCrashes(run) : counters(run);
+  const isUnknown = (time) => time > (run.followed ?? Infinity);
+  const lacks = (n, time) => (isUnknown(time) ? 0 : anywhere(time) - has[n](time));
   return new Chart(run, selection, {
     id: "knowledge",
     title: "Who knows what when",
@@ -39,10 +40,10 @@ export function knowledge(run, selection) {
       });
       listen(chart, y, nodes, (n, time) => [
         `${nodes[n]} at ${seconds(time)}`,
-        `has ${has[n](time)} of ${anywhere(time)} values, lacks ${lacks(n, time)}`,
+        isUnknown(time) ? "not known" : `has ${has[n](time)} of ${anywhere(time)} values, lacks ${lacks(n, time)}`,
       ]);
       const part = values.count < values.total ? ` ${values.count} of ${values.total} values are counted.` : "";
-      chart.note.textContent = `The stronger the colour, the more values a node lacks that another node has; at most ${most}.${part} Choose a value in the diagram to see only that one.`;
+      chart.note.textContent = `The stronger the colour, the more values a node lacks that another node has; at most ${most}.${part}${unknownText(run)} Choose a value in the diagram to see only that one.`;
     },
   });
 }
@@ -111,8 +112,12 @@ function one(chart, y, run, value) {
     .attr("width", ({ from, until }) => Math.max(0, chart.x(until) - chart.x(from)))
     .attr("y", ({ node }) => y(node))
     .attr("height", y.bandwidth());
-  listen(chart, y, nodes, (n) => [values.had(n, value) === Infinity ? `${nodes[n]} never had ${value}` : `${nodes[n]} had ${value} at ${heldText(run, n, value)}`]);
-  chart.note.textContent = `A bar lasts as long as a node has value ${value}.`;
+  listen(chart, y, nodes, (n) => [values.had(n, value) === Infinity ? `No read of ${nodes[n]} showed ${value}` : `${nodes[n]} had ${value} at ${heldText(run, n, value)}`]);
+  chart.note.textContent = `A bar lasts as long as the records show that a node has value ${value}.${unknownText(run)}`;
+}
+
+function unknownText({ followed }) {
+  return followed === undefined ? "" : ` The messages after ${seconds(followed)} are left out, so later arrivals are not known.`;
 }
 
 function listen(chart, y, nodes, describe) {

@@ -1,5 +1,6 @@
 // Where two programs part: what they do alike with a value, and the first thing that they do differently. Only what the records show.
 import { seconds } from "glomers/format";
+import { neverGot } from "glomers/journey";
 
 /**
  * The messages with a value, in the order in which they were sent. Of two copies of a message, one that arrived counts.
@@ -141,17 +142,19 @@ function partText({ in: which, message, other }, names, runs, all) {
   return `${names[which]} sends it ${again ? "again " : ""}${from(group)}, and ${rest}`;
 }
 
-/** Which nodes have the value at last, and since when. */
+/** Which nodes have the value in their final reads, and since when if the page shows that. */
 function ending(run, value) {
+  const { unread } = run.values.columns;
   const since = run.nodes.map((node, n) => run.values.since(n, value));
-  const without = d3.range(since.length).filter((n) => since[n] === Infinity);
-  if (without.length === 0) {
-    return `all nodes have it at ${seconds(Math.max(...since))}`;
+  const say = (some, ofOne, ofMany) => `${list(some.map((n) => run.nodes[n]))} ${some.length === 1 ? ofOne : ofMany}`;
+  const without = d3.range(since.length).filter((n) => since[n] === Infinity && (!unread.includes(n) || neverGot(run, n, value)));
+  if (without.length > 0) {
+    return without.every((n) => neverGot(run, n, value)) ? `${say(without, "never has", "never have")} it` : `${say(without, "lacks", "lack")} it at the end`;
   }
-  const one = without.length === 1;
-  const isNever = !run.followed && without.every((n) => run.values.had(n, value) === Infinity);
-  const what = isNever ? `never ${one ? "has" : "have"} it` : `${one ? "lacks" : "lack"} it at ${run.followed ? seconds(run.followed) : "the end"}`;
-  return `${list(without.map((n) => run.nodes[n]))} ${what}`;
+  if (unread.length > 0) {
+    return `${say(unread, "has", "have")} no final read${unread.length < since.length ? ", and every other node has it at the end" : ""}`;
+  }
+  return `all nodes have it at ${since.every((time, n) => run.showsArrival(n, value, time)) ? seconds(Math.max(...since)) : "the end"}`;
 }
 
 /** Such as: n0, n1 and n2. */

@@ -64,14 +64,14 @@ export class Gains {
   }
 
   /**
-   * Since when a node had each value again after a crash. What the crashes took is added here.
+   * Since when a node had each value again after a crash. What the node lost is added here.
    *
    * @type {(node: number, values: number[]) => Map<number, Set<number>>}
    */
   #afterCrashes(node, values) {
     const { run } = this.events;
     const again = new Map();
-    if (run.faults.some((/** @type {{ down: number[] }} */ { down }) => down.includes(node))) {
+    if (run.values.columns.held?.[node] !== undefined) {
       for (const value of values) {
         /** @type {[number, number][]} */
         const held = run.values.held(node, value);

@@ -42,8 +42,9 @@ function arrival(events, k, i) {
   }
   const gains = d3.range(events.firstGain[k], events.firstGain[k + 1]).filter((g) => events.gainNode[g] === messages.dest(i) && events.gainSign[g] > 0);
   const gained = gains.map((g) => events.gainValue[g]);
-  const isCarrier = !messages.isReply(i) && messages.values(i).length > 0;
-  const news = gained.length > 0 ? `: ${list(gained)} ${gained.length > 1 ? "are" : "is"} new to it` : isCarrier ? ", which tells it nothing new" : "";
+  const isHeld = (value) => run.values.held(messages.dest(i), value).some(([from, until]) => from <= messages.arrived(i) && messages.arrived(i) <= until);
+  const isKnown = !messages.isReply(i) && messages.values(i).length > 0 && messages.values(i).every(isHeld);
+  const news = gained.length > 0 ? `: ${list(gained)} ${gained.length > 1 ? "are" : "is"} new to it` : isKnown ? ", which tells it nothing new" : "";
   return `${nodes[messages.dest(i)]} receives ${what} from ${nodes[messages.src(i)]}${news}.`;
 }
 

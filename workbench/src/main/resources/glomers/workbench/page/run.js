@@ -3,6 +3,7 @@
 //   format       the version of this format: 1
 //   title        the program and its settings in one line
 //   lines        the lines that the terminal showed before the findings, each as [name, text]; of a step that fails, "expected" and "got" first
+//   remark       why Maelstrom would have passed the run; may be missing
 //   links        pages about the same failure, as {file, text}; may be missing
 //   results      results.json
 //   nodes        the names of the nodes; elsewhere, a node is its index in this list
@@ -14,14 +15,15 @@
 //                outcome (an index in "outcomes"), log and shown: a read showed the first so many of the values in that one of "logs";
 //                "total" is how many there were in the run
 //   values       as columns: value, fate (an index in FATES), known, latency (in ms); and "had": for each node, when it first had each
-//                value; "held": for each node that crashed, by its index, the stretches of time [from, until] for which it had each value;
-//                "total" is how many there were in the run
+//                value; "held": for each node that lost values, by its index, the stretches of time [from, until] for which it had each value;
+//                "unread": the nodes without a successful final read; "total" is how many there were in the run
 //   traffic      messages sent in each interval of time, by kind
 //   messages     between nodes, as columns, in the order in which they were delivered or lost: id, src, dest, sent, took, lostBy (an index
 //                in "causes"), template (an index in "templates"; each U+0001 in it stands for the next of "numbers"), valueCount (how many
 //                of "values" it carries); "total" is how many there were in the run; "whole" lists values all of whose messages are
 //                here, whatever else is left out; "unseen" says whether values also reached nodes in ways that no message shows.
 //                Missing if nothing is known about messages.
+//   followed     the time to which messages were read, if not all were. A later time in "had" is only that of a read
 //   trace, stderr  see trace.js; either may be missing
 //
 // Times are microseconds since the operations began, and -1 stands for none.
@@ -41,6 +43,8 @@ export class Run {
     Object.assign(this, {
       title: data.title,
       lines: data.lines,
+      remark: data.remark,
+      followed: data.followed,
       links: data.links ?? [],
       results: data.results,
       nodes: data.nodes,
@@ -72,6 +76,13 @@ export class Run {
   /** A time as text. */
   clock(time) {
     return this.steps ? `step ${time}` : seconds(time);
+  }
+
+  /** Whether the page's records show that a node got a value at a time. If messages are left out, the time may only be that of a read. */
+  showsArrival(node, value, time) {
+    const { messages } = this;
+    const brings = (i) => messages.dest(i) === node && messages.isDelivered(i) && messages.arrived(i) === time;
+    return messages.hasAllOf(value) || time === this.values.broadcast.get(value) || messages.of(value).some(brings);
   }
 
   /** Whether a fault stops messages from a node to another at a time. */

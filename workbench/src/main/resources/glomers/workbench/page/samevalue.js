@@ -36,7 +36,7 @@ export function sameValue({ programs, scenarios }) {
     all.map((scenario) => h("option", { value: scenario.name, selected: scenario === chosen.scenario }, `${scenario.name}: ${scenario.settings}`)),
   );
   const scale = h("button", { type: "button", "aria-pressed": "false", click: () => show({ toScale: !chosen.toScale }) }, "Draw time to scale");
-  const runsOf = cached((scenario) => scenario.journeys.runs.map(runOf));
+  const runsOf = cached((scenario) => scenario.journeys.runs.map((data) => new Run(data)));
 
   function show(changes) {
     Object.assign(chosen, changes);
@@ -100,10 +100,6 @@ function whyFaultsDiffer(runs) {
   return `The faults are not the same in all columns: one that has affected no message lasts longer${crashes}.`;
 }
 
-function runOf(data) {
-  return Object.assign(new Run(data), { followed: data.followed });
-}
-
 function cached(make) {
   const made = new Map();
   return (key) => made.get(key) ?? made.set(key, make(key)).get(key);
@@ -117,7 +113,7 @@ function fates(names, runs, value) {
     .join("; ");
 }
 
-/** From the value's broadcast to the last message with it, or the last crash that took it from a node, in any run. */
+/** From the value's broadcast to the last message with it, or the last time that a node lost it, in any run. */
 function stretchOf(runs, value) {
   const begin = Math.min(...runs.map((run) => run.values.begun(value)));
   const ends = runs.flatMap((run) => run.messages.of(value).map((i) => (run.messages.arrived(i) === Infinity ? run.messages.sent(i) : run.messages.arrived(i))));

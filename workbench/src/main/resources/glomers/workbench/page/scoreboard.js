@@ -32,13 +32,13 @@ export function blockId(scenario) {
 
 function cell(run, isNotWrittenFor) {
   const [type, word] = verdictOf(run.results["valid?"]);
-  const lost = run.results.workload["lost-count"] ?? 0;
+  const missing = run.results["missing-count"];
   const { targets } = run.results;
   return h(
     "td",
     { class: type },
     h("span", { class: "badge" }, word),
-    lost > 0 ? h("span", { class: "losses" }, `lost ${lost} of ${count(run.results.workload["attempt-count"], "value")}`) : null,
+    missing > 0 ? h("span", { class: "losses" }, `${missing} of ${count(run.results.workload["attempt-count"], "value")} missing`) : null,
     targets ? h("span", { class: `targets ${targets.status.replace(/ /g, "-")}` }, `targets ${targets.status}`) : null,
     run.strictFindings.map((kind) => h("span", { class: "strict", title: "With --strict, this finding makes the run invalid." }, kind)),
     isNotWrittenFor && run.results["valid?"] !== true ? h("span", { class: "note" }, "not written for it") : null,

@@ -4,8 +4,9 @@ import { h } from "glomers/dom";
 const TERMS = [
   ["value", "A number that a client asked a node to broadcast. Every node should have it at the end."],
   ["stable", "The last read that shows the value began after the last read that lacks it. Its stable latency is how long reads lacked it after it was known."],
-  ["stale", "Stable, but some read lacked the value although it was known: its stable latency is 1 ms or more. It came late to some node, or never."],
-  ["lost", "The value was known, and the last read that lacks it began after the last read that shows it. A value that some nodes never get is lost or stale, depending on which node was read last."],
+  ["stale", "Stable, but some read lacked the value although it was known: its stable latency is 1 ms or more."],
+  ["lost", "The value was known, and the last read that lacks it began after the last read that shows it."],
+  ["missing", "The value is lost, or one node's final read has it and another's lacks it."],
   ["never read", "No read shows the value."],
   ["nodes quiet", "How long nodes kept sending each other messages after the last request and the last fault."],
   ["fault", "What the test does to the network or to nodes. It affected a message if it stopped, delayed or duplicated it."],
@@ -18,11 +19,7 @@ export function terms() {
   return h("details", { id: "terms" }, h("summary", {}, "What the words mean"), h("dl", {}, TERMS.map(([term, text]) => [h("dt", {}, term), h("dd", {}, text)])));
 }
 
-/** The question about a value that was lost or stale. */
-export function question(run, value, fate) {
-  if (fate === "lost") {
-    return `Why was value ${value} lost?`;
-  }
-  const isMissing = run.values.areTraced && run.values.has(value) && run.nodes.some((node, n) => run.values.had(n, value) === Infinity);
-  return isMissing ? `Why did value ${value} not reach every node?` : `Why was value ${value} stale?`;
+/** The question about a value that was lost, missing or stale. */
+export function question(value, fate) {
+  return `Why was value ${value} ${fate}?`;
 }

@@ -1,11 +1,13 @@
 // The value that is followed: a picker, and beside the diagram why it was lost or stale, and who had it.
 import { h, prose } from "glomers/dom";
 import { question } from "glomers/terms";
-import { journeyOf, neverText, spreadText, tryText } from "glomers/journey";
+import { journeyOf, neverGot, neverText, spreadText, tryText } from "glomers/journey";
 import { heldText } from "glomers/words";
 
 /** How many lost values, and how many stale ones, can be picked from the list. Any other can be typed. */
 const MOST_LISTED = 100;
+
+const EXPLAINED = ["lost", "missing", "stale"];
 
 /** Form controls that choose the value. */
 export function picker(run, selection) {
@@ -14,6 +16,7 @@ export function picker(run, selection) {
   const stale = run.values.withFate("stale").map((value) => [value, latency(value)]).sort((a, b) => b[1] - a[1]);
   const groups = [
     ["Lost", run.values.withFate("lost").map((value) => [value, `${value}`])],
+    ["Missing, but not lost", run.values.withFate("missing").map((value) => [value, `${value}`])],
     ["Stale, by stable latency", stale.map(([value, ms]) => [value, `${value}: stable latency ${ms} ms`])],
   ].filter(([, values]) => values.length > 0);
   const select = h(
@@ -47,7 +50,7 @@ export function valuePanel(run, value) {
     return [];
   }
   const fate = run.values.fate(value);
-  const title = fate === "lost" || fate === "stale" ? question(run, value, fate) : `How ${value} spread`;
+  const title = EXPLAINED.includes(fate) ? question(value, fate) : `How ${value} spread`;
   return [h("h3", {}, title), ...explanation(run, value, fate)];
 }
 
@@ -73,7 +76,7 @@ function explanation(run, value, fate) {
   const nodes = journeyOf(run, value);
   if (!explained) {
     parts.push(h("p", { class: "spread" }, spreadText(run, value, nodes)));
-    if (!run.steps && (fate === "lost" || fate === "stale")) {
+    if (!run.steps && EXPLAINED.includes(fate)) {
       parts.push(h("p", { class: "note" }, "The table shows why."));
     }
   }
@@ -119,7 +122,7 @@ function table(run, value, nodes) {
 
 function hadText(run, value, { node, had, from }) {
   if (had === Infinity) {
-    return "never";
+    return neverGot(run, node, value) ? "never" : "not in any read";
   }
   const source = from === null ? "" : `, from ${typeof from === "number" ? run.nodes[from] : from}`;
   return heldText(run, node, value, source);

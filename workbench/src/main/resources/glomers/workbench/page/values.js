@@ -1,7 +1,7 @@
 // The values, what became of them, and when each node had each: run.js describes their columns.
 
 const NONE = -1;
-export const FATES = ["stable", "stale", "lost", "never read"];
+export const FATES = ["stable", "stale", "lost", "never read", "missing"];
 
 export class Values {
   #index;
@@ -38,10 +38,10 @@ export class Values {
     return this.columns.value.filter((value, i) => FATES[this.columns.fate[i]] === fate);
   }
 
-  /** The value that tells most: the first lost one, or else the one that reads lacked longest; null if there is none. */
+  /** The value that tells most: the first lost or missing one, or else the one that reads lacked longest; null if there is none. */
   get telling() {
     const { value, latency } = this.columns;
-    return this.withFate("lost")[0] ?? value[d3.maxIndex(latency)] ?? null;
+    return this.withFate("lost")[0] ?? this.withFate("missing")[0] ?? value[d3.maxIndex(latency)] ?? null;
   }
 
   /** Whether it is known when nodes had values. */
@@ -54,7 +54,7 @@ export class Values {
     return timeOf(this.columns.had?.[node][this.#index.get(value)] ?? NONE);
   }
 
-  /** The stretches of time [from, until] for which a node had a value. Only a crash ends one; otherwise, it lasts until Infinity. */
+  /** The stretches of time [from, until] for which a node had a value. The last one lasts until Infinity, unless the node lost the value. */
   held(node, value) {
     const afterCrashes = this.columns.held?.[node];
     if (afterCrashes !== undefined && this.has(value)) {

@@ -23,6 +23,7 @@ export function verdict(run) {
     lines(run, isTold ? told : [...run.lines, ...everywhere(run)]),
     links(run),
     isTold ? null : findings(results),
+    run.remark && !isTold ? h("p", { id: "remark" }, run.remark) : null,
     commandLine(results.command, "To repeat it"),
   );
 }
@@ -39,13 +40,16 @@ function links(run) {
   return run.links.length === 0 ? null : h("p", { class: "links" }, run.links.map(({ file, text }) => h("a", { href: file }, text)));
 }
 
-/** How many values reached every node, if there are several nodes and the page knows. */
+/** How many values are in the final read of every node, if several nodes have one. */
 function everywhere({ nodes, values, faults }) {
-  if (!values.areTraced || nodes.length < 2) {
+  const read = d3.range(nodes.length).filter((n) => values.areTraced && !values.columns.unread.includes(n));
+  if (read.length < 2) {
     return [];
   }
-  const reached = values.columns.value.filter((value) => nodes.every((node, n) => values.since(n, value) < Infinity)).length;
-  const what = faults.some((fault) => fault.down.length > 0) ? "are on every node at the end" : "reached every node";
+  const reached = values.columns.value.filter((value) => read.every((n) => values.since(n, value) < Infinity)).length;
+  const where = read.length === nodes.length ? "every node" : `the ${read.length} of ${nodes.length} nodes that were read`;
+  const isKept = read.length === nodes.length && reached === values.count && faults.every((fault) => fault.down.length === 0);
+  const what = isKept ? `reached ${where}` : `are on ${where} at the end`;
   return [["everywhere", `${reached} of ${values.count} values ${what}${values.count < values.total ? `; ${values.total} were broadcast` : ""}`]];
 }
 
@@ -97,14 +101,15 @@ function explanations(run, onValue, followed) {
   const explained = others.map((explanation, i) => {
     return h(
       "details",
-      { open: onValue === null && i === 0 && explanation.outcome === "lost" },
-      h("summary", {}, question(run, explanation.value, explanation.outcome)),
+      { open: onValue === null && i === 0 && explanation.outcome !== "stale" },
+      h("summary", {}, question(explanation.value, explanation.outcome)),
       h("ol", { class: "facts" }, explanation.text.map((sentence) => h("li", { class: "said" }, prose(sentence)))),
       onValue && h("button", { type: "button", click: () => onValue(explanation.value) }, `Follow value ${explanation.value}`),
     );
   });
-  return others.some(({ outcome }) => outcome === "lost")
-    ? section("why", onValue === null ? "Why" : "Why others were lost", explained, further(results, onValue !== null))
+  const [{ outcome: worst }] = others;
+  return worst !== "stale"
+    ? section("why", onValue === null ? "Why" : `Why others were ${worst}`, explained, further(results, onValue !== null))
     : h("details", { id: "why" }, h("summary", {}, "Why were values stale?"), explained);
 }
 

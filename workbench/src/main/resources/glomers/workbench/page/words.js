@@ -43,9 +43,12 @@ export function faultText(run, fault, isOver, detail = fault.detail) {
 
 /** When a node had a value: such as "0.082 s, until it crashed at 2.856 s; again at 4.000 s". The source is whom it first had the value from. */
 export function heldText(run, node, value, source = "") {
+  const begin = (from) => (run.showsArrival(node, value, from) ? run.clock(from) : "an unknown time");
+  const crashes = (time) => run.faults.some((fault) => fault.begin === time && fault.down.includes(node));
+  const end = (until) => (crashes(until) ? `, until it crashed at ${run.clock(until)}` : `, but no read after ${run.clock(until)} showed it`);
   return run.values
     .held(node, value)
-    .map(([from, until], i) => `${i === 0 ? "" : "again at "}${run.clock(from)}${i === 0 ? source : ""}${until === Infinity ? "" : `, until it crashed at ${run.clock(until)}`}`)
+    .map(([from, until], i) => `${i === 0 ? "" : "again at "}${begin(from)}${i === 0 ? source : ""}${until === Infinity ? "" : end(until)}`)
     .join("; ");
 }
 

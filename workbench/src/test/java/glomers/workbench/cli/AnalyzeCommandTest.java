@@ -132,7 +132,8 @@ class AnalyzeCommandTest {
     Files.writeString(
         directory.resolve("results.json"),
         """
-        {"workload": {"lost": [3]},
+        {"valid?": false, "stats": {"count": 3, "ok-count": 3},
+         "workload": {"attempt-count": 1, "stable-count": 0, "lost": [3]},
          "explanations": [{"value": 3, "outcome": "lost", "text": ["Nobody sent it to n1."]}]}
         """);
     Files.writeString(directory.resolve("report.html"), "");

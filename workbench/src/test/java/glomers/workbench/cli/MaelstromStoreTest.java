@@ -80,7 +80,8 @@ class MaelstromStoreTest {
         .contains(
             "not-everywhere n1 lacked values at the end that others had: [1, 4, 5, 6, 7] and 6 more",
             "Other nodes with this finding: n2, n3, n4")
-        .contains("With --strict, the test would be invalid.");
+        .contains("With --strict, the test would be invalid.")
+        .contains("test would call it invalid because of not-everywhere.");
     assertThat(run.status()).isZero();
     assertThat(again("--strict").status()).isEqualTo(1);
     Directories.delete(run().resolve("net-journal"));

@@ -38,6 +38,7 @@ class EdgesTest {
           has room for 128 values      | challenge-3b    | 140 values.
           compares sums                | partition       | a partition that leaves n0 with 0 and 3
           expects values to grow       | faults          | messages that overtake each other.
+          tries for seven seconds      | challenge-3c    | only one value, and a partition of 8 s.
           retries only to ten peers    | targets-3d      | 25 nodes and a partition.
           retries only to ten peers    | targets-3e      | 25 nodes and a partition.
           trusts the link n5 -> n17    | targets-3d      | 25 nodes and a partition.
@@ -100,7 +101,14 @@ class EdgesTest {
     assertThat(ladder.steps())
         .filteredOn(step -> step.check().real().stream().anyMatch(run -> run.unusual().isPresent()))
         .extracting(Step::id)
-        .containsExactly("peers", "partition", "faults", "received", "resend", "challenge-crash");
+        .containsExactly(
+            "peers",
+            "partition",
+            "faults",
+            "challenge-3c",
+            "received",
+            "resend",
+            "challenge-crash");
   }
 
   @Test

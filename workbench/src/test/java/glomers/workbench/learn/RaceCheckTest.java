@@ -129,6 +129,23 @@ class RaceCheckTest {
   }
 
   @Test
+  void a_value_that_two_handlers_add_hides_no_deadlock() throws Exception {
+    String locks =
+        """
+        {
+          synchronized (this) { synchronized (node) {} }
+          node.rpc(peer, request.body(), BroadcastOk.class, java.time.Duration.ofSeconds(5))
+              .thenRun(() -> { synchronized (node) { synchronized (this) {} } });
+        }
+        """;
+
+    StepReport last = climb("Mine", LOOKS.replace("node.send(peer, request.body())", locks));
+
+    assertThat(last.step().id()).isEqualTo("peers");
+    assertThat(((StepResult.Failed) last.result()).failure().got()).contains("wait for each other");
+  }
+
+  @Test
   void a_message_storm_hides_no_missing_lock() throws Exception {
     String storm =
         LOOKS

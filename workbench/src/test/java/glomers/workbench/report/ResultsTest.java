@@ -37,7 +37,7 @@ class ResultsTest {
   private static final Set<String> ONLY_THERE = Set.of("perf", "timeline", "exceptions");
 
   private static final Set<String> ONLY_HERE =
-      Set.of("seed", "command", "nemesis", "quiet", "findings", "explanations");
+      Set.of("missing-count", "seed", "command", "nemesis", "quiet", "findings", "explanations");
 
   @Test
   void a_test_with_lost_and_late_values_has_the_keys_of_a_real_one() throws IOException {

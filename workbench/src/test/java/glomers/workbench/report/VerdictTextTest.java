@@ -91,7 +91,7 @@ class VerdictTextTest {
             .schedule(Schedule.of(operations, List.of()))
             .build();
     Outcome outcome = Simulation.run(scenario, OwnList::new, List.of());
-    assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
+    assertThat(outcome.workload().verdict()).isEqualTo(Verdict.VALID);
     return VerdictText.block(outcome, List.of()).replaceAll("\\s+", " ");
   }
 

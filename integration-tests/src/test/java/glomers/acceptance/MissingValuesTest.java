@@ -1,0 +1,136 @@
+package glomers.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A run is valid only if every node has every value, whichever command judges it. */
+class MissingValuesTest {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** Seven values are missing, but the node that is read last has them all. */
+  private static final String LUCKY = "simulate 3b --challenge 3c --seed 283 --no-report";
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_run_that_maelstrom_would_pass_by_luck_is_invalid_and_says_so() throws Exception {
+    CommandRun run = run(LUCKY);
+
+    assertThat(run.status()).isEqualTo(1);
+    assertThat(run.output())
+        .contains("Maelstrom's checker would have passed this run")
+        .doesNotContain("too short");
+    JsonNode results = JSON.readTree(stored("results.json"));
+    assertThat(results.get("missing-count").asInt()).isEqualTo(7);
+    assertThat(results.at("/workload/valid?").asBoolean()).isTrue();
+  }
+
+  @Test
+  void nodes_that_still_send_may_have_needed_more_time() throws Exception {
+    LearnerProgram.SKIPS_N1.writeTo(directory);
+
+    assertThat(run("simulate mine --challenge 3b --seed 1 --no-report").output())
+        .contains("sending, so ten seconds of recovery may have been too short");
+  }
+
+  @Test
+  void a_lost_value_stays_the_only_failure_to_shrink() throws Exception {
+    assertThat(
+            run("simulate 3a --node-count 2 --time-limit 2 --seed 1 --shrink --no-report").output())
+        .contains("fails the same way (lost)")
+        .doesNotContain("Maelstrom");
+  }
+
+  @Test
+  void a_comparison_counts_missing_values_and_gives_them_no_latency() throws Exception {
+    assertThat(run("compare 3a 3b --challenge 3c --no-report").output())
+        .containsPattern("3a +invalid +97 +- +never ")
+        .containsPattern("3b +invalid +35 +- +never ")
+        .contains("35 values are missing: 53 messages were stopped");
+  }
+
+  @Test
+  @Tag("slow")
+  void slow_gossip_counts_in_3d_only_if_that_challenge_is_chosen() throws Exception {
+    LearnerProgram.SLOW_GOSSIP.writeTo(directory);
+
+    CommandRun run = run("compare mine 3a --no-report");
+
+    assertThat(run.output()).contains("mine has missing values in 3d", "3 of 3 valid");
+    assertThat(run.status()).isZero();
+    assertThat(run("compare mine 3a --challenge 3d --no-report").status()).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void missing_values_count_in_the_other_challenges() throws Exception {
+    LearnerProgram.SKIPS_N1.writeTo(directory);
+
+    assertThat(run("compare mine 3a --no-report").output())
+        .contains("2 not: mine at 3b, mine at 3c", "checker would have passed mine at 3b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3c --nemesis crash, 1, not-everywhere n0",
+    "3c --node-count 1, 2, vacuous",
+    "3a --repeat-values --strict, 1, duplicate-in-read"
+  })
+  void analyze_repeats_the_stored_verdict_and_its_reason(String flags, int status, String reason)
+      throws Exception {
+    assertThat(run("simulate " + flags + " --seed 1 --no-report").status()).isEqualTo(status);
+
+    for (String strict : List.of("", " --strict")) {
+      CommandRun run = run("analyze store/latest --no-report" + strict);
+      assertThat(run.status()).isEqualTo(status);
+      assertThat(run.output()).containsOnlyOnce(reason);
+    }
+  }
+
+  @Test
+  void strict_overrules_a_stored_valid_verdict() throws Exception {
+    run("simulate 3a --repeat-values --seed 1 --no-report");
+
+    assertThat(run("analyze store/latest --no-report").status()).isZero();
+    assertThat(run("analyze store/latest --no-report --strict").status()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"count", "attempt-count", "valid?"}) // the last damages the file
+  void results_that_do_not_fit_the_history_are_ignored(String key) throws Exception {
+    run(LUCKY);
+    Path results = stored("results.json");
+    Files.writeString(
+        results, Files.readString(results).replace('"' + key + "\" : ", '"' + key + "\" : 1"));
+
+    assertThat(run("analyze store/latest --no-report").status()).isZero();
+  }
+
+  @Test
+  @Tag("slow")
+  void skipping_the_storm_does_not_solve_a_challenge_whose_runs_it_aborts() throws Exception {
+    LearnerProgram.STORM.writeTo(directory);
+
+    assertThat(run("learn mine --challenge 3b --skip storm --once").output())
+        .contains("fails   solves challenge 3b", "(message-storm)");
+  }
+
+  private Path stored(String file) {
+    return directory.resolve("store/latest").resolve(file);
+  }
+
+  private CommandRun run(String command) throws Exception {
+    return CommandRun.of(directory, command.split(" ", -1));
+  }
+}

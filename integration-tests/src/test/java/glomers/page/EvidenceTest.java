@@ -1,0 +1,96 @@
+package glomers.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.acceptance.LearnerProgram;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A page says that a node has a value, and since when, only if the records show it. */
+@Tag("slow")
+class EvidenceTest {
+  private static final String ONE_VALUE =
+      "{\"node-count\":2,\"operations\":[{\"at\":\"0s\",\"node\":\"n0\",\"broadcast\":7}";
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_final_read_outweighs_a_delivered_message() throws Exception {
+    LearnerProgram.IGNORES_GOSSIP.writeTo(directory);
+
+    try (Browser page = open("simulate mine --challenge 3b --seed 1")) {
+      assertThat(page.texts(".lines dd")).contains("0 of 97 values are on every node at the end");
+      assertThat(page.count("#diagram line.had")).isEqualTo(1);
+      assertThat(page.texts(".frontier .lacked"))
+          .hasSize(4)
+          .allMatch(row -> row.contains("not in any read") && !row.contains("No message"));
+      assertThat(page.complaints()).isEmpty();
+    }
+    try (Browser page = open("compare mine 3b --challenge 3b")) {
+      assertThat(page.texts("#parting li").get(0))
+          .contains(
+              "In mine, n0, n1, n2 and n4 lack it at the end; in 3b, all nodes have it at 0.340 s");
+      assertThat(page.count("[data-cost=all] td:first-child .fill")).isZero();
+    }
+  }
+
+  @Test
+  void a_node_that_forgets_has_a_value_until_the_last_read_that_shows_it() throws Exception {
+    LearnerProgram.FORGETS_ON_N1.writeTo(directory);
+    String read = ",{\"at\":\"1s\",\"node\":\"n1\",\"read\":true}]}";
+
+    try (Browser page = open("simulate mine --scenario " + ONE_VALUE + read)) {
+      assertThat(page.texts(".frontier .lacked td"))
+          .contains("0.000 s, from n0, but no read after 1.000 s showed it");
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_value_that_a_crash_erased_is_missing_and_not_stale() throws Exception {
+    String crash =
+        "],\"faults\":[{\"fault\":\"crash\",\"from\":\"1s\",\"to\":\"2s\",\"nodes\":[\"n1\"]}]}";
+
+    try (Browser page = open("simulate 3c --scenario " + ONE_VALUE + crash)) {
+      assertThat(page.texts("#diagram h3")).contains("Why was value 7 missing?");
+      assertThat(page.texts("#remark"))
+          .singleElement()
+          .asString()
+          .startsWith("Maelstrom's checker");
+    }
+  }
+
+  @Test
+  void nodes_that_nobody_reads_are_not_said_to_have_a_value() throws Exception {
+    try (Browser page = open("simulate 3b --concurrency 2 --seed 1")) {
+      assertThat(page.texts(".lines dd"))
+          .contains("97 of 97 values are on the 2 of 5 nodes that were read at the end");
+    }
+    try (Browser page = open("compare 3b 3c-origin --concurrency 3")) {
+      assertThat(page.texts("#parting li").get(0)).contains("n3 and n4 have no final read");
+    }
+  }
+
+  @Test
+  void beyond_its_messages_a_page_gives_no_time_and_no_hops() throws Exception {
+    try (Browser page = open("compare 3c --node-count 25 --nemesis partition --seed 6")) {
+      assertThat(page.texts("#parting li").get(0))
+          .contains("In 3c flood, all nodes have it at the end");
+    }
+    try (Browser page = open("simulate 3c --node-count 25 --nemesis none --seed 1")) {
+      page.select("type-value", 0);
+      assertThat(page.texts(".spread").get(0))
+          .contains("25 of 25 nodes had it 0 ms later, over at most 1 hop.");
+      page.select("type-value", 96);
+      assertThat(page.texts(".spread").get(0)).contains("25 of 25 nodes had it.");
+      assertThat(page.texts(".frontier td")).filteredOn("an unknown time"::equals).hasSize(24);
+      assertThat(page.texts("#knowledge .note").get(0)).contains("later arrivals are not known");
+    }
+  }
+
+  private Browser open(String command) throws Exception {
+    return Browser.open(Report.pageOf(directory, command));
+  }
+}

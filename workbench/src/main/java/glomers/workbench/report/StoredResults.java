@@ -1,0 +1,121 @@
+package glomers.workbench.report;
+
+import glomers.workbench.checker.CheckResult;
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.explain.Explanation;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.text.DeepJson;
+import glomers.workbench.text.Printable;
+import glomers.workbench.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What the workbench concluded about a run, read from its {@code results.json}. The history alone
+ * can't give the same verdict, because it lacks the messages, the settings and the nodes' names.
+ * Immutable.
+ *
+ * @param reasons the findings that can have decided the verdict; none if it is valid
+ * @param missing the number of missing values, if it is stored
+ */
+public record StoredResults(
+    Verdict verdict,
+    List<Finding> reasons,
+    List<Explanation> explanations,
+    Optional<Integer> missing) {
+  private static final JsonMapper JSON = new JsonMapper(DeepJson.ofRecords().build());
+
+  /**
+   * Reads the results beside a history. Returns empty if they are absent, damaged, or of another
+   * run.
+   */
+  public static Optional<StoredResults> beside(Path history, CheckResult checked) {
+    try {
+      JsonNode results = JSON.readTree(TextFile.read(history.resolveSibling("results.json")));
+      if (!history.endsWith("history.jsonl") || !matches(results, checked)) {
+        return Optional.empty();
+      }
+      return Stream.of(Verdict.values())
+          .filter(verdict -> verdict.toJson().toString().equals(results.path("valid?").asString()))
+          .findFirst()
+          .map(
+              verdict ->
+                  new StoredResults(
+                      verdict,
+                      reasons(results, verdict),
+                      results
+                          .path("explanations")
+                          .valueStream()
+                          .map(StoredResults::explanation)
+                          .toList(),
+                      results.optional(Results.MISSING_COUNT).map(JsonNode::asInt)));
+    } catch (IOException | JacksonException e) {
+      return Optional.empty(); // the history can be judged without them
+    }
+  }
+
+  /**
+   * Whether the counts of operations and values agree. A stopped run stores no counts of values.
+   */
+  private static boolean matches(JsonNode results, CheckResult checked) {
+    JsonNode values = results.path("workload");
+    boolean sameValues =
+        isSame(values.path("attempt-count"), checked.workload().attempts())
+            && isSame(values.path("stable-count"), checked.workload().stableCount())
+            && isSame(values.path("lost"), checked.workload().lost());
+    return isSame(results.at("/stats/count"), checked.stats().all().total())
+        && isSame(results.at("/stats/ok-count"), checked.stats().all().ok())
+        && (sameValues || results.has("stopped"));
+  }
+
+  private static boolean isSame(JsonNode stored, Object computed) {
+    return Results.json(stored).equals(Results.json(computed));
+  }
+
+  private static List<Finding> reasons(JsonNode results, Verdict verdict) {
+    boolean hasLost = !results.at("/workload/lost").isEmpty();
+    return results
+        .path("findings")
+        .valueStream()
+        .flatMap(stored -> finding(stored).stream())
+        .filter(
+            finding ->
+                switch (verdict) {
+                  case VALID -> false;
+                  case INVALID ->
+                      finding.isAgainstProgram()
+                          && !(hasLost && finding.is(FindingKind.NOT_EVERYWHERE));
+                  case UNKNOWN -> finding.has(FindingKind.Trait.UNKNOWN);
+                })
+        .toList();
+  }
+
+  private static Optional<Finding> finding(JsonNode stored) {
+    return Stream.of(FindingKind.values())
+        .filter(kind -> kind.toString().equals(stored.path("kind").asString()))
+        .findFirst()
+        .map(
+            kind ->
+                new Finding(
+                    kind,
+                    stored.optional("node").map(StoredResults::text),
+                    text(stored.path("message"))));
+  }
+
+  private static Explanation explanation(JsonNode stored) {
+    List<String> sentences = stored.path("text").valueStream().map(StoredResults::text).toList();
+    return new Explanation(
+        stored.path("value").asLong(), text(stored.path("outcome")), sentences, List.of());
+  }
+
+  private static String text(JsonNode stored) {
+    return Printable.text(stored.asString(), Integer.MAX_VALUE);
+  }
+}
