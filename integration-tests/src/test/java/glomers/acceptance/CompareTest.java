@@ -53,8 +53,8 @@ class CompareTest {
     assertThat(run.output())
         .startsWith("cut.json: 2 nodes, ")
         .contains("2 scheduled operations, 1 scheduled fault, seed 0")
-        .contains("lost value 0: its nodes send each other no messages")
-        .contains("lost value 0: 1 message was stopped, none was repeated")
+        .contains("value 0 is missing: its nodes send each other no messages")
+        .contains("value 0 is missing: 1 message was stopped, none was repeated")
         .containsPattern("3c flood +valid +0 ");
     assertThat(run.output().lines()).allMatch(line -> line.length() <= 100);
     CommandRun json = compare("--json", "--scenario", file.toString(), "--latency", "1");
@@ -67,7 +67,8 @@ class CompareTest {
     CommandRun run = compare("--time-limit", "2", "--topology", "line", "--concurrency", "2n");
     assertThat(run.output())
         .startsWith("as the flags say: 5 nodes, 2 s, rate 5, 10 clients, topology line, seed 1\n")
-        .contains("The verdict covers all rows: 3 of 4 valid, and 1 not: 3a\nThe page is ")
+        .contains("The verdict covers all rows: 3 of 4 valid, and 1 not: 3a\n")
+        .containsPattern("--seeds 100 .*\nThe page is ")
         .endsWith(
             "comparison.html\nNext, open that page, and read chapter 1: ./glomers manual setup\n"
                 + "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
@@ -252,16 +253,12 @@ class CompareTest {
 
   @Test
   void a_valid_run_that_strict_would_fail_names_its_finding() throws Exception {
-    String cut =
-        """
-        {"node-count": 3, "operations": [{"at": "0 s", "node": "n0", "broadcast": 0}],
-         "faults": [{"fault": "partition", "from": "0 s", "to": "1 s", "cut": ["n0 -> n1"]}]}""";
-    CommandRun run = compare("3b", "3c-origin", "--scenario", cut);
+    CommandRun run = compare("3a", "3b", "--node-count", "1", "--repeat-values");
     assertThat(run.output())
-        .contains("once     passes with not-everywhere\n", "acknowledged         passes\n");
+        .contains("lock   passes with duplicate-in-read\n", "once     passes\n");
     assertThat(run.status()).isZero();
-    assertThat(compare("3b", "3c-origin", "--scenario", cut, "--strict").output())
-        .contains("once     fails as intended\n");
+    assertThat(compare("3a", "3b", "--node-count", "1", "--repeat-values", "--strict").output())
+        .contains("lock   fails\n");
   }
 
   @Test

@@ -18,7 +18,8 @@ class AccessibilityTest {
 
   @Test
   void a_comparison_is_accessible() throws Exception {
-    CommandRun.of(directory, "compare", "--nemesis", "partition", "--time-limit", "5");
+    CommandRun.of(
+        directory, "compare", "--nemesis", "partition", "--time-limit", "5", "--seeds", "3");
     assertAccessible(directory.resolve("store/comparison/latest/comparison.html"));
   }
 

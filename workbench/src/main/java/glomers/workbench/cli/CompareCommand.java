@@ -18,6 +18,7 @@ import glomers.workbench.report.Store;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.SeedRange;
 import glomers.workbench.scenario.Settings;
 import glomers.workbench.scenario.file.ScenarioFile;
 import glomers.workbench.text.Lines;
@@ -30,7 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,7 +55,9 @@ import picocli.CommandLine.ParentCommand;
           + " or else those that you name. Unless you choose a scenario, each counts only where its"
           + " challenge applies: one for 3b also in 3a and 3d. If you name none, all runs count in a"
           + " scenario that you choose, and otherwise each part's run in its own challenge.",
-      "The default seed is 1, or the scenario file's, so simulations always give the same output."
+      "The default seed is 1, or the scenario file's, so simulations always give the same output.",
+      "With --seeds, all programs run in one scenario. Unless you choose it, it is the latest challenge of"
+          + " the programs that count, or else 3c, and programs for an earlier one don't count."
     },
     customSynopsis = "glomers compare [PROGRAM]... [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
@@ -60,6 +65,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers compare",
       "  ./glomers compare --nemesis loss",
       "  ./glomers compare 3b 3c",
+      "  ./glomers compare 3c 3c-batch --seeds 100",
       "  ./glomers compare my-3b my-3c",
       "  ./glomers compare ./my-node 3c-batch --challenge 3c"
     },
@@ -68,21 +74,31 @@ import picocli.CommandLine.ParentCommand;
 final class CompareCommand implements Callable<Integer> {
   private static final long SEED = 1;
 
+  private static final String NO_PROCESSES =
+      "--seeds needs virtual time, but --real and executable files run as processes: each seed would take its full time, and would not repeat its run."
+          + " To run a process many times, use test --test-count N";
+
   @Option(names = "--real", description = "Run real processes in real time. This takes minutes.")
   private boolean real;
 
   @Mixin private ProgramListFlags programs;
   @Mixin private ScenarioFileFlag file;
   @Mixin private ScenarioFlags flags;
+  @Mixin private SweepFlags sweep;
   @Mixin private StoreFlags store;
   @ParentCommand private Glomers glomers;
 
   private List<NamedProgram> given; // by the command line
+  private Optional<SeedRange> seeds = Optional.empty();
 
   @Override
   public Integer call() throws Exception {
     store.check(flags, Optional.empty());
     given = programs.named(glomers);
+    seeds = sweep.seeds(flags);
+    if (seeds.isPresent() && isReal()) {
+      throw flags.bad(NO_PROCESSES);
+    }
     Map<String, Scenario> scenarios = scenarios();
     boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
     ProgramSelection selection = new ProgramSelection(given, hasCrashes);
@@ -91,39 +107,60 @@ final class CompareCommand implements Callable<Integer> {
         selection.hasWords()
             ? words()
             : lineup.own().stream().flatMap(own -> own.system().words().stream()).toList();
-    List<Entry> entries = new ArrayList<>();
-    scenarios.forEach(
-        (settings, scenario) -> {
-          for (ComparedProgram program : lineup.all()) {
-            String command = command(program.system(), scenario, names);
-            entries.add(new Entry(settings, program, scenario, command));
-          }
-        });
     try {
-      List<ComparedRun> runs = new Comparison(entries, isReal()).run(flags, store, glomers.stop());
-      List<Row> rows = runs.stream().map(ComparedRun::row).toList();
-      List<Lesson> lessons = new ArrayList<>();
-      for (ComparedProgram program : lineup.all()) {
-        List<Row> its = summary("", entries, rows, entry -> entry.program().equals(program)).rows();
-        lessons.add(new Lesson(program, its));
+      if (seeds.isPresent()) {
+        LongFunction<List<Entry>> entries =
+            seed -> entries(lineup, scenarios, it -> it.withSeed(seed), names);
+        return new SweepComparison(lineup, countedInSweep(lineup), entries, flags, store)
+            .run(seeds.get(), command(), glomers.stop());
       }
-      Summary summary =
-          summary(lineup, entries, rows)
-              .without(lessons.stream().flatMap(Lesson::excused).toList());
-      boolean stopped = rows.size() < entries.size() || glomers.stop().isRequested();
-      Optional<Path> page = Optional.empty();
-      if (store.wantsPage() && !stopped) {
-        List<String> notes = lessons.stream().flatMap(Lesson::notes).toList();
-        Heading heading = new Heading(summary.verdict(), summary.toString(), notes, command());
-        page = Optional.of(Store.createComparison(store.store()));
-        ComparisonPage.write(page.get(), heading, lineup, runs);
-      }
-      show(runs, ComparisonTable.LEGEND + Lesson.text(lessons), summary, page, stopped);
-      store.open(page);
-      return VerdictText.exitStatus(summary.verdict());
+      return compare(lineup, entries(lineup, scenarios, it -> it, names));
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e);
     }
+  }
+
+  /** Returns the run of each program in each scenario, after {@code seeded} has chosen its seed. */
+  private List<Entry> entries(
+      Lineup lineup,
+      Map<String, Scenario> scenarios,
+      UnaryOperator<Scenario> seeded,
+      List<String> names) {
+    List<Entry> entries = new ArrayList<>();
+    for (Map.Entry<String, Scenario> named : scenarios.entrySet()) {
+      Scenario scenario = seeded.apply(named.getValue());
+      for (ComparedProgram program : lineup.all()) {
+        entries.add(
+            new Entry(
+                named.getKey(), program, scenario, command(program.system(), scenario, names)));
+      }
+    }
+    return entries;
+  }
+
+  /** Compares the programs with one seed, and returns the exit status. */
+  private int compare(Lineup lineup, List<Entry> entries)
+      throws IOException, UserException, InterruptedException {
+    List<ComparedRun> runs = new Comparison(entries, isReal()).run(flags, store, glomers.stop());
+    List<Row> rows = runs.stream().map(ComparedRun::row).toList();
+    List<Lesson> lessons = new ArrayList<>();
+    for (ComparedProgram program : lineup.all()) {
+      List<Row> its = summary("", entries, rows, entry -> entry.program().equals(program)).rows();
+      lessons.add(new Lesson(program, its));
+    }
+    Summary summary =
+        summary(lineup, entries, rows).without(lessons.stream().flatMap(Lesson::excused).toList());
+    boolean stopped = rows.size() < entries.size() || glomers.stop().isRequested();
+    Optional<Path> page = Optional.empty();
+    if (store.wantsPage() && !stopped) {
+      List<String> notes = lessons.stream().flatMap(Lesson::notes).toList();
+      Heading heading = new Heading(summary.verdict(), summary.toString(), notes, command());
+      page = Optional.of(Store.createComparison(store.store()));
+      ComparisonPage.write(page.get(), heading, lineup, runs, Map.of());
+    }
+    show(runs, ComparisonTable.LEGEND + Lesson.text(lessons), summary, page, stopped);
+    store.open(page);
+    return VerdictText.exitStatus(summary.verdict());
   }
 
   private void show(
@@ -140,6 +177,9 @@ final class CompareCommand implements Callable<Integer> {
           paint.table(ComparisonTable.of(runs.stream().map(ComparedRun::row).toList())) + lesson);
       given.forEach(it -> it.staleness().map(Lines::wrapped).ifPresent(System.out::println));
       System.out.println(summary);
+      if (!isReal()) {
+        System.out.println("One seed may be lucky: --seeds 100 compares the programs over many.");
+      }
       page.ifPresent(file -> System.out.println("The page is " + file));
       if (given.isEmpty()) {
         String next = page.isPresent() ? "Next, open that page, and read" : "Next, read";
@@ -165,7 +205,7 @@ final class CompareCommand implements Callable<Integer> {
           isOneScenario() ? Map.of() : scenarios,
           flags.value(Settings.CHALLENGE));
     } catch (NotSimulatedException e) {
-      throw e.withCommand(glomers.commandWith("--real"));
+      throw seeds.isPresent() ? e : e.withCommand(glomers.commandWith("--real"));
     }
   }
 
@@ -178,6 +218,9 @@ final class CompareCommand implements Callable<Integer> {
    * The command that repeats a row. Only {@code compare} runs real processes with a scenario file.
    */
   private String command(SystemUnderTest system, Scenario scenario, List<String> names) {
+    if (file.isGiven() && seeds.isPresent()) {
+      return file.command("simulate", system, flags, scenario.seed());
+    }
     if (file.isGiven()) {
       return isReal()
           ? file.comparison(names, glomers.nodeArgs(), flags)
@@ -195,6 +238,7 @@ final class CompareCommand implements Callable<Integer> {
     words.addAll(words());
     words.addAll(file.words());
     words.addAll(flags.words());
+    seeds.ifPresent(range -> words.addAll(List.of("--seeds", range.first() + ".." + range.last())));
     return RepeatCommand.of(words, glomers.nodeArgs());
   }
 
@@ -213,6 +257,9 @@ final class CompareCommand implements Callable<Integer> {
       scenarios.put(
           flags.value(Settings.CHALLENGE).map(Challenge::id).orElse("as the flags say"),
           flags.scenario(Optional.empty(), SEED));
+    } else if (seeds.isPresent()) {
+      String id = latestChallenge().id();
+      scenarios.put(id, flags.scenario(Optional.of(id), SEED));
     } else {
       List<String> ids = new ArrayList<>(PartNames.NAMES);
       ids.add(Challenge.C3D.id());
@@ -223,11 +270,34 @@ final class CompareCommand implements Callable<Integer> {
   }
 
   /**
+   * Returns the latest challenge of the user's own programs, or else of the named ones, or else 3c.
+   */
+  private Challenge latestChallenge() {
+    boolean hasOwn = !given.stream().allMatch(Ours.class::isInstance);
+    return given.stream()
+        .filter(program -> !(hasOwn && program instanceof Ours))
+        .flatMap(program -> program.challenge().flatMap(Challenge::of).stream())
+        .max(Challenge::compareTo)
+        .orElseGet(Challenge::last);
+  }
+
+  /** Returns the programs that decide the exit status of {@code --seeds}. There is at least one. */
+  private List<ComparedProgram> countedInSweep(Lineup lineup) {
+    Challenge latest = latestChallenge();
+    return (lineup.judged().isEmpty() ? lineup.all() : lineup.judged())
+        .stream()
+            .filter(
+                program ->
+                    isOneScenario() || program.challenge().orElse(latest).compareTo(latest) >= 0)
+            .toList();
+  }
+
+  /**
    * The rows that decide the exit status: those of the user's own programs, or of the named ones,
    * or of each part in its own challenge, or all.
    */
   private Summary summary(Lineup lineup, List<Entry> entries, List<Row> rows) {
-    List<ComparedProgram> judged = lineup.own().isEmpty() ? lineup.named() : lineup.own();
+    List<ComparedProgram> judged = lineup.judged();
     if (!judged.isEmpty()) {
       return summary(
           about(judged), entries, rows, it -> judged.contains(it.program()) && it.counts());

@@ -183,7 +183,8 @@ final class ScenarioFlags {
           "--challenge and --scenario don't go together: the file says what the settings are, as in"
               + " \"challenge\": \"3d\"");
     }
-    Scenario changed = changed(ScenarioBuilder.of(file));
+    Scenario changed =
+        changed(ScenarioBuilder.of(value(Settings.SEED).map(file::withSeed).orElse(file)));
     for (Setting<?> setting : Settings.ALL) {
       Optional<String> idle = setting.whyIdle(changed);
       if (idle.isPresent() && value(setting).isPresent()) {

@@ -1,19 +1,16 @@
 package glomers.workbench.cli;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.checker.Verdict;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.SweepSummary;
-import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.Simulation;
-import glomers.workbench.run.Sweep;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
-import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,53 +29,28 @@ record SeedSweep(
     StoreFlags store) {
 
   /** Runs all seeds, prints the results, and returns the exit status. */
-  int run(StopSignal stop) throws InterruptedException, IOException {
+  int run(StopSignal stop) throws IOException {
     SweepSummary summary = new SweepSummary();
-    boolean stopped = false;
-    StopSignal.Running running = stop.running(Thread.currentThread()::interrupt);
-    store.say(
-        Lines.wrapped(
-            StoredRun.settings(system, scenario)
-                + (", seeds " + seeds.first() + " to " + seeds.last())));
-    try (ProgressLine line =
-        ProgressLine.of(
+    SweepRunner runner = new SweepRunner(seeds, store, stop);
+    boolean stopped =
+        runner.run(
             system.name(),
-            bar -> bar.setUnit(" runs", 1).setInitialMax(seeds.size()).showSpeed())) {
-      Sweep.runWhile(
-          seeds,
-          this::simulate,
-          result -> {
-            summary.add(result);
-            line.show(summary.runs(), summary.failures() + " failed");
-            if (store.json()) {
-              System.out.println(SweepSummary.json(result));
-            }
-            if (result.isHandlerTimeout()) {
-              store.say(
-                  new Row("stopped", "after seed " + result.seed() + ", whose run does not end"));
-            }
-            boolean isRead = !store.json() || !System.out.checkError(); // not after | head -1
-            return isRead && !result.isHandlerTimeout();
-          });
-    } catch (InterruptedException e) {
-      stopped = true;
-      store.say(
-          new Row("stopped", "by a signal: the lines below count only the runs that had ended"));
-    } finally {
-      running.over();
-    }
+            StoredRun.settings(system, scenario),
+            this::simulate,
+            result -> {
+              summary.add(result);
+              if (store.json()) {
+                System.out.println(SweepSummary.json(result));
+              }
+              return List.of(result);
+            });
     if (!store.json()) {
       System.out.print(summary.block());
     }
     if (!stopped) {
       showFirstFailure(summary, stop);
     }
-    if (!store.json()) {
-      boolean unsettled = stopped && summary.verdict() == Verdict.VALID;
-      Paint paint = Paint.stdout();
-      System.out.println(unsettled ? paint.stopped() : paint.lastLine(summary.verdict()));
-    }
-    return VerdictText.exitStatus(summary.verdict());
+    return runner.conclude(summary.verdict(), stopped);
   }
 
   /** Runs the first failing seed again, to store its records and the page that shows it. */

@@ -12,10 +12,8 @@ final class SweepFlags {
       names = "--seeds",
       paramLabel = "N|A..B",
       description = {
-        "Run the seeds 0 to N-1, or A to B, on all processors, and list those that fail (default:"
-            + " run one).",
-        "Only the first run that fails is stored, with its page. With --json, each run has a line,"
-            + " in the order of the seeds."
+        "Run the seeds 0 to N-1, or A to B, on all processors, and sum them up (default: run one).",
+        "A page shows the first seed that fails. With --json, each run has a line, in the order of the seeds."
       })
   private Optional<String> seeds = Optional.empty();
 

@@ -2,6 +2,7 @@ package glomers.workbench.page;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.journal.TrafficSeries;
+import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Targets;
@@ -34,8 +35,14 @@ public final class ComparisonPage {
    *
    * @param runs the runs of all programs in one scenario, in the order of {@link Lineup#all}, then
    *     those in the next
+   * @param sweeps the runs of each program with many seeds; empty if there is only one seed
    */
-  public static void write(Path file, Heading heading, Lineup lineup, List<ComparedRun> runs)
+  public static void write(
+      Path file,
+      Heading heading,
+      Lineup lineup,
+      List<ComparedRun> runs,
+      Map<ComparedProgram, ProgramSweep> sweeps)
       throws IOException {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("format", 1);
@@ -46,6 +53,9 @@ public final class ComparisonPage {
     data.put("programs", programs(lineup));
     data.put("panes", lineup.panes().stream().map(lineup.columns()::indexOf).toList());
     data.put("scenarios", scenarios(lineup, runs));
+    if (!sweeps.isEmpty()) {
+      data.put("sweeps", lineup.columns().stream().map(sweeps::get).map(SweepStrips::of).toList());
+    }
     List<String> names = lineup.columns().stream().map(it -> it.system().label()).toList();
     HtmlPage.write(file, "Comparison of " + String.join(", ", names), "comparison.js", data);
   }
@@ -111,7 +121,7 @@ public final class ComparisonPage {
       Map<String, Object> map = new LinkedHashMap<>();
       map.put("name", entry.getKey());
       map.put("settings", ScenarioText.settings(scenario));
-      map.put("seed", scenario.seed());
+      map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
       map.put("nodes", scenario.nodeCount());
       map.put("targets", scenario.targets().map(ComparisonPage::targets).orElse(null));
       map.put("runs", own.stream().map(ComparisonPage::run).toList());

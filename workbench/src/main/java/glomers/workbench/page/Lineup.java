@@ -26,6 +26,11 @@ public record Lineup(
     return all.stream().filter(program -> !program.isOurs()).toList();
   }
 
+  /** Returns the programs that the user wants judged: their own, or else those that they named. */
+  public List<ComparedProgram> judged() {
+    return own().isEmpty() ? named : own();
+  }
+
   /**
    * Returns the programs in the order of the page's columns. The user's programs come before any
    * automatically added solutions.

@@ -72,6 +72,12 @@ public final class ComparisonTable {
         .reduce(NAME_WIDTH, Math::max);
   }
 
+  /** Pads a name to its column's width. A longer name gets a line of its own. */
+  static String nameCell(String name, int width) {
+    int room = width - name.length();
+    return name + (room < 0 ? "\n" + " ".repeat(width) : " ".repeat(room));
+  }
+
   /** The table. The rows of one scenario must be adjacent. */
   public static String of(List<Row> rows) {
     StringBuilder table = new StringBuilder();
@@ -83,8 +89,7 @@ public final class ComparisonTable {
         table.append(settings.isEmpty() ? "" : "\n");
         settings = row.settings;
         Scenario scenario = row.outcome.scenario();
-        table.append(Challenge.of(settings).isPresent() ? "Challenge " : "");
-        table.append(settings).append(": ").append(ScenarioText.settings(scenario));
+        table.append(title(settings, scenario));
         table.append(", seed ").append(scenario.seed()).append("\n");
         table.append(" ".repeat(width)).append(HEADS);
       }
@@ -97,12 +102,20 @@ public final class ComparisonTable {
     return table.append("\n").toString();
   }
 
+  /** Returns a scenario's name and its settings, without the seed. */
+  public static String title(String name, Scenario scenario) {
+    return (Challenge.of(name).isPresent() ? "Challenge " : "")
+        + name
+        + ": "
+        + ScenarioText.settings(scenario);
+  }
+
   private static String line(Row row, int width) {
     Outcome outcome = row.outcome;
     RunFigures figures = RunFigures.of(outcome);
-    int room = width - row.name.length();
+
     return line(
-        row.name + (room < 0 ? "\n" + " ".repeat(width) : " ".repeat(room)),
+        nameCell(row.name, width),
         outcome.verdict().toString().toLowerCase(Locale.ROOT),
         figures.missing(),
         figures.missing() > 0 ? "-" : RunFigures.text(figures.halfMillis(), 0),

@@ -1,7 +1,9 @@
 package glomers.workbench.report;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.run.SeedResult;
+import glomers.workbench.run.TargetsResult;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -20,6 +22,9 @@ public final class SweepSummary {
   private final Map<Verdict, Long> counts = new EnumMap<>(Verdict.class);
   private final List<SeedResult> described = new ArrayList<>();
   private final SeedRanges failed = new SeedRanges();
+  // The number of valid runs with each kind of finding, and with each missed target.
+  private final Map<String, Long> findings = new LinkedHashMap<>();
+  private final Map<String, Long> missedTargets = new LinkedHashMap<>();
   private long serverMessages;
   private long affected;
   private long runs;
@@ -37,6 +42,12 @@ public final class SweepSummary {
       if (described.size() < FAILURES_DESCRIBED) {
         described.add(result);
       }
+    } else {
+      result.strictFindings().forEach(kind -> findings.merge(kind, 1L, Long::sum));
+      result.targets().stream()
+          .filter(targets -> targets.status() == TargetsResult.Status.MISSED)
+          .flatMap(targets -> targets.missed().stream())
+          .forEach(target -> missedTargets.merge(target, 1L, Long::sum));
     }
   }
 
@@ -71,6 +82,7 @@ public final class SweepSummary {
                     runs, count(Verdict.VALID), count(Verdict.INVALID), count(Verdict.UNKNOWN))));
     rows.add(new Row("messages", serverMessages + " between nodes"));
     rows.add(new Row("faults", "affected " + affected + " messages and nodes"));
+    rows.addAll(remarks());
     if (!described.isEmpty()) {
       rows.add(new Row("not valid", (failed.count() == 1 ? "seed " : "seeds ") + failed));
       described.forEach(result -> rows.add(new Row("seed " + result.seed(), result.summary())));
@@ -79,8 +91,26 @@ public final class SweepSummary {
     return Row.block(rows);
   }
 
+  /** Returns what the verdict leaves out: the findings and the missed targets of valid runs. */
+  List<Row> remarks() {
+    List<Row> rows = new ArrayList<>();
+    findings.forEach((kind, count) -> rows.add(new Row("finding", kind + inValidRuns(count))));
+    missedTargets.forEach(
+        (target, count) -> rows.add(new Row("missed target", target + inValidRuns(count))));
+    return rows;
+  }
+
+  private static String inValidRuns(long count) {
+    return ", in " + Phrases.count(count, "valid run");
+  }
+
   /** One run as a JSON object on one line, without the newline. */
   public static String json(SeedResult result) {
+    return json(result, Map.of());
+  }
+
+  /** The same with further keys. */
+  static String json(SeedResult result, Map<String, Object> more) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("seed", result.seed());
     map.put("valid?", result.verdict().toJson());
@@ -90,6 +120,8 @@ public final class SweepSummary {
     map.put("server-messages", result.serverMessages());
     map.put("affected", result.affected());
     map.put("findings", result.findings());
+    result.targets().ifPresent(targets -> map.put("targets-met?", targets.status().toJson()));
+    map.putAll(more);
     if (result.verdict() != Verdict.VALID) {
       map.put("command", result.command());
     }

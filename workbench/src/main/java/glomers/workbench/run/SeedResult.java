@@ -6,6 +6,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.network.InjectedFault;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
  * @param serverMessages the number of messages between nodes
  * @param affected the number of messages or nodes that faults affected
  * @param findings the kinds of the findings, in order
+ * @param strictFindings those for which {@code --strict} would fail the run, if it is valid
+ * @param targets empty if the scenario has none
  * @param command the command that repeats the run
  */
 public record SeedResult(
@@ -27,6 +30,8 @@ public record SeedResult(
     long serverMessages,
     long affected,
     List<String> findings,
+    List<String> strictFindings,
+    Optional<TargetsResult> targets,
     String command) {
 
   public static SeedResult of(Outcome outcome, String command) {
@@ -39,6 +44,8 @@ public record SeedResult(
         outcome.net().servers().sent(),
         outcome.injectedFaults().stream().mapToLong(InjectedFault::affected).sum(),
         outcome.findings().stream().map(Finding::kind).distinct().toList(),
+        outcome.strictFindings(),
+        outcome.targets(),
         command);
   }
 

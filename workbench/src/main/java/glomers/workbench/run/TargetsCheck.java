@@ -9,6 +9,7 @@ import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Settings;
 import glomers.workbench.scenario.Targets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,19 +34,22 @@ final class TargetsCheck {
       boolean inDoubt) {
     List<String> otherSettings = otherSettings(targets, scenario);
     if (!otherSettings.isEmpty()) {
-      return new TargetsResult(Status.NOT_JUDGED, otherSettings);
+      return new TargetsResult(Status.NOT_JUDGED, otherSettings, List.of());
     }
-    List<String> misses = misses(targets, messages, replies, workload.stableLatencies());
+    Map<String, String> misses = misses(targets, messages, replies, workload.stableLatencies());
     boolean isCertain = !inDoubt || targets.areFarExceededBy(messages);
     Status status = misses.isEmpty() ? Status.MET : isCertain ? Status.MISSED : Status.IN_DOUBT;
-    return new TargetsResult(status, misses);
+    return new TargetsResult(status, List.copyOf(misses.values()), List.copyOf(misses.keySet()));
   }
 
-  private static List<String> misses(
+  /** Maps each missed target to a description of the miss. */
+  private static Map<String, String> misses(
       Targets targets, double messages, double replies, Map<String, Long> latencies) {
-    List<String> misses = new ArrayList<>();
+    Map<String, String> misses = new LinkedHashMap<>();
     if (messages >= targets.messagesPerOperation()) {
-      misses.add(
+      misses.put(
+          String.format(
+              Locale.ROOT, "under %.0f messages an operation", targets.messagesPerOperation()),
           String.format(
               Locale.ROOT,
               "%.1f messages an operation, but the target is under %.0f"
@@ -55,7 +59,7 @@ final class TargetsCheck {
               replies));
     }
     if (latencies.isEmpty()) {
-      misses.add("no value became stable");
+      misses.put("stable values", "no value became stable");
     } else {
       checkLatency(latencies.get("0.5"), targets.medianMillis(), "half", misses);
       checkLatency(latencies.get("1"), targets.maxMillis(), "all", misses);
@@ -64,9 +68,10 @@ final class TargetsCheck {
   }
 
   private static void checkLatency(
-      long millis, long targetMillis, String values, List<String> misses) {
+      long millis, long targetMillis, String values, Map<String, String> misses) {
     if (millis >= targetMillis) {
-      misses.add(
+      misses.put(
+          "under " + targetMillis + " ms for " + values,
           millis + " ms for " + values + ", but the target is under " + targetMillis + " ms");
     }
   }

@@ -8,10 +8,12 @@ import java.util.Locale;
  *
  * @param reasons descriptions of the targets that were missed and by how much, or of why they were
  *     not checked
+ * @param missed the targets that were missed, without this test's figures
  */
-public record TargetsResult(Status status, List<String> reasons) {
+public record TargetsResult(Status status, List<String> reasons, List<String> missed) {
   public TargetsResult {
     reasons = List.copyOf(reasons);
+    missed = List.copyOf(missed);
   }
 
   /** Whether the targets were met. */

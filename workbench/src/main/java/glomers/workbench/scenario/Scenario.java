@@ -97,9 +97,14 @@ public record Scenario(
     schedule.check(nodeIds, concurrency, timeLimitNanos);
   }
 
-  /** The same scenario with another seed. */
+  /** The same scenario with another seed, which also varies listed faults that have no seed. */
   public Scenario withSeed(long other) {
-    return ScenarioBuilder.of(this).seed(other).build();
+    Optional<List<ScheduledFault>> varied =
+        schedule.faults().map(all -> all.stream().map(it -> it.reseeded(seed ^ other)).toList());
+    return ScenarioBuilder.of(this)
+        .seed(other)
+        .schedule(new Schedule(schedule.operations(), varied))
+        .build();
   }
 
   /** Whether nodes may crash. */

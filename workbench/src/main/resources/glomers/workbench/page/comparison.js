@@ -11,6 +11,7 @@
 //              messages of each kind, and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
 //              journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
 //              the values and no others
+//   sweeps     for each program, its runs with many seeds, as spread.js describes them; missing if there is only one seed
 import { commandLine, h } from "glomers/dom";
 import { soon } from "glomers/parts";
 import { verdictOf } from "glomers/verdict";
@@ -18,6 +19,7 @@ import { scoreboard } from "glomers/scoreboard";
 import { costs } from "glomers/costs";
 import { code } from "glomers/code";
 import { sameValue } from "glomers/samevalue";
+import { spread } from "glomers/spread";
 
 const data = JSON.parse(document.getElementById("data").textContent);
 const names = data.programs.map((program) => program.label);
@@ -35,11 +37,17 @@ function heading(sections) {
   );
 }
 
+function oneSeed() {
+  const why = data["valid?"] === true ? "the first seed" : `the first seed that makes the verdict ${verdictOf(data["valid?"])[0]}`;
+  return h("p", { id: "one-seed" }, "The rest of this page shows ", h("strong", {}, `seed ${data.scenarios[0].seed}`), `, ${why}.`);
+}
+
 const value = sameValue(data);
 const sections = [...(value ? [value.element] : []), costs(data), code(data)];
 // The chapters ask readers to write a program before they read ours, so the code comes first only for those whose own program works.
 if (data.programs.some(({ isOurs }) => !isOurs) && data["valid?"] === true) {
   sections.reverse();
 }
-document.getElementById("page").append(heading(sections), scoreboard(data), ...sections);
+const overview = data.sweeps ? [spread(names, data.sweeps, data.scenarios[0].settings), oneSeed()] : [];
+document.getElementById("page").append(heading(sections), ...overview, scoreboard(data), ...sections);
 soon(() => value?.draw());

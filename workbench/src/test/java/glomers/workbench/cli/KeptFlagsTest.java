@@ -39,6 +39,7 @@ class KeptFlagsTest {
       simulate : --overtaking --early-timers
       simulate : --program DIR --races --json
       compare : --bin FILE --real
+      compare : --seeds 5..9 --shard 0/2
       learn : DIR --challenge 3e --once --repeat 2 --json --real
       learn : --bin FILE --steps
       new : 3a DIR --from DIR

@@ -2,6 +2,7 @@ package glomers.workbench.scenario.file;
 
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Fault;
+import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Format;
 import glomers.workbench.scenario.Link;
 import glomers.workbench.scenario.ScenarioBuilder;
@@ -106,7 +107,8 @@ final class ScenarioParser {
       long to = fault.needed("to", Format.SECONDS);
       Fault.Kind kind = fault.needed("fault", Format.oneOf("FAULT", Fault.Kind.all()));
       try {
-        scheduled.add(new ScheduledFault(from, to, fault(kind, fault)));
+        boolean followsSeed = kind.target() == FaultKind.Target.SHARE && !fault.has("seed");
+        scheduled.add(new ScheduledFault(from, to, fault(kind, fault), followsSeed));
       } catch (IllegalArgumentException e) {
         throw fault.wrong(e.getMessage());
       }

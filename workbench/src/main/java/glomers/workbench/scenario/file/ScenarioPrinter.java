@@ -72,7 +72,9 @@ final class ScenarioPrinter {
       }
       case SHARE -> {
         fields.put("percent", fault.percent());
-        fields.put("seed", fault.seed());
+        if (!scheduled.followsSeed() || fault.seed() != 0) {
+          fields.put("seed", fault.seed());
+        }
       }
       case ALL -> {}
     }

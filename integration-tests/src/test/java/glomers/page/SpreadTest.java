@@ -1,0 +1,56 @@
+package glomers.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.WebElement;
+
+/** The page of a comparison over many seeds. */
+@Tag("slow")
+class SpreadTest {
+  @TempDir private Path directory;
+
+  @Test
+  void each_run_is_a_dot_on_a_common_axis_and_the_first_failure_is_shown_below() throws Exception {
+    String command = "compare 3b-topology 3c-origin --challenge 3c --topology total --seeds 4..8";
+
+    try (Browser page = Browser.open(Report.pageOf(directory, command))) {
+      assertThat(page.count("#spread .seeds .seed")).isEqualTo(2 * 2 * 5);
+      assertThat(page.texts("#one-seed strong")).containsExactly("seed 5");
+      assertThat(page.texts("#costs .block .hint").get(0)).endsWith("seed 5");
+
+      List<Integer> valid =
+          page.all("#spread-all .seed.valid").stream().map(SpreadTest::x).toList();
+      assertThat(page.all("#spread-all .seed.invalid"))
+          .isNotEmpty()
+          .allMatch(dot -> x(dot) > Collections.max(valid));
+      List<Integer> origin = valid.stream().skip(valid.size() - 5).sorted().toList();
+      assertThat(x(page.all("#spread-all .median").get(1)))
+          .isBetween(origin.get(2) - 1, origin.get(2) + 1);
+
+      page.one("#spread-all .seed.invalid").click();
+      assertThat(page.texts(".tooltip")).containsExactly("seed 5: never, invalid");
+
+      page.size(400, 900);
+      assertThat(page.run("return document.body.scrollWidth <= window.innerWidth")).isEqualTo(true);
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_strip_says_that_it_leaves_runs_out() throws Exception {
+    try (Browser page =
+        Browser.open(Report.pageOf(directory, "compare 3a 3b --time-limit 1 --seeds 210"))) {
+      assertThat(page.texts("#spread .hint").get(0)).contains("shows 200 of 210 runs");
+    }
+  }
+
+  private static int x(WebElement mark) {
+    return mark.getRect().getX() + mark.getRect().getWidth() / 2;
+  }
+}

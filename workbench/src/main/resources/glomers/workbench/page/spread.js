@@ -1,0 +1,73 @@
+// @ts-check
+// How the runs of many seeds are spread: for each figure, a strip for each program, with a dot for each seed. SweepStrips.java writes the data.
+import { h, section, tooltip } from "glomers/dom";
+import { legendOf } from "glomers/chart";
+
+/**
+ * @typedef {{ seed: string, verdict: string, figure: string }} Dot
+ * @typedef {{ median: string, dots: Dot[] }} Strip
+ * @typedef {{ runs: number, valid: string, all: Strip, cost: Strip }} Sweep
+ * @typedef {(figure: string) => string} Position where a figure is on the axis, as CSS
+ */
+
+const { d3 } = /** @type {any} */ (globalThis);
+
+/** Where the axis ends, in percent, if some runs have no number; and the middle of the area for those. */
+const [AXIS_END, BEYOND] = [78, 94];
+
+/** Multiples of these two numbers scatter the dots evenly, and in the same way each time. */
+const SCATTER = [0.7549, 0.5698];
+
+/** @type {(names: string[], sweeps: Sweep[], settings: string) => HTMLElement} */
+export function spread(names, sweeps, settings) {
+  const { runs, all } = sweeps[0];
+  const some = `Each strip shows ${all.dots.length} of ${runs} runs, including the extremes and the first failures. The medians use all runs.`;
+  return section(
+    "spread",
+    "All seeds",
+    h("p", { class: "hint" }, `Each dot is a run with ${settings}. Point at it to see its seed. `, all.dots.length < runs ? some : null),
+    legendOf([["seed valid", "valid"], ["seed invalid", "invalid"], ["seed unknown", "unknown"], ["median", "median"]]),
+    h(
+      "div",
+      { class: "blocks" },
+      chart("all", "all ms: time until reads showed all values", names, sweeps),
+      chart("cost", "/value: messages between nodes per value", names, sweeps),
+    ),
+  );
+}
+
+/** @type {(key: "all" | "cost", title: string, names: string[], sweeps: Sweep[]) => HTMLElement} */
+function chart(key, title, names, sweeps) {
+  const figures = sweeps.flatMap((sweep) => sweep[key].dots.map(({ figure }) => figure));
+  const beyond = ["never", "-"].filter((word) => figures.includes(word)).slice(0, 1);
+  const scale = d3.scaleLinear([0, d3.max(figures, Number) || 1], [0, beyond.length > 0 ? AXIS_END : 100]);
+  /** @type {Position} */
+  const position = (figure) => `left: ${scale(Number(figure)) ?? BEYOND}%`;
+  const ticks = [...scale.ticks(4).map(String), ...beyond];
+  return h(
+    "article",
+    { id: `spread-${key}`, class: "block" },
+    h("h3", {}, title),
+    sweeps.map((sweep, p) => [
+      h("p", { class: "seeds-label" }, h("strong", {}, names[p]), ` median ${sweep[key].median}; ${sweep.valid} runs valid`),
+      h(
+        "div",
+        { class: "seeds", role: "img", "aria-label": `The runs of ${names[p]}` },
+        ticks.map((tick) => h("span", { class: "tick", style: position(tick) })),
+        sweep[key].dots.map((run, i) => dot(run, i, position)),
+        h("span", { class: "median", style: position(sweep[key].median) }),
+      ),
+    ]),
+    h("div", { class: "seeds-axis" }, ticks.map((tick) => h("span", { style: position(tick) }, tick))),
+  );
+}
+
+/** @type {(run: Dot, i: number, position: Position) => HTMLElement} */
+function dot({ seed, verdict, figure }, i, position) {
+  const [down, across] = SCATTER.map((step) => (0.5 + i * step) % 1);
+  const shift = Number.isNaN(Number(figure)) ? (across - 0.5) * 14 : 0;
+  /** @type {(event: Event) => void} */
+  const show = (event) => tooltip.show(event, `seed ${seed}: ${figure}, ${verdict}`);
+  const style = `${position(figure)}; top: ${15 + down * 70}%; margin-left: ${shift}%`;
+  return h("span", { class: `seed ${verdict}`, "data-seed": seed, style, pointerenter: show, click: show, pointerleave: () => tooltip.hide() });
+}
