@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
@@ -17,6 +18,7 @@ import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.Store;
+import glomers.workbench.report.StoredResults;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.text.FileError;
 import glomers.workbench.text.Lines;
@@ -191,9 +193,7 @@ final class AnalyzeCommand implements Callable<Integer> {
     }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
     findings.stream()
-        .filter(it -> verdict == Verdict.VALID)
-        .filter(
-            it -> it.has(Trait.INVALID) || it.has(Trait.ENDS) || it.is(FindingKind.NOT_EVERYWHERE))
+        .filter(it -> verdict == Verdict.VALID && (it.has(Trait.INVALID) || it.has(Trait.ENDS)))
         .findFirst()
         .map(it -> Lines.wrapped(LUCK.formatted(RepeatCommand.launcher(), it.kind())))
         .ifPresent(System.out::println);
@@ -202,7 +202,7 @@ final class AnalyzeCommand implements Callable<Integer> {
 
   /**
    * Fills a list with the operations, and returns when the final reads began. A test of the real
-   * Maelstrom that came to no operation has only a log.
+   * Maelstrom that came to no operation has only a log, and one of ours has only results.
    */
   private long readHistory(List<Operation> history) {
     try {
@@ -210,6 +210,10 @@ final class AnalyzeCommand implements Callable<Integer> {
           ? Long.MAX_VALUE
           : HistoryReader.read(file, history::add);
     } catch (MalformedHistoryException e) {
+      if (history.isEmpty()
+          && StoredResults.beside(HistoryReader.file(file), CheckResult.of(history)).isPresent()) {
+        return Long.MAX_VALUE;
+      }
       Optional<Path> other = history.isEmpty() ? HistoryReader.beside(file) : Optional.empty();
       throw bad(
           other

@@ -27,6 +27,7 @@ public final class FinalReads {
     Map<String, ClientCall> found = new LinkedHashMap<>();
     calls.all().stream()
         .skip(outcome.schedule().invocations().size())
+        .filter(call -> !call.begin().isBroadcast()) // an exploration records no schedule
         .forEach(
             read ->
                 found.merge(
