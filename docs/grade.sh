@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Grades a submission, and prints its JSON object. Its program runs in a copy that vanishes, as another user, without a network or a terminal,
 # and with limits on time, files, processes, and the memory of each process, not of all together. For Linux, as root:
-#   docs/grade.sh DIR CHALLENGE USER
+#   docs/grade.sh DIR CHALLENGE USER [further arguments for learn, such as --real]
 # If the fault is not the submission's, its status is "not-graded", with the reason, and the script ends with 1.
 set -euo pipefail
 
@@ -36,8 +36,8 @@ result=$(
     )
     "${contained[@]}" --version >/dev/null
     echo begins
-    exec "${contained[@]}" learn "./$1" --challenge "$2" --once --json
-  ' grade "$name" "$2" "$3" "$glomers"
+    exec "${contained[@]}" learn "./$1" --challenge "$2" --once --json "${@:5}"
+  ' grade "$name" "$2" "$3" "$glomers" "${@:4}"
 ) || status=$?
 
 # From 254 on, the workbench says that the command is wrong, or the workbench itself.

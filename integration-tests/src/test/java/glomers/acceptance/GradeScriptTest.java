@@ -82,6 +82,13 @@ class GradeScriptTest {
   }
 
   @Test
+  void further_arguments_are_passed_on_to_learn() throws Exception {
+    assumeNamespaces();
+    assertThat(grade("anna/3a", "3b", "root", "--real", "--", "a  *").text("arguments"))
+        .isEqualTo("learn ./3a --challenge 3b --once --json --real -- a  *");
+  }
+
+  @Test
   void a_submission_may_have_a_name_like_an_option() throws Exception {
     assumeNamespaces();
     Files.createDirectory(submissions.resolve("-c"));

@@ -159,7 +159,7 @@ public final class ProjectClimb {
   public void replayLastFailure(Consumer<String> skip)
       throws IOException, ProgramException, MalformedScenarioException {
     Optional<Step> failed =
-        ladder.steps().stream().filter(step -> Files.exists(files().replay(step))).findFirst();
+        Ladder.all().stream().filter(step -> Files.exists(files().replay(step))).findFirst();
     if (failed.isEmpty()) {
       String reason = "there is no failing run to replay";
       // Maven counts a skipped test, but does not print why it was skipped.
@@ -212,11 +212,15 @@ public final class ProjectClimb {
   }
 
   private String withCommand(List<String> lines) {
+    List<String> words = new ArrayList<>(List.of("learn", project.directory().toString()));
+    if (lines.stream().anyMatch(line -> line.startsWith(RepeatCommand.REAL_ADVICE))) {
+      words.add("--real");
+    }
     return String.join("\n", lines)
         + (System.getProperty("glomers.name") == null
             ? "\nTo go on, in the directory of the workbench: "
             : "\nTo go on: ")
-        + RepeatCommand.of(List.of("learn", project.directory().toString()), List.of())
+        + RepeatCommand.of(words, List.of())
         + "\n";
   }
 

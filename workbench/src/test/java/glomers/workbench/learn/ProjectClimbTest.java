@@ -64,6 +64,11 @@ class ProjectClimbTest {
         .contains("To skip it, add \"duplicates\" to ProjectClimb.of.");
     assertThat(rows.subList(7, 9)).containsOnly("step 7 must pass first");
     assertThat(result(climb()::replayLastFailure)).contains("still fails");
+    Files.writeString(directory.resolve("pom.xml"), "<challenge>3a</challenge>");
+    assertThat(result(climb()::replayLastFailure))
+        .as("of a later challenge")
+        .contains("still fails");
+    Files.writeString(directory.resolve("pom.xml"), "<challenge>3b</challenge>");
 
     assertThat(rows(climb("duplicates"))).containsOnly("passes", "the test skips \"duplicates\"");
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -88,9 +93,20 @@ class ProjectClimbTest {
         directory.resolve("Mine.java"),
         SHOWS_TWICE.replace("values.add(", "new Thread(); values.add("));
     String[] advice = {"can't be simulated", "do this: ./glomers learn ", " --real"};
-    assertThatThrownBy(climb()::steps).hasMessageContainingAll(advice);
+    assertThatThrownBy(climb()::steps)
+        .hasMessageContainingAll(advice)
+        .hasMessageEndingWith(" --real\n");
     assertThatThrownBy(() -> ProjectSimulation.load(JavaProject.of(directory)))
         .hasMessageContainingAll(advice);
+  }
+
+  @Test
+  void a_program_that_is_refused_for_another_reason_is_not_sent_to_real_processes()
+      throws Exception {
+    Files.writeString(directory.resolve("Mine.java"), "class Mine {}");
+    assertThatThrownBy(climb()::steps)
+        .hasMessageContaining("To go on")
+        .hasMessageNotContaining("--real");
   }
 
   private ProjectClimb climb(String... skipped) throws Exception {
