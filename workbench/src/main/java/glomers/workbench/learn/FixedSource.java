@@ -14,8 +14,10 @@ import glomers.workbench.program.language.Trait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +29,7 @@ public final class FixedSource implements Source {
   private final Subject subject;
   private final Optional<BuildCommand> build;
   private volatile Optional<Launch> launch = Optional.empty(); // at the last attempt
-  private volatile List<Path> recorded; // null until it is needed in an attempt
+  private volatile List<Path> recorded; // null until it is first needed
 
   /**
    * @param build builds the program at each save; empty if somebody else does, or if it needs none
@@ -74,22 +76,27 @@ public final class FixedSource implements Source {
 
   /** The source files that a binary's build recorded. They are cached, because a scan is slow. */
   private List<Path> recorded() {
-    List<Path> files = recorded;
-    if (files == null) {
-      files = built().map(BuiltFile::recordedSources).orElse(List.of());
-      recorded = files;
+    if (recorded == null) {
+      readRecords();
     }
-    return files;
+    return recorded;
+  }
+
+  private void readRecords() {
+    recorded = built().map(BuiltFile::recordedSources).orElse(List.of());
   }
 
   /** An editor may have changed the first line of a script, or whether it is executable. */
   @Override
   public Attempt attempt() throws IOException {
-    recorded = null;
     Optional<BuildCommand.Failure> failure =
         build.isPresent()
             ? build.get().run(executable().orElseThrow(), this::launch)
             : Optional.empty();
+    // A failed build may have deleted the binary, so its earlier records are kept.
+    if (failure.map(BuildCommand.Failure::built).orElse(true)) {
+      readRecords();
+    }
     if (failure.isPresent()) {
       Status status = failure.get().built() ? Status.REFUSED : Status.DOES_NOT_COMPILE;
       return new Attempt.Broken(status, failure.get().lines());
@@ -180,7 +187,10 @@ public final class FixedSource implements Source {
     return sources(built());
   }
 
-  /** The program's project, and the script that starts what is built, if there is one. */
+  /**
+   * The program's project, the script that starts what is built, and the recorded sources with
+   * their projects. If there are none, the project in which the build runs.
+   */
   private List<Path> sources(Optional<BuiltFile> built) throws IOException {
     if (executable().isEmpty()) {
       return List.of();
@@ -189,9 +199,13 @@ public final class FixedSource implements Source {
     Path program = built.map(BuiltFile::file).orElse(own);
     List<Path> files = built.map(BuiltFile::project).orElse(new ProgramSources(own)).files();
     boolean isWritten = Files.exists(own) && (built.isEmpty() || !own.equals(program));
-    return isWritten && !files.contains(own)
-        ? Stream.concat(Stream.of(own), files.stream()).toList()
-        : files;
+    Set<Path> all =
+        new LinkedHashSet<>(isWritten && !files.contains(own) ? List.of(own) : List.of());
+    all.addAll(files);
+    all.addAll(ProgramSources.withProjects(recorded()));
+    return all.isEmpty() && build.isPresent()
+        ? ProgramSources.ofProject(build.get().directory())
+        : List.copyOf(all);
   }
 
   private Optional<Path> executable() {

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FixedSourceTest {
   /** The beginning of a compiled program. */
@@ -197,6 +199,18 @@ class FixedSourceTest {
     Attempt.Broken attempt = (Attempt.Broken) source(program, Optional.of(other)).attempt();
     assertThat(attempt.status()).isEqualTo(Status.REFUSED);
     assertThat(attempt.lines().get(0)).startsWith("late is older than main.go, and this command");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dist/src", "out"})
+  void a_script_that_the_build_writes_elsewhere_does_not_exist(String output) throws Exception {
+    Files.writeString(directory.resolve("tsconfig.json"), "{}");
+    Files.writeString(directory.resolve("main.ts"), "");
+    Path program = directory.resolve("dist/main.js");
+    String line = "mkdir -p %1$s && touch %1$s/main.js".formatted(output);
+    BuildCommand build = new BuildCommand(line, directory, directory.resolve("store"));
+    assertThat(((Attempt.Broken) source(program, Optional.of(build)).attempt()).lines())
+        .containsExactly(program + " does not exist");
   }
 
   private Path executable(String name, String text) throws Exception {

@@ -34,7 +34,8 @@ public final class Loop {
   private final List<Character> early = new ArrayList<>(); // pressed during a climb
   private final ExecutorService climber = Executors.newSingleThreadExecutor(Loop::thread);
   private volatile Optional<List<StepReport>> last = Optional.empty(); // empty if none was tried
-  private String watched = "";
+  private volatile String watched = "";
+  private Optional<String> notice = Optional.empty();
   private boolean immediate;
   private boolean asked; // whether to show the solution
 
@@ -60,6 +61,13 @@ public final class Loop {
   }
 
   /**
+   * Shows a notice once, below the next result. If it were printed now, the climb would erase it.
+   */
+  public void tell(String text) {
+    notice = Optional.of(text);
+  }
+
+  /**
    * Runs until the key q, or n after a green climb, or s after a step that can be skipped.
    *
    * @param immediate whether a key counts without Enter
@@ -77,7 +85,10 @@ public final class Loop {
         if (watch.saved()) {
           asked = false;
           running.cancel(true);
-          running = begin(Optional.of(watch.newestMillis()));
+          // A build may reveal other files to watch. Then name them, and claim no save.
+          boolean hasSameFiles = watched.equals(watch.words());
+          watched = watch.words();
+          running = begin(hasSameFiles ? Optional.of(watch.newestMillis()) : Optional.empty());
           announced = false;
         } else if (isEdited && announced) {
           out.println(
@@ -87,7 +98,11 @@ public final class Loop {
         if (running.isDone() && !announced) {
           announced = true;
           requireEnd(running);
-          if (!isGreen()) {
+          notice.ifPresent(out::println);
+          notice = Optional.empty();
+          if (climb.source().watched().isEmpty()) {
+            out.println("No file is watched: press r to run the steps again.");
+          } else if (!isGreen()) {
             String next = climb.source().isBuiltHere() ? "Edit and save" : "Edit, save and build";
             out.println(next + ": then the steps run again.");
           }
@@ -204,7 +219,8 @@ public final class Loop {
   private void page() {
     out.println(
         Lines.wrapped(
-            "The result of each save is on this page: " + climb.page().toAbsolutePath().toUri()));
+            "The result of each attempt is on this page: "
+                + climb.page().toAbsolutePath().toUri()));
     failing().map(LadderText::pageOf).map(Lines::wrapped).ifPresent(out::println);
   }
 

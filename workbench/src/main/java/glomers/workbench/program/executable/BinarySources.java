@@ -41,6 +41,21 @@ final class BinarySources {
     }
   }
 
+  /**
+   * Returns the recorded sources, and the Go files beside them that have no functions. Go records
+   * only files with code, but an edited constant or type changes the binary, too.
+   */
+  static List<Path> withDeclarations(List<Path> recorded) {
+    Stream<Path> declarations =
+        recorded.stream()
+            .map(Path::getParent)
+            .distinct()
+            .flatMap(directory -> ProgramSources.walk(directory, inner -> false).stream())
+            .filter(file -> file.toString().endsWith(".go") && !ProgramSources.isTest(file))
+            .filter(file -> !ProgramFile.contains(file, "\nfunc "));
+    return Stream.concat(recorded.stream(), declarations).toList();
+  }
+
   /** Extracts the NUL-delimited source paths from a Go binary, excluding the standard library. */
   private static Stream<String> ofGo(Path binary) throws IOException {
     List<String> names;

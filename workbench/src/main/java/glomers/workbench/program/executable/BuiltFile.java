@@ -106,13 +106,24 @@ public record BuiltFile(Path file, List<Path> classes, ProgramSources project) {
   }
 
   private FileTime lastModified() {
-    return files().stream().map(ProgramSources::modified).max(Comparator.naturalOrder()).get();
+    return files().stream()
+        .map(ProgramSources::modified)
+        .max(Comparator.naturalOrder())
+        .orElse(ProgramSources.modified(file));
   }
 
-  /** Returns the most recently modified source file, if it is newer than the build output. */
+  /**
+   * Returns the most recently modified source file, if the build output exists and is older. If the
+   * build recorded its sources, the project's other programs don't count.
+   */
   Optional<Path> newerSource() throws IOException {
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
     FileTime built = lastModified();
-    return code().stream()
+    List<Path> recorded = recordedSources();
+    List<Path> sources = recorded.isEmpty() ? code() : BinarySources.withDeclarations(recorded);
+    return sources.stream()
         .filter(source -> ProgramSources.modified(source).compareTo(built) > 0)
         .max(Comparator.comparing(ProgramSources::modified));
   }
@@ -150,7 +161,8 @@ public record BuiltFile(Path file, List<Path> classes, ProgramSources project) {
 
   String olderThanMessage(Path source) {
     Path directory = project.directory();
-    return "%s is older than %s".formatted(file.getFileName(), directory.relativize(source));
+    Path shown = source.startsWith(directory) ? directory.relativize(source) : source;
+    return "%s is older than %s".formatted(file.getFileName(), shown);
   }
 
   /**

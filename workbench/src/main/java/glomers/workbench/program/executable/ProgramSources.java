@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,6 +71,9 @@ public record ProgramSources(Path program) {
           "venv",
           "__pycache__");
 
+  /** Matches a path, relative to a project, in a directory that builds write to. */
+  private static final String BUILD_OUTPUT = "(_?build|dist|obj|out|target)/.*";
+
   /** A regular expression for the conventional names of a program's main source file. */
   private static final String MAIN_FILE_NAMES = "main|index|__main__";
 
@@ -120,6 +124,36 @@ public record ProgramSources(Path program) {
         .filter(file -> !(isOutput && file.startsWith(programDirectory)))
         .sorted(Comparator.comparingInt(Path::getNameCount).thenComparing(file -> file))
         .toList();
+  }
+
+  /**
+   * Returns a binary's recorded sources, and the other files of their projects. Build output is
+   * excluded, because each build would look like a save.
+   */
+  public static List<Path> withProjects(List<Path> recorded) {
+    Set<Path> roots = new LinkedHashSet<>();
+    Set<Path> files = new LinkedHashSet<>();
+    for (Path source : recorded.stream().map(UserProject::realPath).toList()) {
+      Path root = new ProgramSources(source).directory();
+      if (!root.relativize(source).toString().matches(BUILD_OUTPUT)) {
+        if (roots.add(root)) {
+          files.addAll(walk(root, ProgramSources::mayHaveSource));
+        }
+        files.add(source);
+      }
+    }
+    return List.copyOf(files);
+  }
+
+  /**
+   * Returns a directory's source and build files. Returns none if it has no build file, or if it is
+   * the home directory or the workbook.
+   */
+  public static List<Path> ofProject(Path directory) {
+    return isProject(directory)
+            && UserProject.of(UserProject.realPath(directory).resolve("node")).isPresent()
+        ? walk(directory, ProgramSources::mayHaveSource)
+        : List.of();
   }
 
   /**

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -108,12 +109,38 @@ class LoopTest {
   void a_save_that_is_not_built_is_not_ignored() throws Exception {
     Path code = Files.writeString(directory.resolve("main.go"), "package main\n");
     CompletableFuture<Loop.End> end =
-        run(loop(new NamedMistake(program, List.of(code)), Optional.empty()));
+        run(loop(new NamedMistake(program, List.of(code), List.of(program)), Optional.empty()));
     assertThat(screen.until(KEYS)).contains("Edit, save and build: then");
     Files.writeString(code, "package main // edited\n");
     assertThat(screen.until("build it again.\n")).startsWith("It is older than main.go: ");
     save("none");
     assertThat(screen.until(KEYS)).contains("All steps pass.");
+    keys.add('q');
+    end.get(1, TimeUnit.MINUTES);
+  }
+
+  @Test
+  void a_save_is_promised_to_run_the_steps_only_once_a_file_is_watched() throws Exception {
+    List<Path> watched = new CopyOnWriteArrayList<>();
+    save("does not compile");
+    CompletableFuture<Loop.End> end =
+        run(loop(new NamedMistake(program, watched, watched), Optional.empty()));
+    assertThat(screen.until(KEYS)).contains("watching nothing", "press r").doesNotContain("save");
+    watched.add(program);
+    assertThat(screen.until(KEYS)).startsWith("watching program in ").contains("Edit and save: ");
+    keys.add('q');
+    end.get(1, TimeUnit.MINUTES);
+  }
+
+  @Test
+  void a_notice_appears_once_below_the_first_result() throws Exception {
+    save("does not compile");
+    Loop loop = loop(Optional.empty());
+    loop.tell("not copied");
+    CompletableFuture<Loop.End> end = run(loop);
+    assertThat(screen.until(KEYS)).containsSubsequence("what is this?", "not copied");
+    keys.add('r');
+    assertThat(screen.until(KEYS)).doesNotContain("not copied");
     keys.add('q');
     end.get(1, TimeUnit.MINUTES);
   }
@@ -176,7 +203,7 @@ class LoopTest {
     keys.add('d');
     screen.until("Show it? y/n");
     keys.add('p');
-    assertThat(screen.until("The result of each save is")).contains("Not shown.\n");
+    assertThat(screen.until("The result of each attempt is")).contains("Not shown.\n");
     keys.add('d');
     assertThat(screen.until("Show it? y/n")).as("nothing failed").doesNotContain("no page");
     keys.add('q');
@@ -341,9 +368,9 @@ class LoopTest {
   }
 
   /** A program with the mistake that a file names. */
-  private record NamedMistake(Path path, List<Path> sources) implements Source {
+  private record NamedMistake(Path path, List<Path> sources, List<Path> watched) implements Source {
     NamedMistake(Path path) {
-      this(path, List.of(path));
+      this(path, List.of(path), List.of(path));
     }
 
     @Override
@@ -374,11 +401,6 @@ class LoopTest {
     @Override
     public Optional<String> raceAdvice() {
       return Optional.of("Look for races.");
-    }
-
-    @Override
-    public List<Path> watched() {
-      return List.of(path);
     }
   }
 
