@@ -145,6 +145,7 @@ final class LearnCommand implements Callable<Integer> {
   private boolean steps;
 
   private Path store; // once it is known
+  private Optional<String> leftBehind = Optional.empty(); // what the key n did not copy
 
   @Override
   public Integer call() throws Exception {
@@ -164,6 +165,7 @@ final class LearnCommand implements Callable<Integer> {
       try (Keys keys = Keys.open(System.in, pressed::add)) {
         Loop.End end = loop.run(keys.immediate());
         while (end == Loop.End.NEXT || end == Loop.End.SKIP) {
+          leftBehind = Optional.empty();
           if (end == Loop.End.NEXT) {
             goOn();
           } else {
@@ -171,6 +173,7 @@ final class LearnCommand implements Callable<Integer> {
             loop.optional().ifPresent(skip::add);
           }
           loop = new Loop(climb(), pressed);
+          leftBehind.ifPresent(loop::tell);
           end = loop.run(keys.immediate());
         }
         return end == Loop.End.PASSED ? 0 : 1;
@@ -281,8 +284,9 @@ final class LearnCommand implements Callable<Integer> {
     Optional<Path> directory = afterwards().newProject();
     if (directory.isPresent()) {
       try {
-        new NewProject(top().next().get(0).id(), directory.get(), Programs.HOME)
-            .makeFrom(JavaProject.of(climbing().project().orElseThrow()));
+        JavaProject original = JavaProject.of(climbing().project().orElseThrow());
+        new NewProject(top().next().get(0).id(), directory.get(), Programs.HOME).makeFrom(original);
+        leftBehind = NewProject.leftBehind(original);
       } catch (ProgramException e) {
         throw new UserException(e.getMessage());
       }

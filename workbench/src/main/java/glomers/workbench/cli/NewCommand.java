@@ -45,7 +45,7 @@ final class NewCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "DIR",
-      description = "The new directory. It must be empty, or not exist yet.")
+      description = "The new directory. It must be empty apart from .git, or not exist yet.")
   private Optional<Path> directory = Optional.empty();
 
   @Option(
@@ -53,7 +53,8 @@ final class NewCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "Start from the program in this directory, such as your solution to the previous"
-              + " challenge (default: empty handlers).")
+              + " challenge (default: empty handlers). A project with our library in lib keeps all of"
+              + " src, and its pom.xml.")
   private Optional<Path> from = Optional.empty();
 
   @Option(
@@ -93,6 +94,9 @@ final class NewCommand implements Callable<Integer> {
         from.isPresent() ? project.makeFrom(JavaProject.of(from.get())) : project.make();
     System.out.println(directory + ": your own program for challenge " + id);
     files.forEach(file -> System.out.println("  " + file));
+    if (from.isPresent()) {
+      NewProject.leftBehind(JavaProject.of(from.get())).ifPresent(System.out::println);
+    }
     System.out.println(
         "next: " + RepeatCommand.of(List.of("learn", RepeatCommand.word(directory)), List.of()));
   }

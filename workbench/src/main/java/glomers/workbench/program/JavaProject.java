@@ -91,8 +91,8 @@ public record JavaProject(Path directory) {
   }
 
   /**
-   * The names of the source files, sorted. A {@code module-info.java} is left out: the program is
-   * compiled on the class path.
+   * The names of the source files, sorted. Hidden files are left out. So is a {@code
+   * module-info.java}: the program is compiled on the class path.
    *
    * @throws ProgramException if the directory can't be read or there are none
    */
@@ -164,11 +164,45 @@ public record JavaProject(Path directory) {
     return Optional.empty();
   }
 
+  /** Whether it has a POM and its own copy of the workbench's library. */
+  boolean hasLibrary() {
+    return Files.isRegularFile(directory.resolve("pom.xml"))
+        && Files.isDirectory(directory.resolve("lib/glomers"));
+  }
+
+  /**
+   * Returns all files below {@code src}, sorted. Links are followed. Broken links, loops and
+   * unreadable directories are listed, too, so that nothing is overlooked.
+   */
+  List<Path> belowSrc() {
+    Path src = directory.resolve("src");
+    return Files.isDirectory(src) ? leaves(src).sorted().toList() : List.of();
+  }
+
+  private static Stream<Path> leaves(Path path) {
+    try (Stream<Path> entries = Files.list(path)) {
+      Path parent = path.toAbsolutePath().normalize().getParent();
+      for (Path above = parent; above != null; above = above.getParent()) {
+        if (Files.isSameFile(above, path)) {
+          return Stream.of(path);
+        }
+      }
+      return entries.toList().stream()
+          .flatMap(entry -> Files.isDirectory(entry) ? leaves(entry) : Stream.of(entry));
+    } catch (IOException e) {
+      return Stream.of(path);
+    }
+  }
+
+  static boolean isHidden(Path file) {
+    return file.getFileName().toString().startsWith(".");
+  }
+
   private static List<Path> find(Path directory, int depth) throws ProgramException {
     try (Stream<Path> files = Files.walk(directory, depth)) {
       return files
           .filter(file -> file.toString().endsWith(".java") && Files.isRegularFile(file))
-          .filter(file -> !file.endsWith("module-info.java"))
+          .filter(file -> !file.endsWith("module-info.java") && !isHidden(file))
           .sorted()
           .toList();
     } catch (IOException | UncheckedIOException e) {

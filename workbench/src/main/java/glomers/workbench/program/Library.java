@@ -51,7 +51,8 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
               JsonNode.class));
 
   private static final Pattern VERSION =
-      Pattern.compile("(<artifactId>(?:common|workbench)</artifactId>\\s*<version>)([^<]+)");
+      Pattern.compile(
+          "(>glomers</groupId>\\s*<artifactId>(?:common|workbench)</artifactId>\\s*<version>)([^<]+)");
 
   /**
    * Creates the library from the classes of the running workbench.

@@ -9,7 +9,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +27,13 @@ import java.util.stream.Stream;
 public final class NewProject {
   private static final String CLASS = "broadcast.BroadcastNode";
   private static final Path LIBRARY = Path.of("lib");
+  private static final Path POM = Path.of("pom.xml");
 
   /** Lets `mvn -o` read the repository in the project. */
   private static final String OFFLINE = "-Daether.offline.protocols=file\n";
+
+  /** What Git and macOS put into a directory that looks empty. */
+  private static final String IGNORED_ENTRIES = "\\.git|\\.DS_Store|\\.localized|\\._.*";
 
   private final Challenge challenge;
   private final Path directory;
@@ -55,11 +61,12 @@ public final class NewProject {
     boolean alone = ScenarioBuilder.of(challenge).build().nodeCount() == 1;
     String others = alone ? "" : "    // TODO: tell the other nodes, node.peers()\n";
     String source = fill("BroadcastNode.java", Map.of("task", task(challenge), "others", others));
-    return write(CLASS, Map.of(JavaProject.source(CLASS), source));
+    return write(CLASS, Map.of(JavaProject.source(CLASS), source), Optional.empty());
   }
 
   /**
-   * Makes the project with a copy of another project's program.
+   * Makes the project with a copy of another project's program. If that project has its own
+   * library, its POM and all of its {@code src} are copied, too.
    *
    * @return the files, relative to the directory
    * @throws ProgramException as for {@link #make}, or if the other program can't be compiled and
@@ -77,7 +84,46 @@ public final class NewProject {
     for (SourceFile source : other.read()) {
       sources.put(other.relative(source.path()), withThisChallenge(source.text()));
     }
-    return write(program.className(), sources);
+    return write(program.className(), sources, Optional.of(other).filter(JavaProject::hasLibrary));
+  }
+
+  /**
+   * Returns a notice that lists the files below a project's {@code src} that {@link #makeFrom} does
+   * not copy; empty if there are none. Hidden files are not listed.
+   */
+  public static Optional<String> leftBehind(JavaProject other) throws ProgramException {
+    List<Path> copied = other.hasLibrary() ? copiedFiles(other) : other.files();
+    return other.belowSrc().stream()
+        .filter(file -> !copied.contains(file) && !JavaProject.isHidden(file))
+        .map(file -> "\n  " + other.directory().relativize(file))
+        .reduce(String::concat)
+        .map(names -> "not copied from " + other.directory() + ":" + names);
+  }
+
+  private static List<Path> copiedFiles(JavaProject original) {
+    return original.belowSrc().stream()
+        .filter(Files::isRegularFile)
+        .filter(Files::isReadable)
+        .toList();
+  }
+
+  /** Copies all of {@code src}, and returns the files, relative to the directory. */
+  private List<Path> copySrc(JavaProject original) throws IOException {
+    List<Path> names =
+        copiedFiles(original).stream().map(original.directory()::relativize).toList();
+    for (Path name : names) {
+      Path file = original.directory().resolve(name);
+      Path copy = directory.resolve(name);
+      Files.createDirectories(copy.getParent());
+      Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+      copy.toFile().setWritable(true);
+      if (name.toString().endsWith(".java")) {
+        // ISO 8859-1 preserves every byte, whatever the file's real encoding is.
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        Files.writeString(copy, withThisChallenge(text), StandardCharsets.ISO_8859_1);
+      }
+    }
+    return names;
   }
 
   /** A program of an earlier challenge, whose first comment describes this one. */
@@ -85,6 +131,7 @@ public final class NewProject {
     String text = source;
     for (Challenge other : Challenge.withTask()) {
       text = text.replace(task(other), task(challenge));
+      text = text.replace(task(other).replace("\n", "\r\n"), task(challenge).replace("\n", "\r\n"));
     }
     return text;
   }
@@ -96,15 +143,25 @@ public final class NewProject {
         .replaceAll("(.{1,97})( |$)", " * $1\n");
   }
 
-  private List<Path> write(String className, Map<Path, String> sources) throws ProgramException {
+  /**
+   * Writes the project. The tests and the POM are those of {@code original}, or else the templates.
+   */
+  private List<Path> write(
+      String className, Map<Path, String> sources, Optional<JavaProject> original)
+      throws ProgramException {
     requireEmpty();
     Library library = library();
     Map<String, String> values = values(className, library);
     Map<Path, String> files = new LinkedHashMap<>(sources);
-    files.put(
-        Path.of("src", "test", "java").resolve(className.replace('.', '/') + "Test.java"),
-        fill("Test.java", values));
-    files.put(Path.of("pom.xml"), fill("pom.xml", escaped(values)));
+    if (original.isPresent()) {
+      Path pom = original.get().directory().resolve(POM);
+      files.put(POM, library.withVersion(CopiedPom.read(pom, escaped(values))));
+    } else {
+      files.put(
+          Path.of("src", "test", "java").resolve(className.replace('.', '/') + "Test.java"),
+          fill("Test.java", values));
+      files.put(POM, fill("pom.xml", escaped(values)));
+    }
     files.put(Path.of("node"), fill("node", quoted(values)));
     files.put(Path.of("README.md"), fill("README.md", values));
     files.put(Path.of(".gitignore"), template("gitignore"));
@@ -118,10 +175,14 @@ public final class NewProject {
       Files.setPosixFilePermissions(
           directory.resolve("node"), PosixFilePermissions.fromString("rwxr-xr-x"));
       library.write(directory.resolve(LIBRARY));
+      List<Path> copied = original.isPresent() ? copySrc(original.get()) : List.of();
+      return Stream.of(copied, files.keySet(), List.of(LIBRARY))
+          .flatMap(Collection::stream)
+          .distinct()
+          .toList();
     } catch (IOException e) {
       throw new ProgramException(directory + " can't be written: " + FileError.text(e));
     }
-    return Stream.concat(files.keySet().stream(), Stream.of(LIBRARY)).toList();
   }
 
   /**
@@ -172,7 +233,11 @@ public final class NewProject {
     }
     try (Stream<Path> entries =
         Files.exists(directory) ? Files.list(directory) : Stream.<Path>empty()) {
-      Optional<Path> entry = entries.sorted().findFirst();
+      Optional<Path> entry =
+          entries
+              .filter(path -> !path.getFileName().toString().matches(IGNORED_ENTRIES))
+              .sorted()
+              .findFirst();
       if (entry.isPresent()) {
         throw new ProgramException(
             directory

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** How a program from its source runs as a process. */
@@ -28,11 +30,16 @@ public final class ProgramProcess {
           "-XX:TieredStopAtLevel=1",
           "-XX:-UsePerfData");
 
+  /** Matches the lines in which a script from {@code new} names its class and that class's file. */
+  private static final Pattern SCRIPT_CLASS =
+      Pattern.compile("(?m)^class='?([^\\s'\"$]+)'?\n\\w+=\\$here/target/classes/");
+
   private ProgramProcess() {}
 
   /**
    * Writes a program's classes to {@code target/classes} of its directory, and gives the command
-   * that runs them: the directory's own executable {@code node} if there is one, or else Java.
+   * that runs them: the directory's own executable {@code node} if there is one, or else Java. A
+   * script that still names a renamed class is not used.
    *
    * @throws ProgramException if the classes can't be written, or there is no {@code node} and the
    *     program has no {@code main}
@@ -43,11 +50,22 @@ public final class ProgramProcess {
     Path classes = project.classes().toAbsolutePath().normalize();
     compiled.write(classes);
     Path node = project.directory().resolve("node").toAbsolutePath().normalize();
-    if (Files.isRegularFile(node) && Files.isExecutable(node)) {
+    if (Files.isRegularFile(node)
+        && Files.isExecutable(node)
+        && !namesMissingClass(node, compiled)) {
       EditedPart.of(project.directory()); // the node of a part runs other classes
       return List.of(node.toString());
     }
     return java(classes, program);
+  }
+
+  private static boolean namesMissingClass(Path script, Compiled compiled) {
+    try {
+      Matcher named = SCRIPT_CLASS.matcher(Files.readString(script));
+      return named.find() && !compiled.classes().containsKey(named.group(1));
+    } catch (IOException e) {
+      return false; // it is not text, so it is not our script
+    }
   }
 
   /**

@@ -2,9 +2,12 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.program.Source;
+import glomers.workbench.program.executable.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -240,9 +243,25 @@ class OwnProgramTest {
     assertThat(again.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
     CommandLineRun from = glomers("new", "3b", "my-3b", "--from", "my 3a");
     assertThat(from.status()).as(from.err()).isZero();
+    assertThat(from.out()).doesNotContain("not copied");
     assertThat(glomers("simulate", "my-3b").out()).startsWith("my-3b: 5 nodes, 20 s, rate 10, ");
     String source = "my-3b/src/main/java/broadcast/BroadcastNode.java";
     assertError("glomers: " + source + " is a source file: name the directory", "learn", source);
+  }
+
+  @Test
+  void new_names_what_it_leaves_behind_in_a_directory_without_the_library() throws Exception {
+    ProjectFiles old = new ProjectFiles(directory.resolve("old"));
+    old.file(
+        "src/main/java/Mine.java",
+        1,
+        Source.program("", "public static void main(String[] args) {}"));
+    for (String name : List.of("test/java/MineTest.java", "main/resources/a.txt", ".DS_Store")) {
+      old.file("src/" + name, 1, "");
+    }
+    assertThat(glomers("new", "3b", "next", "--from", "old").out())
+        .contains(
+            "not copied from old:\n  src/main/resources/a.txt\n  src/test/java/MineTest.java\nnext: ");
   }
 
   private void assertError(String message, String... words) throws Exception {

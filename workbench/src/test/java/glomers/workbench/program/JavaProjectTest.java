@@ -27,6 +27,14 @@ class JavaProjectTest {
   }
 
   @Test
+  void hidden_files_are_not_source_but_a_project_may_be_hidden() throws Exception {
+    Path project = Files.createDirectory(directory.resolve(".mine"));
+    Path file = Files.writeString(project.resolve("Mine.java"), "class Mine {}");
+    Files.write(project.resolve("._Mine.java"), new byte[] {0, 5, 22, 7, -1});
+    assertThat(JavaProject.of(project).files()).containsExactly(file);
+  }
+
+  @Test
   void an_error_says_which_directory_has_no_source() throws Exception {
     Path none = directory.resolve("none");
     assertError(none, none + " does not exist");

@@ -2,6 +2,7 @@ package glomers.workbench.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import glomers.common.node.NodeProgram;
 import glomers.common.node.NodeRuntime;
@@ -90,6 +91,7 @@ class NewProjectTest {
     Path moved = first.resolve("src/main/java/my/own/Mine.java");
     Files.createDirectories(moved.getParent());
     Files.writeString(moved, changed);
+    Files.move(first.resolve("lib/glomers"), first.resolve("lib/another-library"));
     Path next = directory.resolve("next");
     new NewProject("3b", next, WORKBOOK).makeFrom(JavaProject.of(first));
     assertThat(next.resolve("src/main/java/my/own/Mine.java"))
@@ -103,6 +105,111 @@ class NewProjectTest {
         .startsWith("package my.own;\n")
         .contains("class MineTest", "(Mine.class)");
     assertThat(next.resolve("README.md")).content().contains("challenge 3b", "new 3c");
+  }
+
+  @Test
+  void a_project_with_its_own_library_keeps_all_of_src_byte_for_byte() throws Exception {
+    Path first = directory.resolve("first");
+    new NewProject("3a", first, WORKBOOK).make();
+    String program = "src/main/java/broadcast/BroadcastNode.java";
+    String text = Files.readString(first.resolve(program)).replace("\n", "\r\n") + "// größer";
+    Files.writeString(first.resolve(program), text);
+    Path tests = first.resolve("src/test/java/broadcast");
+    Path test = Files.move(tests.resolve("BroadcastNodeTest.java"), tests.resolve("MyTest.java"));
+    Path binary = Files.write(first.resolve("src/tool"), new byte[] {-1, 0, -61, '\r'});
+    assertThat(binary.toFile().setExecutable(true)).isTrue();
+    Files.createSymbolicLink(first.resolve("src/linked"), tests);
+    Files.createSymbolicLink(first.resolve("src/loop"), first.resolve("src"));
+    Files.createSymbolicLink(tests.resolve(".#MyTest.java"), Path.of("me@home"));
+
+    Path next = directory.resolve("next");
+    new NewProject("3b", next, WORKBOOK).makeFrom(JavaProject.of(first.resolve("src/..")));
+
+    assertThat(next.resolve("src/test/java/broadcast").toFile().list())
+        .containsExactly("MyTest.java");
+    assertThat(next.resolve(first.relativize(test))).hasSameBinaryContentAs(test);
+    assertThat(next.resolve("src/tool")).hasSameBinaryContentAs(binary).isExecutable();
+    assertThat(Files.isSameFile(next.resolve("src/linked/MyTest.java"), test)).isFalse();
+    assertThat(Files.readString(next.resolve(program)))
+        .startsWith(text.substring(0, text.indexOf("3a: ")) + "3b: several nodes.")
+        .endsWith("and\r\n * soon.\r\n" + text.substring(text.indexOf(" *\r\n")));
+    assertThat(Files.readString(first.resolve(program))).isEqualTo(text);
+    assertThat(next.resolve("README.md")).content().doesNotContain("BroadcastNodeTest");
+  }
+
+  @Test
+  void a_project_with_its_own_library_keeps_its_pom_except_for_what_new_fills_in()
+      throws Exception {
+    String pom =
+        """
+        <!-- <artifactId>größer</artifactId> <challenge>3a</challenge> -->
+        <parent><artifactId>course</artifactId></parent>
+        <artifactId>%s</artifactId>
+        <description>A node for challenge %s of Gossip Glomers, by Anna</description>
+        <challenge>%2$s</challenge>
+        <maven.compiler.release>21</maven.compiler.release>
+        <groupId>glomers</groupId><artifactId>common</artifactId><version>%s</version>
+        <groupId>course</groupId><artifactId>common</artifactId><version>7</version>
+        <glomers.name>%s</glomers.name>
+        """;
+    assertThat(nextPom(pom.formatted("first", "3a", "0.9", "old")))
+        .isEqualTo(pom.formatted("next", "3b", "1.0.0", directory + "/$1 &amp; 2/bin/glomers"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<project><properties></properties></project>", "<project></project>"})
+  void a_pom_without_a_challenge_gets_the_new_one(String pom) throws Exception {
+    assertThat(nextPom(pom))
+        .isEqualToIgnoringWhitespace(
+            "<project><properties><challenge>3b</challenge></properties></project>");
+  }
+
+  private String nextPom(String pom) throws Exception {
+    Path first = directory.resolve("first");
+    Files.createDirectories(first.resolve("lib/glomers"));
+    Files.writeString(first.resolve("pom.xml"), pom);
+    String program = Source.program("", "public static void main(String[] args) {}");
+    new NewProject("3b", directory.resolve("next"), directory.resolve("$1 & 2"))
+        .makeFrom(Source.project(first, program));
+    return Files.readString(directory.resolve("next/pom.xml"));
+  }
+
+  @Test
+  void a_git_repository_and_the_hidden_files_of_macos_count_as_empty() throws Exception {
+    for (String name : List.of(".git/HEAD", ".DS_Store", "._.DS_Store", ".gitignore")) {
+      touch(directory.resolve(name), 1);
+    }
+    NewProject project = new NewProject("3a", directory, WORKBOOK);
+    assertThatThrownBy(project::make).hasMessageContaining("it contains .gitignore.");
+    Files.delete(directory.resolve(".gitignore"));
+    project.make();
+    assertThat(directory.resolve("pom.xml")).exists();
+    assertThat(directory.resolve(".git/HEAD")).exists();
+  }
+
+  @Test
+  void a_renamed_class_runs_without_the_script_which_names_the_line_to_change() throws Exception {
+    new NewProject("3a", directory, WORKBOOK).make();
+    Path script = directory.resolve("node");
+    assertThat(command()).containsExactly(script.toString());
+    Path source = directory.resolve("src/main/java/broadcast/BroadcastNode.java");
+    Path renamed = Files.move(source, source.resolveSibling("Mine.java"));
+    Files.writeString(renamed, Files.readString(renamed).replace("BroadcastNode", "Mine"));
+    List<String> command = command();
+
+    Process node = new ProcessBuilder("sh", script.toString()).start();
+    String error = new String(node.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertAll(
+        () -> assertThat(command).endsWith("broadcast.Mine"),
+        () -> assertThat(error).contains("broadcast.BroadcastNode", "the line class="));
+
+    Files.writeString(script, "#!/bin/sh\nclass=library.Launcher\nexec java $class\n");
+    assertThat(command()).as("the learner's own script").containsExactly(script.toString());
+  }
+
+  private List<String> command() throws Exception {
+    Compiled compiled = (Compiled) ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
+    return ProgramProcess.command(compiled, LoadedProgram.load(compiled));
   }
 
   @Test

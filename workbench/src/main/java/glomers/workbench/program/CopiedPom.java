@@ -1,0 +1,53 @@
+package glomers.workbench.program;
+
+import glomers.workbench.text.FileError;
+import glomers.workbench.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Adapts a learner's POM to the next project. It edits the text, so comments and layout stay. */
+final class CopiedPom {
+  private CopiedPom() {}
+
+  /**
+   * Returns a POM's text with the new project's name, challenge and launcher.
+   *
+   * @param values the values for the POM's template, escaped for XML
+   */
+  static String read(Path file, Map<String, String> values) throws ProgramException {
+    try {
+      String pom = TextFile.read(file);
+      pom = replace(pom, "<artifactId>([^<]*)", values.get("artifact")).orElse(pom);
+      pom = replace(pom, "<glomers\\.name>([^<]*)", values.get("glomers")).orElse(pom);
+      pom = replace(pom, "A node for challenge (\\w+)", values.get("challenge")).orElse(pom);
+      return withChallenge(pom, values.get("challenge"));
+    } catch (IOException e) {
+      throw new ProgramException(file + " can't be read: " + FileError.text(e));
+    }
+  }
+
+  /** Sets the property {@code challenge}, and adds it if it is missing. */
+  private static String withChallenge(String pom, String id) {
+    String property = "<challenge>" + id + "</challenge>";
+    return replace(pom, "<challenge>([^<]*)", id)
+        .or(() -> replace(pom, "<properties>()", "\n    " + property))
+        .orElse(
+            pom.replace("</project>", "  <properties>" + property + "</properties>\n</project>"));
+  }
+
+  /**
+   * Replaces the pattern's group in its first match outside comments and the element {@code
+   * parent}.
+   */
+  private static Optional<String> replace(String pom, String pattern, String value) {
+    return Pattern.compile("(?s)<!--.*?-->|<parent>.*?</parent>|" + pattern)
+        .matcher(pom)
+        .results()
+        .filter(match -> match.group(1) != null)
+        .findFirst()
+        .map(match -> pom.substring(0, match.start(1)) + value + pom.substring(match.end(1)));
+  }
+}
