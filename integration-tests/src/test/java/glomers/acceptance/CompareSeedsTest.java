@@ -130,6 +130,22 @@ class CompareSeedsTest {
   }
 
   @Test
+  @Tag("slow")
+  void a_program_without_a_challenge_runs_in_3c_and_does_not_pass_if_another_hangs()
+      throws Exception {
+    LearnerProgram.SLOW_GOSSIP.writeTo(directory);
+    LearnerProgram.NEVER_RETURNS.writeTo(directory.resolve("source"));
+    CommandRun.of(directory, "new", "3a", "early", "--from", "source/mine");
+
+    CommandRun run = run("compare early mine --seeds 1000");
+
+    assertThat(run.output())
+        .startsWith("Challenge 3c")
+        .contains("covers mine: 1 of 1 run valid; stopped because early hangs");
+    assertThat(run.status()).isEqualTo(2);
+  }
+
+  @Test
   void a_listed_fault_varies_with_the_seed_unless_it_has_its_own() throws Exception {
     Files.writeString(directory.resolve("open.json"), LOSS.formatted(""));
     Files.writeString(directory.resolve("fixed.json"), LOSS.formatted(", \"seed\": 0"));

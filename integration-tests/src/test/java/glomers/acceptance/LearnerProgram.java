@@ -20,6 +20,10 @@ public enum LearnerProgram {
       "tell(node.peers(), got);",
       "values.addAll(got); tell(node.peers().stream().filter(it -> !it.equals(request.src())).toList(), got);",
       ""),
+  INVENTS_ON_N1(
+      "tell(node.peers(), got);",
+      "values.addAll(got);",
+      "if (node.id().equals(\"n1\")) values.add(-1L);"),
   THROWS_IN_TIMER(
       "tell(node.peers(), got);",
       "values.addAll(got);",
@@ -42,6 +46,8 @@ public enum LearnerProgram {
         private List<String> neighbours;
         private int ticks;
         private Node node;
+
+        public static void main(String[] args) { glomers.common.io.StdioNode.main(Mine::new, args); }
 
         public String name() { return "mine"; }
 

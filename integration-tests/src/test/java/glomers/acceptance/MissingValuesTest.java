@@ -45,6 +45,16 @@ class MissingValuesTest {
   }
 
   @Test
+  void a_value_that_nobody_broadcast_is_not_missing_on_the_other_nodes() throws Exception {
+    LearnerProgram.INVENTS_ON_N1.writeTo(directory);
+
+    CommandRun run = run("simulate mine --challenge 3b --seed 1 --no-report");
+
+    assertThat(run.output()).contains("unexpected-value").doesNotContain("not-everywhere");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
   void a_lost_value_stays_the_only_failure_to_shrink() throws Exception {
     assertThat(
             run("simulate 3a --node-count 2 --time-limit 2 --seed 1 --shrink --no-report").output())
@@ -100,14 +110,16 @@ class MissingValuesTest {
 
   @Test
   void strict_overrules_a_stored_valid_verdict() throws Exception {
-    run("simulate 3a --repeat-values --seed 1 --no-report");
+    LearnerProgram.THROWS_IN_TIMER.writeTo(directory); // only the results show the exception
+    run("simulate mine --challenge 3b --seed 1 --no-report");
 
     assertThat(run("analyze store/latest --no-report").status()).isZero();
     assertThat(run("analyze store/latest --no-report --strict").status()).isEqualTo(1);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"count", "attempt-count", "valid?"}) // the last damages the file
+  @ValueSource(
+      strings = {"count", "attempt-count", "stale-count", "valid?"}) // the last damages the file
   void results_that_do_not_fit_the_history_are_ignored(String key) throws Exception {
     run(LUCKY);
     Path results = stored("results.json");

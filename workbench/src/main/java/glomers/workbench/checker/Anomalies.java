@@ -182,6 +182,7 @@ public final class Anomalies {
     lastReads.values().removeIf(read -> read.completion().time() < finalReads);
     SortedSet<Long> all = new TreeSet<>();
     lastReads.values().forEach(read -> all.addAll(read.completion().reading().values()));
+    all.retainAll(broadcast); // no node is to blame for lacking a value that another made up
     lastReads.forEach(
         (node, read) -> {
           List<Long> missing =

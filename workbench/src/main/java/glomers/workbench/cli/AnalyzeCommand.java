@@ -171,7 +171,9 @@ final class AnalyzeCommand implements Callable<Integer> {
       Recording recording = run.recording().get();
       String title = "under Maelstrom: " + lastingName();
       Pictures.write(recording, Optional.empty(), title, directory.picture());
-      RunPage.write(directory.report(), RunPage.data(title, recording, results, List.of()));
+      Map<String, Object> data = RunPage.data(title, recording, results, List.of());
+      luck(run).ifPresent(text -> data.put("remark", text));
+      RunPage.write(directory.report(), data);
     } else {
       String title = "the history " + lastingName();
       HistoryPage.write(directory.report(), title, run.history(), run.checked(), results);
@@ -192,12 +194,17 @@ final class AnalyzeCommand implements Callable<Integer> {
       System.out.println(Row.exact("", test));
     }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
-    findings.stream()
-        .filter(it -> verdict == Verdict.VALID && (it.has(Trait.INVALID) || it.has(Trait.ENDS)))
-        .findFirst()
-        .map(it -> Lines.wrapped(LUCK.formatted(RepeatCommand.launcher(), it.kind())))
-        .ifPresent(System.out::println);
+    luck(run).map(Lines::wrapped).ifPresent(System.out::println);
     System.out.println(paint.lastLine(verdict));
+  }
+
+  /** Says why the workbench would fail a run that Maelstrom passed; empty if it would not. */
+  private static Optional<String> luck(AnalyzedRun run) {
+    return run.findings().stream()
+        .filter(
+            it -> run.verdict() == Verdict.VALID && (it.has(Trait.INVALID) || it.has(Trait.ENDS)))
+        .findFirst()
+        .map(it -> LUCK.formatted(RepeatCommand.launcher(), it.kind()));
   }
 
   /**

@@ -81,9 +81,9 @@ final class Analyzer {
     Optional<MaelstromStore.Failure> failure = store.failure(!history.isEmpty());
     String quotes = has(findings, FindingKind.NO_ANSWER) ? "" : errors;
     failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text() + quotes)));
-    List<Finding> storedReasons = stored.map(StoredResults::reasons).orElse(List.of());
-    findings.removeIf(finding -> has(storedReasons, finding.what()));
-    findings.addAll(0, storedReasons);
+    List<Finding> storedFindings = stored.map(StoredResults::findings).orElse(List.of());
+    findings.removeIf(finding -> has(storedFindings, finding.what()));
+    findings.addAll(0, storedFindings);
     return new AnalyzedRun(
         history,
         checked,

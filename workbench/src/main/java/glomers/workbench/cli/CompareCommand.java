@@ -75,7 +75,8 @@ final class CompareCommand implements Callable<Integer> {
   private static final long SEED = 1;
 
   private static final String NO_PROCESSES =
-      "--seeds needs virtual time, but --real and executable files run as processes: each seed would take its full time, and would not repeat its run."
+      "--seeds needs virtual time, but --real and executable files run as processes: each seed would"
+          + " take its full time, and would not repeat its run."
           + " To run a process many times, use test --test-count N";
 
   @Option(names = "--real", description = "Run real processes in real time. This takes minutes.")
@@ -270,13 +271,14 @@ final class CompareCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the latest challenge of the user's own programs, or else of the named ones, or else 3c.
+   * Returns the latest challenge of the user's own programs, or else of the named ones. If there
+   * are none, or a program names no challenge, 3c stands in.
    */
   private Challenge latestChallenge() {
     boolean hasOwn = !given.stream().allMatch(Ours.class::isInstance);
     return given.stream()
         .filter(program -> !(hasOwn && program instanceof Ours))
-        .flatMap(program -> program.challenge().flatMap(Challenge::of).stream())
+        .map(program -> program.challenge().flatMap(Challenge::of).orElseGet(Challenge::last))
         .max(Challenge::compareTo)
         .orElseGet(Challenge::last);
   }
@@ -288,7 +290,8 @@ final class CompareCommand implements Callable<Integer> {
         .stream()
             .filter(
                 program ->
-                    isOneScenario() || program.challenge().orElse(latest).compareTo(latest) >= 0)
+                    isOneScenario()
+                        || program.challenge().orElseGet(Challenge::last).compareTo(latest) >= 0)
             .toList();
   }
 

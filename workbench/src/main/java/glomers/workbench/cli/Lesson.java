@@ -32,7 +32,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   private static final String MEETS_TARGETS = "meets%s targets";
 
   private static final String EXCUSED =
-      "%s has missing values in 3d, which the verdict leaves out because correct gossip may be too slow"
+      "%s has missing values in 3d, which the verdict leaves out because even correct gossip may be too slow"
           + " for 25 nodes. To judge it in 3d, add --challenge 3d.";
 
   /** Formats a summary line for each program, followed by any {@link #notes}. */

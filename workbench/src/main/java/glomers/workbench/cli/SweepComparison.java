@@ -40,6 +40,7 @@ final class SweepComparison {
   private final Map<ComparedProgram, Supplier<NodeProgram>> nodes = new LinkedHashMap<>();
   private final Map<ComparedProgram, ProgramSweep> sweeps = new LinkedHashMap<>();
   private final List<ProgramSweep> counted;
+  private Optional<Measured> hung = Optional.empty(); // the run whose handler ended the sweep
 
   private record Measured(ComparedProgram program, SeedResult result, RunFigures figures) {}
 
@@ -82,7 +83,10 @@ final class SweepComparison {
     }
     if (store.wantsPage() && !stopped) {
       long seed =
-          firstSeed(Verdict.INVALID).or(() -> firstSeed(Verdict.UNKNOWN)).orElse(seeds.first());
+          firstSeed(Verdict.INVALID)
+              .or(() -> firstSeed(Verdict.UNKNOWN))
+              .or(() -> hung.map(run -> run.result.seed()))
+              .orElse(seeds.first());
       List<ComparedRun> runs = new Comparison(entries.apply(seed), false).run(flags, store, stop);
       Path page = Store.createComparison(store.store());
       ComparisonPage.write(
@@ -113,6 +117,7 @@ final class SweepComparison {
     for (Measured run : runs) {
       ProgramSweep sweep = sweeps.get(run.program);
       sweep.add(run.result, run.figures);
+      hung = run.result.isHandlerTimeout() ? Optional.of(run) : hung;
       if (store.json()) {
         System.out.println(sweep.json(run.result, run.figures));
       }
@@ -120,8 +125,12 @@ final class SweepComparison {
     return runs.stream().map(Measured::result).toList();
   }
 
+  /**
+   * A program that hangs ends the sweep even if it does not count, so the others have not passed.
+   */
   private Verdict verdict() {
-    return counted.stream().map(it -> it.summary().verdict()).reduce(Verdict.VALID, Verdict::and);
+    Verdict atBest = hung.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
+    return counted.stream().map(it -> it.summary().verdict()).reduce(atBest, Verdict::and);
   }
 
   /** Returns the first seed with which a counted program got this verdict. */
@@ -140,12 +149,9 @@ final class SweepComparison {
         counted.size() == sweeps.size()
             ? "all programs"
             : counted.stream().map(ProgramSweep::name).collect(Collectors.joining(", "));
-    return "The verdict covers "
-        + names
-        + ": "
-        + (runs - failures)
-        + " of "
-        + Phrases.count(runs, "run")
-        + " valid";
+    String end =
+        hung.map(run -> "; stopped because " + run.program.system().label() + " hangs").orElse("");
+    return "The verdict covers %s: %s of %s valid%s"
+        .formatted(names, runs - failures, Phrases.count(runs, "run"), end);
   }
 }

@@ -22,12 +22,13 @@ import tools.jackson.databind.json.JsonMapper;
  * can't give the same verdict, because it lacks the messages, the settings and the nodes' names.
  * Immutable.
  *
- * @param reasons the findings that can have decided the verdict; none if it is valid
+ * @param findings the stored findings, but without {@code not-everywhere} if lost values are the
+ *     reason
  * @param missing the number of missing values, if it is stored
  */
 public record StoredResults(
     Verdict verdict,
-    List<Finding> reasons,
+    List<Finding> findings,
     List<Explanation> explanations,
     Optional<Integer> missing) {
   private static final JsonMapper JSON = new JsonMapper(DeepJson.ofRecords().build());
@@ -49,7 +50,7 @@ public record StoredResults(
               verdict ->
                   new StoredResults(
                       verdict,
-                      reasons(results, verdict),
+                      findings(results),
                       results
                           .path("explanations")
                           .valueStream()
@@ -69,6 +70,7 @@ public record StoredResults(
     boolean sameValues =
         isSame(values.path("attempt-count"), checked.workload().attempts())
             && isSame(values.path("stable-count"), checked.workload().stableCount())
+            && isSame(values.path("stale-count"), checked.workload().stale().size())
             && isSame(values.path("lost"), checked.workload().lost());
     return isSame(results.at("/stats/count"), checked.stats().all().total())
         && isSame(results.at("/stats/ok-count"), checked.stats().all().ok())
@@ -79,21 +81,13 @@ public record StoredResults(
     return Results.json(stored).equals(Results.json(computed));
   }
 
-  private static List<Finding> reasons(JsonNode results, Verdict verdict) {
+  private static List<Finding> findings(JsonNode results) {
     boolean hasLost = !results.at("/workload/lost").isEmpty();
     return results
         .path("findings")
         .valueStream()
         .flatMap(stored -> finding(stored).stream())
-        .filter(
-            finding ->
-                switch (verdict) {
-                  case VALID -> false;
-                  case INVALID ->
-                      finding.isAgainstProgram()
-                          && !(hasLost && finding.is(FindingKind.NOT_EVERYWHERE));
-                  case UNKNOWN -> finding.has(FindingKind.Trait.UNKNOWN);
-                })
+        .filter(finding -> !(hasLost && finding.is(FindingKind.NOT_EVERYWHERE)))
         .toList();
   }
 

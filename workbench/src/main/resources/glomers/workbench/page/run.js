@@ -3,7 +3,7 @@
 //   format       the version of this format: 1
 //   title        the program and its settings in one line
 //   lines        the lines that the terminal showed before the findings, each as [name, text]; of a step that fails, "expected" and "got" first
-//   remark       why Maelstrom would have passed the run; may be missing
+//   remark       why Maelstrom and the workbench judge the run differently; may be missing
 //   links        pages about the same failure, as {file, text}; may be missing
 //   results      results.json
 //   nodes        the names of the nodes; elsewhere, a node is its index in this list

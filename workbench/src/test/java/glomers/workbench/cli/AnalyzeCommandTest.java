@@ -133,7 +133,7 @@ class AnalyzeCommandTest {
         directory.resolve("results.json"),
         """
         {"valid?": false, "stats": {"count": 3, "ok-count": 3},
-         "workload": {"attempt-count": 1, "stable-count": 0, "lost": [3]},
+         "workload": {"attempt-count": 1, "stable-count": 0, "stale-count": 0, "lost": [3]},
          "explanations": [{"value": 3, "outcome": "lost", "text": ["Nobody sent it to n1."]}]}
         """);
     Files.writeString(directory.resolve("report.html"), "");
