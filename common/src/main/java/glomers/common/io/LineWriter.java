@@ -3,6 +3,8 @@ package glomers.common.io;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -23,6 +25,7 @@ final class LineWriter {
   private final Thread thread = new Thread(this::writeUntilClosed, "line-writer");
   private final ReentrantLock lock; // guards the buffer and closed
   private final Condition changed;
+  private final Set<Thread> waitingForRoom = ConcurrentHashMap.newKeySet();
   private ByteArrayOutputStream buffer = new ByteArrayOutputStream();
   private boolean closed;
   private volatile boolean failed;
@@ -52,7 +55,9 @@ final class LineWriter {
     lock.lock();
     try {
       while (buffer.size() > CAPACITY_BYTES && !closed) {
+        waitingForRoom.add(Thread.currentThread());
         changed.awaitUninterruptibly();
+        waitingForRoom.remove(Thread.currentThread());
       }
       if (!closed) {
         buffer.write(line, 0, line.length);
@@ -69,14 +74,18 @@ final class LineWriter {
     return failed;
   }
 
-  /** Writes the lines in the buffer and ends the thread. Returns false if it timed out. */
-  boolean close(long timeoutMillis) throws InterruptedException {
-    close();
-    thread.join(timeoutMillis);
-    return !thread.isAlive();
+  /** Whether {@code sender} is blocked in {@link #write} because the buffer is full. */
+  boolean isWaitingForRoom(Thread sender) {
+    return waitingForRoom.contains(sender);
   }
 
-  private void close() {
+  /** Accepts no more lines, and waits until the buffer is written or the stream fails. */
+  void close() throws InterruptedException {
+    stopAccepting();
+    thread.join();
+  }
+
+  private void stopAccepting() {
     lock.lock();
     closed = true;
     changed.signalAll();
@@ -91,7 +100,7 @@ final class LineWriter {
       }
     } catch (IOException e) {
       failed = true;
-      close();
+      stopAccepting();
       onFailure.accept(e);
     }
   }

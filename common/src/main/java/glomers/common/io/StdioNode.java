@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * the messages that it has read, and ends.
  */
 public final class StdioNode {
-  private static final long END_MILLIS = 600; // to handle messages after the end of the input
+  private static final long PATIENCE_MILLIS = 600; // for a stuck handler, once the input has ended
   private static final int SHOWN_BYTES = 120; // of a line that is not a message, in the log
   private static final int STRIPES = Math.max(2, Runtime.getRuntime().availableProcessors());
 
@@ -59,14 +59,14 @@ public final class StdioNode {
     OutputStream wire = new FileOutputStream(FileDescriptor.out);
     System.setOut(System.err);
     InputStream in = new FileInputStream(FileDescriptor.in);
-    System.exit(run(program, args, in, wire, System.err, END_MILLIS));
+    System.exit(run(program, args, in, wire, System.err, PATIENCE_MILLIS));
   }
 
   /**
    * As {@link #main}, on any streams. Returns the exit status.
    *
-   * @param endMillis how long handling messages may take after the end of the input; to write their
-   *     replies may then take a third of it
+   * @param patienceMillis after the end of the input, the node gives up if no handler has finished
+   *     for this long. Time in which a handler waits to write does not count
    */
   static int run(
       Supplier<NodeProgram> program,
@@ -74,7 +74,7 @@ public final class StdioNode {
       InputStream in,
       OutputStream out,
       PrintStream log,
-      long endMillis) {
+      long patienceMillis) {
     StdioNode process = new StdioNode(out, log);
     try {
       program.get().start(process.node.node(), List.of(args));
@@ -88,7 +88,7 @@ public final class StdioNode {
     }
     try {
       process.readAll(in);
-      process.finish(endMillis);
+      process.finish(patienceMillis);
     } catch (IOException e) {
       log.println("STDIN can't be read: " + e.getMessage());
       return 1;
@@ -114,15 +114,13 @@ public final class StdioNode {
   }
 
   /** Waits for the handlers and then for their replies, and logs what it gives up on. */
-  private void finish(long endMillis) throws InterruptedException {
-    List<Thread> unfinished = stripes.close(endMillis);
+  private void finish(long patienceMillis) throws InterruptedException {
+    List<Thread> unfinished = stripes.close(patienceMillis, out::isWaitingForRoom);
     if (!unfinished.isEmpty()) {
       String where = ProgramLocation.ofAny(unfinished).map(", at "::concat).orElse("");
       log.println("STDIN ended while the node was still handling a message" + where);
     }
-    if (!out.close(endMillis / 3)) {
-      log.println("STDIN ended, and not all messages could be written to STDOUT in time");
-    }
+    out.close();
   }
 
   private void receive(long number, byte[] line) {
@@ -149,6 +147,9 @@ public final class StdioNode {
    * most errors through, because a simulation throws its own to end a handler.
    */
   private void handle(Message message) {
+    if (out.failed()) {
+      return; // nobody would get the reply, and the node is about to end
+    }
     try {
       node.receive(message);
     } catch (Error e) {

@@ -6,6 +6,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Distributes tasks by key over a few threads, the stripes. Tasks of one key run one after another,
@@ -19,6 +21,7 @@ final class StripedExecutor {
   private static final int MAX_BATCH = 100; // tasks
   private static final int MAX_BATCH_BYTES = 1 << 20; // the last task may exceed it
   private static final int OVERHEAD_BYTES = 160; // memory per task besides its data
+  private static final long POLL_MILLIS = 50;
 
   /**
    * Queue capacity per stripe. While it is full, {@link #add} and {@link #handOver} block. A batch
@@ -49,26 +52,46 @@ final class StripedExecutor {
   }
 
   /**
-   * Runs the queued tasks and accepts no more; gives up after the timeout.
+   * Runs the queued tasks and accepts no more. Gives up if no task has finished for {@code
+   * patienceMillis}.
    *
+   * @param isExcused stops that clock while it is true of any stripe's thread
    * @return the threads that have not finished their tasks
    */
-  List<Thread> close(long timeoutMillis) throws InterruptedException {
+  List<Thread> close(long patienceMillis, Predicate<Thread> isExcused) throws InterruptedException {
     handOver();
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     stripes.forEach(stripe -> stripe.executor.shutdown());
-    List<Thread> unfinished = new ArrayList<>();
+    long finished = finishedTasks();
+    long stalledMillis = 0;
     for (Stripe stripe : stripes) {
-      if (!stripe.executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-        unfinished.add(stripe.thread);
+      while (stalledMillis < patienceMillis
+          && !stripe.executor.awaitTermination(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (finishedTasks() > finished) {
+          finished = finishedTasks();
+          stalledMillis = 0;
+        } else if (busyThreads().stream().noneMatch(isExcused)) {
+          stalledMillis += POLL_MILLIS;
+        }
       }
     }
-    return unfinished;
+    return busyThreads();
+  }
+
+  private long finishedTasks() {
+    return stripes.stream().mapToLong(stripe -> stripe.finished.get()).sum();
+  }
+
+  private List<Thread> busyThreads() {
+    return stripes.stream()
+        .filter(stripe -> !stripe.executor.isTerminated())
+        .map(stripe -> stripe.thread)
+        .toList();
   }
 
   private static final class Stripe {
     private final ExecutorService executor = Executors.newSingleThreadExecutor(this::daemon);
     private final Semaphore room = new Semaphore(CAPACITY_BYTES);
+    private final AtomicLong finished = new AtomicLong(); // tasks
     private List<Runnable> batch = new ArrayList<>();
     private int batchBytes;
     private volatile Thread thread; // null until the first batch
@@ -106,6 +129,7 @@ final class StripedExecutor {
       } catch (Throwable e) {
         thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
       }
+      finished.incrementAndGet();
     }
 
     private Thread daemon(Runnable task) {

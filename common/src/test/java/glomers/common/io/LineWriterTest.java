@@ -17,7 +17,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LineWriterTest {
-  private static final long CLOSE_MILLIS = Threads.PATIENCE_SECONDS * 1000;
   private static final byte[] MEGABYTE = "x".repeat(1 << 20).getBytes(UTF_8);
 
   private final Sink sink = new Sink();
@@ -78,7 +77,7 @@ class LineWriterTest {
       Threads.await(flushed);
       assertThat(sink.lines()).hasSize(i).last().isEqualTo("line " + i);
     }
-    writer.close(CLOSE_MILLIS);
+    writer.close();
   }
 
   @Test
@@ -89,7 +88,7 @@ class LineWriterTest {
     Threads.await(sink.reached);
     IntStream.range(0, 10_000).forEach(n -> writer.write(bytes("line " + n)));
     sink.unblock();
-    writer.close(CLOSE_MILLIS);
+    writer.close();
     assertThat(sink.lines()).hasSize(10_001).last().isEqualTo("line 9999");
     assertThat(sink.flushes()).isEqualTo(2);
   }
@@ -102,7 +101,7 @@ class LineWriterTest {
     Threads.awaitWaiting(busy);
     sink.unblock();
     Threads.join(busy);
-    writer.close(CLOSE_MILLIS);
+    writer.close();
     assertThat(sink.lines()).hasSize(40);
   }
 
@@ -126,7 +125,7 @@ class LineWriterTest {
     assertThat(written).hasValue(9); // one is being written, and eight are more than 8 MiB
     sink.unblock();
     Threads.join(busy);
-    writer.close(CLOSE_MILLIS);
+    writer.close();
   }
 
   @Test
@@ -145,28 +144,32 @@ class LineWriterTest {
     sink.unblock();
     Threads.join(busy);
     writer.write(bytes("still here"));
-    writer.close(CLOSE_MILLIS);
+    writer.close();
     assertThat(interrupted).containsExactly(true);
     assertThat(sink.lines()).hasSize(41).last().isEqualTo("still here");
   }
 
   @Test
-  void closing_gives_up_on_a_stream_that_blocks() throws Exception {
+  void only_a_blocked_thread_is_waiting_for_room() throws Exception {
     sink.block();
     LineWriter writer = new LineWriter(sink, failures::add);
     writer.write(bytes("stuck"));
     Threads.await(sink.reached);
-    writer.close(1); // returns, or this test never ends
-    assertThat(sink.lines()).isEmpty();
-    assertThat(failures).isEmpty();
+    Thread busy = Threads.start(() -> IntStream.range(0, 10).forEach(n -> writer.write(MEGABYTE)));
+    Threads.awaitWaiting(busy);
+    assertThat(writer.isWaitingForRoom(busy)).isTrue();
+    assertThat(writer.isWaitingForRoom(Thread.currentThread())).isFalse();
     sink.unblock();
+    Threads.join(busy);
+    assertThat(writer.isWaitingForRoom(busy)).isFalse();
+    writer.close();
   }
 
   @Test
   void after_closing_lines_are_dropped() throws Exception {
     LineWriter writer = new LineWriter(sink, e -> {});
     writer.write(bytes("in time"));
-    writer.close(CLOSE_MILLIS);
+    writer.close();
     writer.write(bytes("late"));
     assertThat(sink.lines()).containsExactly("in time");
   }
@@ -180,13 +183,13 @@ class LineWriterTest {
     sink.breakDown();
     sink.unblock();
     Threads.join(busy);
-    writer.close(CLOSE_MILLIS);
+    writer.close();
     assertThat(failures).hasSize(1);
   }
 
   private static void close(LineWriter writer) {
     try {
-      writer.close(CLOSE_MILLIS);
+      writer.close();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -25,7 +25,7 @@ class ProcessEnvironmentTest {
   @Test
   void a_message_is_written_as_one_line() throws Exception {
     environment.send(Message.send("n0", "n1", new Read()));
-    writer.close(Threads.PATIENCE_SECONDS * 1000);
+    writer.close();
     assertThat(sent).hasToString("{\"src\":\"n0\",\"dest\":\"n1\",\"body\":{\"type\":\"read\"}}\n");
   }
 

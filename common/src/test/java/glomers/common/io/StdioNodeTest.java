@@ -32,9 +32,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StdioNodeTest {
   private static final long END_MILLIS = Threads.PATIENCE_SECONDS * 1000;
@@ -213,22 +217,64 @@ class StdioNodeTest {
         .contains("(StdioNodeTest.java:");
   }
 
-  @Test
-  void a_node_that_gives_up_on_its_output_says_so() {
-    CountDownLatch ended = new CountDownLatch(1);
-    OutputStream full =
-        new OutputStream() {
+  /** One reply fits into the buffer, but 200 make a handler wait for room. */
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(ints = {1, 200})
+  void a_slow_reader_gets_every_reply(int reads) throws Exception {
+    CountDownLatch reading = new CountDownLatch(1);
+    OutputStream slow =
+        new FilterOutputStream(out) {
           @Override
-          public void write(int b) {
-            Threads.await(ended);
+          public void write(byte[] bytes, int offset, int length) throws IOException {
+            Threads.await(reading);
+            out.write(bytes, offset, length);
           }
         };
+    Body large = new Body.Error(ErrorCode.CRASH, "x".repeat(100_000));
+    NodeProgram program =
+        program((node, args) -> node.on(Read.class, request -> node.reply(request, large)));
+    InputStream input = in(INIT + read(1).repeat(reads));
+    Thread node =
+        Threads.start(
+            () -> StdioNode.run(() -> program, new String[0], input, slow, logStream(), 1000));
+    node.join(2500); // long enough for an impatient node to give up
+    reading.countDown();
+    Threads.join(node);
+    assertThat(log.toString(UTF_8)).isEmpty();
+    assertThat(out.toString(UTF_8).lines().count()).isEqualTo(1 + reads);
+  }
+
+  @Test
+  void queued_messages_do_not_keep_a_node_alive_once_its_output_is_closed() {
+    Thread reader = Thread.currentThread();
+    CompletableFuture<Thread> writer = new CompletableFuture<>();
+    OutputStream closedAtTheEnd =
+        new OutputStream() {
+          @Override
+          public void write(int b) throws IOException {
+            awaitCallOf(StripedExecutor.class, reader, new AtomicBoolean());
+            writer.complete(Thread.currentThread());
+            throw new IOException("broken pipe");
+          }
+        };
+    AtomicInteger handled = new AtomicInteger();
+    NodeProgram program =
+        program(
+            (node, args) ->
+                node.on(
+                    Read.class,
+                    request -> {
+                      handled.incrementAndGet();
+                      while (writer.join().isAlive()) {
+                        Thread.yield();
+                      }
+                    }));
+    InputStream input = in(INIT + read(1) + read(2));
     int status =
-        StdioNode.run(
-            () -> program(StdioNodeTest::collector), new String[0], in(INIT), full, logStream(), 3);
-    ended.countDown();
-    assertThat(status).isZero();
-    assertThat(log.toString(UTF_8)).contains("not all messages could be written").hasLineCount(1);
+        StdioNode.run(() -> program, new String[0], input, closedAtTheEnd, logStream(), END_MILLIS);
+    assertThat(status).isEqualTo(1);
+    assertThat(handled).hasValueLessThan(2);
   }
 
   @Test

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StripedExecutorTest {
@@ -39,7 +42,7 @@ class StripedExecutorTest {
             });
       }
     }
-    stripes.close(CLOSE_MILLIS);
+    stripes.close(CLOSE_MILLIS, thread -> false);
     assertThat(ran).containsOnly(tasks);
   }
 
@@ -59,7 +62,7 @@ class StripedExecutorTest {
     }
     stripes.handOver();
     Threads.await(bothMet);
-    stripes.close(CLOSE_MILLIS);
+    stripes.close(CLOSE_MILLIS, thread -> false);
   }
 
   @Test
@@ -72,7 +75,7 @@ class StripedExecutorTest {
           throw new Error("on purpose");
         });
     stripes.add("c1", 0, ran::incrementAndGet);
-    stripes.close(CLOSE_MILLIS);
+    stripes.close(CLOSE_MILLIS, thread -> false);
     assertThat(ran).hasValue(1);
   }
 
@@ -82,7 +85,7 @@ class StripedExecutorTest {
     for (int key : new int[] {Integer.MIN_VALUE, -1, 0, 1, Integer.MAX_VALUE}) {
       stripes.add(key, 0, ran::incrementAndGet);
     }
-    stripes.close(CLOSE_MILLIS);
+    stripes.close(CLOSE_MILLIS, thread -> false);
     assertThat(ran).hasValue(5);
   }
 
@@ -100,7 +103,7 @@ class StripedExecutorTest {
     Threads.awaitWaiting(busy);
     gate.countDown();
     Threads.join(busy);
-    stripes.close(CLOSE_MILLIS);
+    stripes.close(CLOSE_MILLIS, thread -> false);
     assertThat(ran).hasValue(200_000);
   }
 
@@ -125,7 +128,7 @@ class StripedExecutorTest {
     Threads.awaitWaiting(busy); // otherwise it has added them all and ended
     gate.countDown();
     Threads.join(busy);
-    stripes.close(CLOSE_MILLIS);
+    stripes.close(CLOSE_MILLIS, thread -> false);
     assertThat(ran).hasValue(tasks);
   }
 
@@ -135,22 +138,46 @@ class StripedExecutorTest {
     for (int i = 0; i < 3; i++) {
       stripes.add("c1", 2 * StripedExecutor.CAPACITY_BYTES, ran::incrementAndGet);
     }
-    stripes.close(CLOSE_MILLIS);
+    stripes.close(CLOSE_MILLIS, thread -> false);
     assertThat(ran).hasValue(3);
   }
 
   @Test
   void closing_gives_up_on_a_task_that_never_ends() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
-    stripes.add("c1", 0, () -> Threads.await(never));
-    stripes.close(1); // returns, or this test never ends
-    assertThat(never.getCount()).isEqualTo(1);
+    CompletableFuture<Thread> stuck = new CompletableFuture<>();
+    stripes.add(
+        "c1",
+        0,
+        () -> {
+          stuck.complete(Thread.currentThread());
+          Threads.await(never);
+        });
+    assertThat(stripes.close(1, thread -> false)).containsExactly(stuck.join());
     never.countDown();
+  }
+
+  /** Each poll that finds no progress lets one task finish, so together they stall for 1.5 s. */
+  @Tag("slow")
+  @Test
+  void closing_waits_while_tasks_keep_finishing() throws Exception {
+    Semaphore turns = new Semaphore(0);
+    for (int i = 0; i < 30; i++) {
+      stripes.add("c1", 0, turns::acquireUninterruptibly);
+    }
+    List<Thread> unfinished =
+        stripes.close(
+            1000,
+            thread -> {
+              turns.release();
+              return false;
+            });
+    assertThat(unfinished).isEmpty();
   }
 
   @Test
   void after_closing_tasks_are_refused() throws Exception {
-    stripes.close(CLOSE_MILLIS);
+    stripes.close(CLOSE_MILLIS, thread -> false);
     assertThatExceptionOfType(RejectedExecutionException.class)
         .isThrownBy(
             () -> {
@@ -166,7 +193,7 @@ class StripedExecutorTest {
     stripes.add("c1", 0, () -> log.add("b"));
     assertThat(log).isEmpty(); // they are still in their batch
     stripes.handOver();
-    stripes.close(CLOSE_MILLIS);
+    stripes.close(CLOSE_MILLIS, thread -> false);
     assertThat(log).containsExactly("a", "b");
   }
 }
