@@ -11,12 +11,18 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.bean.BeanDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
 
 /**
@@ -28,6 +34,7 @@ public final class RecordMapper {
   private static final JsonMapper JSON = mapper();
 
   private static final String KEYS = ": a map's keys must be strings, numbers or enums";
+  private static final String OPAQUE = " would lose its contents; use a list, a map or a record";
 
   private RecordMapper() {}
 
@@ -35,6 +42,7 @@ public final class RecordMapper {
     JsonMapper.Builder mapper =
         JsonMapper.builder()
             .propertyNamingStrategy(new SnakeCase())
+            .addModule(new SimpleModule().setDeserializerModifier(new OpaqueClassCheck()))
             // The fields in JSON are the record's components, not the results of its other methods.
             .changeDefaultVisibility(
                 visibility ->
@@ -97,13 +105,20 @@ public final class RecordMapper {
     try {
       return JSON.readValue(JsonText.of(body.fields()), type);
     } catch (InvalidDefinitionException e) {
-      boolean isKey = String.valueOf(e.getOriginalMessage()).contains("Key deserializer");
       throw new IllegalArgumentException(
-          type.getSimpleName() + " can't be read from JSON" + (isKey ? KEYS : ""), e);
+          type.getSimpleName() + " can't be read from JSON" + reason(e), e);
     } catch (JacksonException e) {
       String text = BindingProblem.of(e, body, JSON.constructType(type));
       return new Unreadable(body.type(), new Body.Error(ErrorCode.MALFORMED_REQUEST, text));
     }
+  }
+
+  private static String reason(InvalidDefinitionException e) {
+    String message = String.valueOf(e.getOriginalMessage());
+    if (message.endsWith(OPAQUE)) {
+      return ": " + message;
+    }
+    return message.contains("Key deserializer") ? KEYS : "";
   }
 
   /**
@@ -115,6 +130,22 @@ public final class RecordMapper {
     return MessageCodec.unbound(body) instanceof Unbound written && written != body
         ? message.withBody(read(written, body.getClass()))
         : message;
+  }
+
+  /** Refuses JDK classes such as {@code BitSet}, in which Jackson finds no fields to copy. */
+  private static final class OpaqueClassCheck extends ValueDeserializerModifier {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public ValueDeserializer<?> modifyDeserializer(
+        DeserializationConfig config, BeanDescription.Supplier type, ValueDeserializer<?> reader) {
+      if (type.getBeanClass().getName().startsWith("java.")
+          && reader instanceof BeanDeserializer bean
+          && bean.getPropertyCount() == 0) {
+        throw new IllegalArgumentException(type.getBeanClass().getSimpleName() + OPAQUE);
+      }
+      return reader;
+    }
   }
 
   /** The names of components in JSON. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,9 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A program's own records, as the codec writes and reads them. */
 class OwnMessageTest {
@@ -298,6 +301,28 @@ class OwnMessageTest {
     assertThat(MessageCodec.text(message.body()).replace('"', '\''))
         .isEqualTo("{'type':'x','a':[1.50,1e2,null,true,'s'],'b':{'c':-1}}");
     assertThat(message.body()).isEqualTo(codec.decode(json(line)).body());
+  }
+
+  private record Bits(BitSet seen) implements Body {}
+
+  private record NestedBits(Map<String, List<Optional<Bits>>> byNode) implements Body {}
+
+  @ParameterizedTest
+  @ValueSource(classes = {Bits.class, NestedBits.class})
+  void a_type_that_would_arrive_empty_is_refused_by_name(Class<? extends Body> type) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> RecordMapper.prepare(type))
+        .withMessageStartingWith(type.getSimpleName() + " can't be read from JSON: BitSet ");
+  }
+
+  private record Whole(UUID id, Instant at, Set<Long> values, Object any, GossipOk empty)
+      implements Body {}
+
+  @Test
+  void types_that_arrive_whole_are_allowed() {
+    RecordMapper.prepare(Whole.class);
+    Whole whole = new Whole(new UUID(1, 2), Instant.EPOCH, Set.of(7L), "text", new GossipOk());
+    assertThat(RecordMapper.copy(Message.send("n0", "n1", whole)).body()).isEqualTo(whole);
   }
 
   private static void assertRefused(Class<? extends Body> type, String text) {
