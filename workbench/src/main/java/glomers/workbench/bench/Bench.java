@@ -150,7 +150,7 @@ public final class Bench {
     }
   }
 
-  private void read() throws BenchException, InterruptedException {
+  private void read() throws BenchException {
     List<BenchClient> nodes = new ArrayList<>();
     try {
       for (SystemUnderTest system : systems) {

@@ -7,8 +7,10 @@ import glomers.common.protocol.Message;
 import glomers.workbench.cluster.process.ChildProcess;
 import glomers.workbench.message.Packet;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.text.Printable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -112,24 +114,47 @@ final class BenchClient implements AutoCloseable {
   }
 
   /**
-   * Waits for the next line.
+   * Waits for the next line, skipping messages to nodes and services.
    *
    * @param due what is expected, in words
-   * @throws BenchException if the node closes STDOUT, or writes nothing within the timeout
+   * @throws BenchException if the node closes STDOUT, or writes no such line within the timeout
    */
   byte[] readLine(String due) throws BenchException {
     reads.lazySet(reads.get() + 1); // only this thread writes the counter
     Optional<byte[]> line;
+    boolean skipped = false;
     try {
       line = stdout.next();
+      while (!silent && line.isPresent() && isToServer(line.get())) {
+        skipped = true;
+        line = stdout.next();
+      }
     } catch (IOException e) {
       line = Optional.empty(); // the pipe is broken
     }
     reads.lazySet(reads.get() + 1);
+    if (silent && skipped) {
+      throw failure(
+          "sent no reply for %d s when %s was expected. The bench does not deliver its other messages."
+              .formatted(launcher.timeoutSeconds(), due));
+    }
     if (silent || line.isEmpty()) {
       throw failure(whyNoLine(due, quoted(line.orElse(new byte[0]))) + " " + process.lastWords());
     }
     return line.get();
+  }
+
+  /** Whether a line is a message to a node or a service. */
+  private static boolean isToServer(byte[] line) {
+    String text = new String(line, StandardCharsets.ISO_8859_1);
+    if (text.contains("\"dest\":\"c1\"") || text.contains("\"dest\": \"c1\"")) {
+      return false; // parsing each reply would take processor time from the node
+    }
+    try {
+      return !NodeNames.isClient(Packet.parse(line).dest());
+    } catch (MalformedMessageException e) {
+      return false;
+    }
   }
 
   /** The message in a line; empty if the line is no message of this type. */

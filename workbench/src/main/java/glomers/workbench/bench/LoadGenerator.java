@@ -32,8 +32,7 @@ final class LoadGenerator {
    * @param window maximum number of outstanding broadcasts
    * @return the time until the last reply, in nanoseconds
    */
-  static long pipelined(BenchClient node, long first, int count, int window)
-      throws BenchException, InterruptedException {
+  static long pipelined(BenchClient node, long first, int count, int window) throws BenchException {
     int batch = Math.max(1, window / BATCHES_PER_WINDOW);
     long firstId = node.lastId() + 1;
     List<byte[]> requests = batches(node, first, count, batch);
@@ -51,8 +50,8 @@ final class LoadGenerator {
         }
       }
     } finally {
-      room.release(count + batch); // lets the writer end, also after a failure
-      writer.join();
+      // Lets the writer end. Joining it would hang if the node has stopped reading.
+      room.release(count + batch);
     }
     long nanos = System.nanoTime() - begin;
     requireEachOnce(node, replies, firstId);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -24,6 +25,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 class BenchTest {
   private static final int TIMEOUT_SECONDS = 60;
+  private static final String GOSSIP =
+      "{\"src\":\"n0\",\"dest\":\"n0\",\"body\":{\"type\":\"gossip\",\"from\":\"c1\"}}";
 
   private static BenchConfig config(int timeoutSeconds) {
     return new BenchConfig(true, 3, 2, 1, 20, 4, 1, 5, List.of(5, 12), 2, timeoutSeconds);
@@ -119,6 +122,36 @@ class BenchTest {
   void the_error_names_a_program_that_does_not_exist() {
     assertThatThrownBy(() -> bench(named("absent", List.of("/no/such/program"))))
         .hasMessage("absent can't be started: /no/such/program does not exist.");
+  }
+
+  @Tag("slow")
+  @Test
+  void messages_that_a_node_sends_to_itself_are_not_replies() throws Exception {
+    String script = "\"$@\" | while read -r line; do echo \"$0\"; echo \"$line\"; done";
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", script, GOSSIP));
+    command.addAll(LineProcess.command(FaultyNode.class, "none"));
+    JsonNode json = bench(named("gossips", command));
+    assertThat(json.path("programs").path(0).path("first-per-s").asDouble()).isPositive();
+  }
+
+  @Tag("slow")
+  @Test
+  void messages_to_itself_do_not_excuse_a_node_that_never_replies() {
+    SystemUnderTest node = named("chatty", List.of("/bin/sh", "-c", "yes '" + GOSSIP + "'"));
+    assertThatThrownBy(() -> Bench.run(List.of(node), config(2), (w, n, t) -> {}))
+        .hasMessageStartingWith("chatty sent no reply for 2 s when init_ok was expected.");
+  }
+
+  /** The node reads nothing, so the requests fill its pipe. */
+  @Test
+  @Timeout(TIMEOUT_SECONDS)
+  void a_node_that_writes_too_many_lines_does_not_hang_the_bench() throws Exception {
+    SystemUnderTest system = named("noisy", List.of("/bin/sh", "-c", "yes"));
+    try (NodeLauncher launcher = new NodeLauncher(TIMEOUT_SECONDS);
+        BenchClient node = launcher.start(system, "n0", List.of("n0"))) {
+      assertThatThrownBy(() -> LoadGenerator.pipelined(node, 0, 20_000, 1000))
+          .hasMessageContaining("should have answered each broadcast once");
+    }
   }
 
   private static JsonNode bench(SystemUnderTest... systems) throws Exception {
