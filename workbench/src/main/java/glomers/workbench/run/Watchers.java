@@ -326,6 +326,7 @@ final class Watchers implements Cluster.Listener {
 
   /** Called when a node resumes after a pause or restarts after a crash. */
   void resumed(String node) {
+    storms.resumed();
     intervals.resumed(node, loop.now());
     silenced.resumed(node, loop.now());
   }

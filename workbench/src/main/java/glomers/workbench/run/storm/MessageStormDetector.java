@@ -6,6 +6,7 @@ import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessage;
 import glomers.workbench.message.SentMessages;
 import glomers.workbench.run.watch.Watcher;
+import glomers.workbench.scenario.NodeNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +21,8 @@ import java.util.function.ToIntFunction;
  * are all equal. A strict test without faults does not wait so long: 200 times within two seconds
  * of the first are enough, which is what a program does that repeats a message without a pause
  * until it is acknowledged. The second criterion: nodes send more than about 100,000 messages
- * within 1 ms. In virtual time without latency, time would otherwise never advance. Confined to the
- * event-loop thread.
+ * within 1 ms, beyond what it takes to send every value over every link. In virtual time without
+ * latency, time would otherwise never advance. Confined to the event-loop thread.
  */
 public final class MessageStormDetector implements Watcher {
   private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -42,12 +43,15 @@ public final class MessageStormDetector implements Watcher {
    */
   private static final long LEAST_AT_ONE_MOMENT = 100_000;
 
-  /** How many values each node may send to each other node within 1 ms. */
-  private static final long VALUES_AT_ONCE = 100;
+  /** How many more messages each link may carry within 1 ms, even if there are few values. */
+  private static final long MIN_PER_LINK = 100;
+
+  /** Nodes that catch up may send a request and a reply for each value on each link, twice. */
+  private static final long PER_LINK_AND_VALUE = 4;
 
   private final boolean strict;
   private final boolean realTime;
-  private final long mostAtOneMoment;
+  private final long links;
   private final StormText text;
   private final SentMessages messages;
   private final LongSupplier clientMessages;
@@ -57,6 +61,7 @@ public final class MessageStormDetector implements Watcher {
   private long clientMessagesBefore;
   private long momentBegin;
   private long atOneMoment;
+  private long values; // that clients have broadcast
   private Optional<String> storm = Optional.empty(); // the first, in words
 
   /**
@@ -79,12 +84,20 @@ public final class MessageStormDetector implements Watcher {
     this.messages = messages;
     this.clientMessages = clientMessages;
     this.onStorm = onStorm;
-    mostAtOneMoment = LEAST_AT_ONE_MOMENT + VALUES_AT_ONCE * nodes * nodes;
+    links = (long) nodes * nodes;
   }
 
   @Override
   public void delivering(Packet packet, long now) {
     repeated.delivering(packet);
+    if (NodeNames.isClient(packet.src()) && packet.type().equals("broadcast")) {
+      values++;
+    }
+  }
+
+  /** Restarts the count for this moment, because a resumed node has just answered its backlog. */
+  public void resumed() {
+    atOneMoment = 0;
   }
 
   @Override
@@ -151,6 +164,8 @@ public final class MessageStormDetector implements Watcher {
       momentBegin = now;
       atOneMoment = 0;
     }
+    long mostAtOneMoment =
+        LEAST_AT_ONE_MOMENT + links * Math.max(MIN_PER_LINK, PER_LINK_AND_VALUE * values);
     boolean isTooMuch = ++atOneMoment > mostAtOneMoment;
     if (isTooMuch) {
       report(node, StormText.atOneMoment(mostAtOneMoment, MOMENT_NANOS, packet));

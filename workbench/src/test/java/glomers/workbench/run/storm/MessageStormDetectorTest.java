@@ -6,10 +6,21 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessages;
+import glomers.workbench.run.SampleProgram;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Fault;
+import glomers.workbench.scenario.FaultKind;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.scenario.Schedule;
+import glomers.workbench.scenario.ScheduledFault;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -370,6 +381,51 @@ class MessageStormDetectorTest {
       watch.delivering(packet, now);
     }
     assertThat(storm.orElseThrow()).endsWith(ending);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c1, 25, 102500", "c1, 1000, 200000", "n1, 1000, 102500"})
+  void the_limit_for_one_moment_grows_with_the_values_of_clients(
+      String src, int values, int limit) {
+    for (int i = 0; i < values; i++) {
+      watch.delivering(Packet.of(Message.request(src, "n0", i, new Body.Broadcast(i))), now);
+      watch.delivering(Packet.of(Message.request(src, "n0", i, new Body.Read())), now);
+    }
+    for (int i = 0; i <= limit; i++) {
+      send("n0", "n1", i);
+    }
+    assertThat(storm.orElseThrow()).startsWith("nodes sent more than " + limit + " messages");
+  }
+
+  /** Each paused node finds 60,000 requests, and answers them all at once. */
+  @Tag("slow")
+  @Test
+  void nodes_that_answer_their_backlogs_after_a_pause_cause_no_storm() {
+    SampleProgram program =
+        (node, args) -> {
+          node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(List.of())));
+          node.on(Body.Broadcast.class, request -> node.reply(request, new Body.BroadcastOk()));
+          node.on(
+              Body.Topology.class,
+              request -> {
+                node.reply(request, new Body.TopologyOk());
+                for (int i = 1; i <= 120_000 && node.id().equals("n0"); i++) {
+                  Body body = new Body.Broadcast(i);
+                  String peer = node.peers().get(i % 2);
+                  node.runLater(
+                      Duration.ofNanos(1000L * i),
+                      () -> node.rpc(peer, body, Body.BroadcastOk.class, Duration.ofSeconds(2)));
+                }
+              });
+        };
+    ScheduledFault pause =
+        new ScheduledFault(0, 1000 * MILLI, Fault.stop(FaultKind.PAUSE, List.of("n1", "n2"), 0));
+    Scenario scenario =
+        ScenarioBuilder.of(Challenge.C3B)
+            .nodes(3)
+            .schedule(Schedule.of(List.of(), List.of(pause)))
+            .build();
+    assertThat(Simulation.run(scenario, () -> program).abortedBy()).isEmpty();
   }
 
   private void send(String src, String dest, long value) {
