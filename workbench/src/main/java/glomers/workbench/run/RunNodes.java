@@ -63,11 +63,12 @@ final class RunNodes implements Nemesis.Nodes {
 
   @Override
   public void pause(String node) {
-    cluster.pause(node);
+    members.get(node).pause();
   }
 
   @Override
   public void resume(String node) {
+    members.get(node).isPausePending = false;
     cluster.resume(node);
     watchers.resumed(node);
   }
@@ -98,6 +99,8 @@ final class RunNodes implements Nemesis.Nodes {
     private final String id;
     private final Set<InjectedFault> activeCrashes = new LinkedHashSet<>();
     private int restarts;
+    private boolean isReady = true; // false from a crash until the node has answered topology
+    private boolean isPausePending;
     private Incarnation incarnation;
     private Optional<Initialization> initialization = Optional.empty();
 
@@ -111,7 +114,17 @@ final class RunNodes implements Nemesis.Nodes {
       network.connect(id, next);
     }
 
+    /** Pauses the node as soon as it is ready, so that it can answer init and topology in time. */
+    void pause() {
+      isPausePending = !isReady;
+      if (isReady) {
+        cluster.pause(id);
+      }
+    }
+
     void crash(InjectedFault fault) {
+      isReady = false;
+      isPausePending = false; // a crash ends a pause
       if (activeCrashes.isEmpty()) {
         incarnation.end(fault.name());
         initialization.ifPresent(Initialization::cancel);
@@ -143,7 +156,15 @@ final class RunNodes implements Nemesis.Nodes {
     }
 
     private void announceTopology() {
-      initialization = Optional.of(initializer.topology(List.of(id), RunNodes.this::continueIfUp));
+      initialization = Optional.of(initializer.topology(List.of(id), this::becomeReady));
+    }
+
+    private void becomeReady() {
+      isReady = true;
+      if (isPausePending) {
+        pause();
+      }
+      continueIfUp();
     }
   }
 

@@ -33,6 +33,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CrashTest {
@@ -177,6 +178,16 @@ class CrashTest {
         ScenarioBuilder.of(Challenge.C3B).seconds(1).nemesis(CrashKind.CRASH).build();
     assertThat(runs(scenario, 20, DiskNode::correct))
         .allMatch(outcome -> outcome.injectedFaults().size() > 0);
+  }
+
+  /** The node is down from 2 to 5, and gets a value at 6. A crash ends an earlier pause. */
+  @ParameterizedTest
+  @CsvSource({"3, 9, 9", "5, 9, 9", "6, 9, 9", "3, 4, 6", "1, 9, 6"})
+  void a_node_that_is_down_is_paused_as_soon_as_it_is_up(long from, long to, long handled) {
+    ScheduledFault pause =
+        new ScheduledFault(from * TENTH, to * TENTH, Fault.stop(FaultKind.PAUSE, List.of("n0"), 0));
+    assertThat(log(List.of(fault(CrashKind.CRASH, 2, 5, 0, "n0"), pause), broadcast(6, "n1", 7)))
+        .contains("5 n0 got topology", handled + " n0 got 7");
   }
 
   private static ScenarioBuilder weather() {
