@@ -108,6 +108,20 @@ class WrittenScenarioTest {
     assertThat(y(picture, "n0 crashed")).isGreaterThan(y(picture, "broadcast") + 12);
   }
 
+  /** The program refuses the arguments, which shows what it got without a run. */
+  @ParameterizedTest
+  @ValueSource(strings = {"simulate", "test"})
+  void its_arguments_are_used_unless_the_command_line_has_some(String command) throws Exception {
+    String scenario =
+        "{'program': '3c', 'args': ['--relay', 'listed'], 'node-count': 1, 'operations': []}"
+            .replace('\'', '"');
+    CommandRun run = CommandRun.of(directory, command, "3c", "--scenario", scenario);
+    assertThat(run.status()).isEqualTo(254);
+    assertThat(run.output()).contains("listed");
+    run = CommandRun.of(directory, command, "3c", "--scenario", scenario, "--", "--relay", "given");
+    assertThat(run.output()).contains("given").doesNotContain("listed");
+  }
+
   private static int y(String picture, String label) {
     return Integer.parseInt(picture.replaceFirst("(?s).*y=\"(\\d+)\">" + label + ".*", "$1"));
   }

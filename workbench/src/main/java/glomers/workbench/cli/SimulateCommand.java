@@ -208,8 +208,8 @@ final class SimulateCommand implements Callable<Integer> {
             .or(() -> word)
             .or(() -> inFile)
             .orElseThrow(() -> flags.bad(NO_PROGRAM));
-    boolean filesOwn = glomers.nodeArgs().isEmpty() && inFile.equals(Optional.of(name));
-    List<String> args = filesOwn ? read.orElseThrow().args() : glomers.nodeArgs();
+    List<String> args =
+        read.map(it -> it.argsFor(name, glomers.nodeArgs())).orElse(glomers.nodeArgs());
     Optional<OurProgram> ours = OurProgram.named(name);
     if (ours.isPresent()) {
       SystemUnderTest system = new Ours(ours.get()).load(args, Use.SIMULATION);

@@ -8,6 +8,7 @@ import glomers.workbench.report.SweepSummary;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.file.ScenarioFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -58,10 +59,12 @@ final class TestCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     List<String> args = program.args(glomers.nodeArgs(), flags);
     NamedProgram named = program.named(own, glomers, flags);
+    Optional<ScenarioFile> read = file.read(flags);
+    if (read.isPresent() && named instanceof NamedProgram.Ours) {
+      args = read.get().argsFor(named.name(), args);
+    }
     Scenario scenario =
-        file.read(flags)
-            .map(read -> flags.over(read.scenario()))
-            .orElseGet(() -> flags.scenario(named));
+        read.map(given -> flags.over(given.scenario())).orElseGet(() -> flags.scenario(named));
     if (count < 1 || count > MAX_COUNT) {
       throw flags.bad("--test-count must be 1 to " + MAX_COUNT + ", but is " + count);
     }

@@ -96,6 +96,18 @@ public final class ScenarioBuilder {
     return this;
   }
 
+  /**
+   * Sets the time limit to the schedule's end. If operations are drawn from the seed, the limit
+   * only grows, to a day at most.
+   */
+  public ScenarioBuilder fitTimeLimitToSchedule() {
+    if (schedule.operations().isPresent()) {
+      return timeLimit(schedule.endNanos());
+    }
+    long end = Math.min(schedule.endNanos(), Scenario.seconds(Scenario.MAX_SECONDS));
+    return timeLimit(Math.max(timeLimitNanos, end));
+  }
+
   /** Sets the operations per second, over all clients together. */
   public ScenarioBuilder rate(double hertz) {
     rate = hertz;

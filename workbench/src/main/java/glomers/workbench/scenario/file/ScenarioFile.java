@@ -79,6 +79,14 @@ public record ScenarioFile(Optional<String> program, List<String> args, Scenario
     }
   }
 
+  /**
+   * Returns the arguments for one of our programs: those given, or else the file's if it names that
+   * program.
+   */
+  public List<String> argsFor(String name, List<String> given) {
+    return given.isEmpty() && program.equals(Optional.of(name)) ? args : given;
+  }
+
   /** Writes a file that {@link #read} reads back as an equal one. */
   public void write(Path file) throws IOException {
     Files.writeString(file, ScenarioPrinter.print(this));

@@ -57,8 +57,8 @@ final class ScenarioParser {
     if (fields.has(Settings.NODES.name()) && fields.has(Settings.NODE_COUNT.name())) {
       throw fields.wrong("the nodes have names, so there must be no node-count");
     }
-    if (schedule.operations().isPresent() && !fields.has(Settings.TIME_LIMIT.name())) {
-      scenario.timeLimit(schedule.endNanos());
+    if (!fields.has(Settings.TIME_LIMIT.name())) {
+      scenario.fitTimeLimitToSchedule();
     }
     fields.checkNoOthers();
     try {

@@ -249,6 +249,27 @@ class ScenarioFileTest {
     assertThat(edited.args()).containsExactly(" a  b ");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'seed': 1           | 60     | 60
+          'seed': 1           | 3      | 10
+          'seed': 1           | 99999  | 86400
+          'challenge': '3c'   | 15     | 20
+          'time-limit': '5 s' | 60     | 5
+          'operations': []    | 3      | 3
+          """)
+  void the_default_time_limit_lasts_until_the_last_fault_ends(String field, int end, int limit)
+      throws Exception {
+    String text =
+        "{%s, 'faults': [{'fault': 'slow', 'from': '0 s', 'to': '%d s'}]}".formatted(field, end);
+    assertThat(read(text.replace('\'', '"')).scenario().timeLimitNanos())
+        .isEqualTo(Scenario.seconds(limit));
+  }
+
   private void assertReadAgain(Scenario scenario) throws Exception {
     ScenarioFile file =
         new ScenarioFile(Optional.of("relay"), List.of("--odd", "it's \"so\""), scenario);
