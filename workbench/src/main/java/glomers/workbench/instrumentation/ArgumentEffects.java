@@ -25,10 +25,10 @@ public record ArgumentEffects(
 
   private static final Pattern READS =
       Pattern.compile(
-          "(add|contains|put|remove|retain)All|and(Not)?|append|arraycopy|binarySearch|compare"
+          "(add|contains|put|remove|retain)All|and(Not)?|append|arraycopy|binarySearch|compare(Unsigned)?"
               + "|copy(Of(Range)?)?|deep\\w+|disjoint|enumeration|equals|format(ted)?|frequency"
               + "|hash(Code)?|(i|lastI)ndexOfSubList|intersects|join|max|min|mismatch|x?or|reply|rpc"
-              + "|send|toString|valueOf");
+              + "|print(f|ln)?|send|toString|valueOf");
 
   private static final Pattern ITERATING_METHODS =
       Pattern.compile("containsAll|disjoint|enumeration|frequency|join|max|min");
@@ -39,7 +39,7 @@ public record ArgumentEffects(
           "java/util/(Set|(Linked)?HashSet|TreeSet|(Linked|Weak|Identity)?HashMap|TreeMap|EnumMap"
               + "|concurrent/(Concurrent(Linked|Skip).*|LinkedBlocking.*|ConcurrentHashMap))");
 
-  private static final Pattern READS_ELEMENTS = Pattern.compile("format(ted)?|hash");
+  private static final Pattern READS_ELEMENTS = Pattern.compile("format(ted)?|hash|printf");
 
   /** A listener for a library call's accesses to its arguments. */
   public interface AccessListener {
@@ -100,7 +100,10 @@ public record ArgumentEffects(
       for (RecordComponent component : body.getClass().getRecordComponents()) {
         if (Iterable.class.isAssignableFrom(component.getType())
             || Map.class.isAssignableFrom(component.getType())) {
-          listener.onAccess(componentValue(component, body), writes, elements);
+          Object collection = componentValue(component, body);
+          if (collection != null) {
+            listener.onAccess(collection, writes, elements);
+          }
         }
       }
     } else {

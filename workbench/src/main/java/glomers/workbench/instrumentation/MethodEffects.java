@@ -69,7 +69,7 @@ public record MethodEffects(
 
   private static final Pattern WRITES =
       Pattern.compile(
-          "(accumulate|add|and|append|clear|compact|compare|complete|compute|countDown|decrement|delete"
+          "(accumulate|add|and|append|clear|compact|compareAnd|complete|compute|countDown|decrement|delete"
               + "|exchange|fill|flip|getAnd|increment|insert|lazySet|mark|merge|obtrude|offer|or|poll|pop|push"
               + "|put|release|remove|replace|reset|retain|reverse|rewind|set|shuffle|sort|swap|transfer"
               + "|tryConvert|unlock|update|validate|weakCompare|xor)([A-Z].*)?|copy|rotate");

@@ -39,6 +39,7 @@ final class ProgramClasses {
       Pattern.compile(
           "\\[.*\\.clone|java/lang/(Object\\.(wait|notify(All)?|equals|hashCode|toString)"
               + "|String\\.(format(ted)?|join|valueOf)|System\\.arraycopy)"
+              + "|java/io/Print(Stream|Writer)\\.(format|print(f|ln)?)"
               + "|java/util/Objects\\.(equals|hash(Code)?|toString)");
 
   private final Map<String, Field> fields = new HashMap<>(); // by owner and name

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class SharedReadsTest {
         "Arrays.toString(array)",
         "Arrays.hashCode(array)",
         "Arrays.equals(new long[2], array)",
+        "Arrays.compareUnsigned(new long[2], array)",
         "Arrays.stream(array).sum()",
         "Arrays.binarySearch(array, 1)",
         "java.util.stream.LongStream.of(array).sum()",
@@ -87,6 +89,31 @@ class SharedReadsTest {
       })
   void an_unlocked_change_is_seen(String change) throws Exception {
     assertThat(program(change + ";", "copy()").races(directory)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"printf(\"%s\", values)", "println(values)", "print(values)"})
+  void printing_a_collection_reads_it(String call) throws Exception {
+    String change = "synchronized (this) { change(value); } System.err." + call + ";";
+    assertThat(program(change, "copy()").races(directory)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"compare", "compareUnsigned"})
+  void comparing_arrays_writes_nothing(String method) throws Exception {
+    assertThat(program("Arrays." + method + "(array, array);", "copy()").races(directory))
+        .isEmpty();
+  }
+
+  @Test
+  void a_null_list_in_a_record_is_not_accessed() throws Exception {
+    RacingProgram program =
+        new RacingProgram(
+            "record Gossip(List<Long> values) implements glomers.common.protocol.Body {}",
+            "node.send(node.id(), new Gossip(null));",
+            "return List.of();",
+            "");
+    assertThat(Races.find(program.rewritten(directory)).problem()).isEmpty();
   }
 
   private static RacingProgram program(String change, String read) {
