@@ -1,5 +1,6 @@
 package glomers.workbench.cluster;
 
+import glomers.common.node.LogEntry;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.program.language.Language;
 import glomers.workbench.program.language.Languages;
@@ -32,7 +33,7 @@ public record JavaTrace(List<String> lines) {
   /** Returns the source location of the innermost frame in the program's own code. */
   Optional<String> place() {
     List<StackTraceElement> frames = new ArrayList<>();
-    for (String line : lines) {
+    for (String line : lines.subList(messageLines(), lines.size())) {
       Matcher frame = FRAME.matcher(line);
       if (!frame.matches()) {
         break;
@@ -41,6 +42,18 @@ public record JavaTrace(List<String> lines) {
       frames.add(new StackTraceElement(frame.group(1), frame.group(2), frame.group(3), number));
     }
     return ProgramFrames.line(frames.toArray(StackTraceElement[]::new));
+  }
+
+  /** Counts the leading lines that continue the exception's message. */
+  private int messageLines() {
+    return (int) lines.stream().limit(MAX_MESSAGE_LINES).takeWhile(JavaTrace::isMessage).count();
+  }
+
+  private static boolean isMessage(String line) {
+    return !FRAME.matcher(line).matches()
+        && !EXCEPTION.matcher(line).matches()
+        && Languages.JAVA.match(Line.CAUSE, line).isEmpty()
+        && LogEntry.parse(line).isEmpty();
   }
 
   /** Describes the root cause, if any, such as {@code NullPointerException at Node.java:12}. */

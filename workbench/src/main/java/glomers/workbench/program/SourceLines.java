@@ -93,18 +93,22 @@ public record SourceLines(List<SourceFile> files) {
     return lines.size() == 1 ? Optional.of(lines.get(0)) : Optional.empty();
   }
 
+  /** Quotes nothing if the location fits different lines, in files of the same name. */
   private Optional<String> quoteLineAt(MatchResult location) {
     int number = Integer.parseInt(location.group(2));
-    return files.stream()
-        .filter(file -> file.path().endsWith(location.group(1)))
-        .flatMap(
-            file ->
-                file.text()
-                    .lines()
-                    .skip(number - 1L)
-                    .limit(1)
-                    .map(line -> quoted(file, number, line)))
-        .findFirst();
+    List<String> lines =
+        files.stream()
+            .filter(file -> file.path().endsWith(location.group(1)))
+            .flatMap(
+                file ->
+                    file.text()
+                        .lines()
+                        .skip(number - 1L)
+                        .limit(1)
+                        .map(line -> quoted(file, number, line)))
+            .distinct()
+            .toList();
+    return lines.size() == 1 ? Optional.of(lines.get(0)) : Optional.empty();
   }
 
   private static String quoted(SourceFile file, int number, String line) {

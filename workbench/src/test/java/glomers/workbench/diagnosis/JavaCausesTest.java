@@ -90,6 +90,22 @@ class JavaCausesTest {
         .isNotEqualTo(likeness(""));
   }
 
+  @Test
+  void the_line_is_found_below_a_message_of_several_lines() {
+    String entry = new LogEntry.TimerFailed(false).text() + "\n";
+    assertThat(words(entry + WRAPPER.replace("Exception", "Exception: unclosed\n[\n\n ^")))
+        .containsExactly("n0's timer task threw RuntimeException at Node.java:10");
+  }
+
+  @Test
+  void an_exception_without_frames_does_not_get_the_line_of_another() {
+    String entry = new LogEntry.TimerFailed(false).text() + "\n";
+    for (String rest : List.of(WRAPPER, CAUSE, entry + WRAPPER.replace("java.lang.", ""))) {
+      assertThat(exceptions(entry + "java.lang.ArithmeticException\n" + rest).get(0).place())
+          .isEmpty();
+    }
+  }
+
   private static String likeness(String cause) {
     return exceptions(THREAD + WRAPPER + cause).get(0).likeness();
   }

@@ -13,4 +13,15 @@ class SourceLinesTest {
     assertThat(source.quoteLocationsIn("a.py:0 time.ms:1798567890123 a.py:1"))
         .containsExactly("a.py:1  first");
   }
+
+  @Test
+  void a_location_that_fits_two_files_is_not_quoted() {
+    SourceLines source =
+        new SourceLines(
+            List.of(
+                new SourceFile(Path.of("gossip/Handler.java"), "store"),
+                new SourceFile(Path.of("read/Handler.java"), "sort\nreply")));
+    assertThat(source.quoteLocationsIn("Handler.java:1 Handler.java:2"))
+        .containsExactly("Handler.java:2  reply");
+  }
 }
