@@ -43,8 +43,8 @@ fi
 # Without a locale, Java can't open paths with letters that are not English.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
 # STDOUT is the wire, so the JVM's own messages go to STDERR. The node starts from an archive of its classes; a JVM ignores an archive of
-# another JVM. With a class path instead of -jar, the JVM doesn't even open the jar. A small young generation is reused often and stays in
-# the processor's cache; a large one would only take memory.
+# another JVM. With a class path instead of -jar, the JVM doesn't even open the jar. A small young generation saves memory, but makes
+# large reads slower.
 set -- -XX:VMOptionsFile="$part/../common/hotspot.options" -XX:+DisplayVMOutputToStderr -XX:SharedArchiveFile="$part/target/node.jsa" \
   -XX:+UseSerialGC -Xms32m -Xmn4m -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$classes" "$main" "$@"
 # Options that are meant for every JVM on this machine may contradict these, for example with another garbage collector.

@@ -69,8 +69,8 @@ final class RacesFlag {
       System.out.println(
           Lines.wrapped(
               name
-                  + ": no state is shared between threads without a lock, and no order of calls breaks"
-                  + " the program"));
+                  + ": no state is shared between threads without a lock, and no order of calls that"
+                  + " was tried breaks the program"));
     } else {
       print(name, found);
     }

@@ -65,8 +65,8 @@ class RacesFlagTest {
     CommandLineRun run = races("--program", "mine");
     assertThat(run.out())
         .isEqualTo(
-            "mine: no state is shared between threads without a lock, and no order of calls breaks"
-                + " the program\n");
+            "mine: no state is shared between threads without a lock, and no order of calls that"
+                + " was tried breaks the program\n");
     assertThat(run.status()).isZero();
   }
 

@@ -28,8 +28,8 @@ import picocli.CommandLine.Help.Ansi;
 /** Each try at 3d and 3e says what it cost. */
 class FiguresTest {
   private static final String FIGURES =
-      "\\d+\\.\\d messages an operation, \\d+ ms until half of the values were everywhere, \\d+ ms"
-          + " until all were";
+      "\\d+\\.\\d messages an operation, a stable latency of \\d+ ms for half of the values,"
+          + " \\d+ ms for all";
 
   private static final Step TARGETS =
       Ladder.all().stream()

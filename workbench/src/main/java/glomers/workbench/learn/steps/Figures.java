@@ -20,7 +20,7 @@ public final class Figures {
             Locale.ROOT, "%.1f messages an operation, ", outcome.messagesPerOperation())
         + (latencies.isEmpty()
             ? "no stable value"
-            : "%d ms until half of the values were everywhere, %d ms until all were"
+            : "a stable latency of %d ms for half of the values, %d ms for all"
                 .formatted(latencies.get("0.5"), latencies.get("1")));
   }
 }

@@ -249,7 +249,8 @@ public final class AnswerMonitor implements Answers, Watcher {
             : Phrases.sentences(
                 silence.cause(), onlyRepeats ? "" : silence.guess(), silence.lastWords());
     String repeats = onlyRepeats ? RepeatedValues.ALONE_LACK_REPLIES : "";
-    String text = Phrases.sentences(node.text(name, seconds(), began), repeats, why);
+    String unanswered = node.text(name, seconds(), began, disruptedSince.test(began));
+    String text = Phrases.sentences(unanswered, repeats, why);
     Excuse excuse = new Excuse(Math.min(silence.delayNanos(), timeoutNanos), sent, inFlight.to());
     return new Finding(FindingKind.NO_ANSWER, Optional.of(name), text, excuse);
   }

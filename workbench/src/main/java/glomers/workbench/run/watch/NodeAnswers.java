@@ -69,17 +69,19 @@ public final class NodeAnswers {
    *
    * @param timeoutSeconds how long clients wait for a reply
    * @param historyStart the start time of the history, in nanoseconds on the event loop's clock
+   * @param wasDisrupted whether the run had times in which requests were not counted
    */
-  String text(String name, long timeoutSeconds, long historyStart) {
+  String text(String name, long timeoutSeconds, long historyStart, boolean wasDisrupted) {
     Missing first = missing.values().iterator().next();
     return String.format(
         Locale.ROOT,
-        "%s answered %d of %d requests within %d s; the first that it did not answer was %s, at %s"
+        "%s answered %d of %d requests within %d s%s; the first that it did not answer was %s, at %s"
             + " s.",
         name,
         inTime,
         inTime + late + missing.size(),
         timeoutSeconds,
+        wasDisrupted ? ", not counting any during a fault or a long delay" : "",
         first.request.bodyText(),
         Operation.seconds(first.sent - historyStart));
   }

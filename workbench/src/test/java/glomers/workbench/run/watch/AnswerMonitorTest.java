@@ -162,6 +162,18 @@ class AnswerMonitorTest {
     assertThat(afterBroadcasts(7, 8)).endsWith("0.000 s. Perhaps it waits. Its last words.");
   }
 
+  @Test
+  void the_numbers_say_that_they_leave_out_requests_during_a_fault() {
+    watch.missing(read(1), BEGAN);
+    disrupted = true;
+    watch.inTime(read(2), BEGAN);
+    watch.report(BEGAN, node -> silence(""), List.of());
+    assertThat(texts())
+        .singleElement()
+        .asString()
+        .contains("0 of 1 requests within 5 s, not counting any during a fault");
+  }
+
   /** The finding about a node that replied only to the first of two broadcasts. */
   private String afterBroadcasts(long first, long second) {
     List<Operation> history =
