@@ -20,7 +20,9 @@ final class CopiedPom {
   static String read(Path file, Map<String, String> values) throws ProgramException {
     try {
       String pom = TextFile.read(file);
-      pom = replace(pom, "<artifactId>([^<]*)", values.get("artifact")).orElse(pom);
+      pom =
+          replace(pom, "<build>.*?</build>|<artifactId>([^<]*)", values.get("artifact"))
+              .orElse(pom);
       pom = replace(pom, "<glomers\\.name>([^<]*)", values.get("glomers")).orElse(pom);
       pom = replace(pom, "A node for challenge (\\w+)", values.get("challenge")).orElse(pom);
       return withChallenge(pom, values.get("challenge"));
@@ -39,15 +41,15 @@ final class CopiedPom {
   }
 
   /**
-   * Replaces the pattern's group in its first match outside comments and the element {@code
-   * parent}.
+   * Replaces the pattern's group in its first match outside comments, the parent and the
+   * dependencies.
    */
   private static Optional<String> replace(String pom, String pattern, String value) {
-    return Pattern.compile("(?s)<!--.*?-->|<parent>.*?</parent>|" + pattern)
+    return Pattern.compile("(?s)<!--.*?-->|<(parent|dependencies)>.*?</\\1>|" + pattern)
         .matcher(pom)
         .results()
-        .filter(match -> match.group(1) != null)
+        .filter(match -> match.group(2) != null)
         .findFirst()
-        .map(match -> pom.substring(0, match.start(1)) + value + pom.substring(match.end(1)));
+        .map(match -> pom.substring(0, match.start(2)) + value + pom.substring(match.end(2)));
   }
 }

@@ -51,8 +51,9 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
               JsonNode.class));
 
   private static final Pattern VERSION =
-      Pattern.compile(
-          "(>glomers</groupId>\\s*<artifactId>(?:common|workbench)</artifactId>\\s*<version>)([^<]+)");
+      Pattern.compile("<artifactId>workbench</artifactId>\\s*<version>([^<]+)");
+
+  private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?</dependency>");
 
   /**
    * Creates the library from the classes of the running workbench.
@@ -70,7 +71,7 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
     }
     Path code = workbook.resolve("common/src/main/java");
     return new Library(
-        version.group(2) + (isSnapshot ? "-" + hash(jars.values()) : ""),
+        version.group(1) + (isSnapshot ? "-" + hash(jars.values()) : ""),
         jars,
         Files.isDirectory(code) ? Optional.of(jar(code)) : Optional.empty());
   }
@@ -113,7 +114,17 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
 
   /** Returns the POM with {@code common} and {@code workbench} set to this library's version. */
   String withVersion(String pom) {
-    return VERSION.matcher(pom).replaceAll("$1" + Matcher.quoteReplacement(version));
+    return DEPENDENCY
+        .matcher(pom)
+        .replaceAll(found -> Matcher.quoteReplacement(updated(found.group())));
+  }
+
+  private String updated(String dependency) {
+    boolean isOurs =
+        dependency.contains(">glomers</groupId>")
+            && jars.keySet().stream()
+                .anyMatch(it -> dependency.contains(">" + it + "</artifactId>"));
+    return isOurs ? dependency.replaceAll("<version>[^<]+", "<version>" + version) : dependency;
   }
 
   private static Path locationOf(Class<?> type) {

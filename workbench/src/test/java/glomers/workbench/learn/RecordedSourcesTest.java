@@ -17,6 +17,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How {@code learn} follows the source files that a binary's build recorded. */
 class RecordedSourcesTest {
@@ -44,14 +46,21 @@ class RecordedSourcesTest {
     assertThat(source.isBuiltHere()).isFalse();
   }
 
-  @Test
-  void a_go_file_without_functions_counts_although_it_is_not_recorded() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "limits.go, const retries = 3",
+    "setup.go, func init() {}",
+    "config/limits.go, const Retries = 3"
+  })
+  void a_go_file_of_a_used_package_counts_although_it_is_not_recorded(String name, String code)
+      throws Exception {
+    files.file("app/main.go", 1, "import \"app/config\"");
     FixedSource source = source(goBinary("app/node", main), Optional.empty());
     files.file("app/echo.go", 3, "package main\nfunc main() {}\n");
     files.file("app/other/limits.go", 3, "package other\nconst Retries = 3\n");
     assertThat(source.remark().orElse("")).doesNotContain("older");
-    files.file("app/limits.go", 3, "package main\nconst retries = 3\n");
-    assertThat(source.remark()).get().asString().startsWith("node is older than limits.go:");
+    files.file("app/" + name, 3, "\n" + code);
+    assertThat(source.remark()).get().asString().startsWith("node is older than " + name + ":");
   }
 
   @Test

@@ -144,13 +144,16 @@ class NewProjectTest {
         """
         <!-- <artifactId>größer</artifactId> <challenge>3a</challenge> -->
         <parent><artifactId>course</artifactId></parent>
+        <dependencies>
+          <dependency><groupId>glomers</groupId><artifactId>common</artifactId><version>%3$s</version></dependency>
+          <dependency><version>%3$s</version><scope>test</scope><artifactId>workbench</artifactId><groupId>glomers</groupId></dependency>
+          <dependency><groupId>course</groupId><artifactId>common</artifactId><version>7</version></dependency>
+        </dependencies>
         <artifactId>%s</artifactId>
         <description>A node for challenge %s of Gossip Glomers, by Anna</description>
         <challenge>%2$s</challenge>
         <maven.compiler.release>21</maven.compiler.release>
-        <groupId>glomers</groupId><artifactId>common</artifactId><version>%s</version>
-        <groupId>course</groupId><artifactId>common</artifactId><version>7</version>
-        <glomers.name>%s</glomers.name>
+        <build><glomers.name>%4$s</glomers.name></build>
         """;
     assertThat(nextPom(pom.formatted("first", "3a", "0.9", "old")))
         .isEqualTo(pom.formatted("next", "3b", "1.0.0", directory + "/$1 &amp; 2/bin/glomers"));

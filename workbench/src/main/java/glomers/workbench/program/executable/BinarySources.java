@@ -42,18 +42,21 @@ final class BinarySources {
   }
 
   /**
-   * Returns the recorded sources, and the Go files beside them that have no functions. Go records
-   * only files with code, but an edited constant or type changes the binary, too.
+   * Whether a binary with these recorded sources may depend on a file. Go records only the files
+   * whose code it kept, so the other files of the packages in use count, too, unless they are other
+   * programs.
    */
-  static List<Path> withDeclarations(List<Path> recorded) {
-    Stream<Path> declarations =
-        recorded.stream()
-            .map(Path::getParent)
-            .distinct()
-            .flatMap(directory -> ProgramSources.walk(directory, inner -> false).stream())
-            .filter(file -> file.toString().endsWith(".go") && !ProgramSources.isTest(file))
-            .filter(file -> !ProgramFile.contains(file, "\nfunc "));
-    return Stream.concat(recorded.stream(), declarations).toList();
+  static boolean mayUse(List<Path> recorded, Path file) {
+    String imported = "/" + file.getParent().getFileName() + "\"";
+    return recorded.contains(file)
+        || (file.toString().endsWith(".go")
+            && !ProgramSources.isTest(file)
+            && !ProgramFile.contains(file, "\nfunc main(")
+            && recorded.stream()
+                .anyMatch(
+                    used ->
+                        used.getParent().equals(file.getParent())
+                            || ProgramFile.contains(used, imported)));
   }
 
   /** Extracts the NUL-delimited source paths from a Go binary, excluding the standard library. */

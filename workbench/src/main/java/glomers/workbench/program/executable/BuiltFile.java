@@ -122,9 +122,10 @@ public record BuiltFile(Path file, List<Path> classes, ProgramSources project) {
     }
     FileTime built = lastModified();
     List<Path> recorded = recordedSources();
-    List<Path> sources = recorded.isEmpty() ? code() : BinarySources.withDeclarations(recorded);
-    return sources.stream()
+    List<Path> others = recorded.isEmpty() ? code() : ProgramSources.withProjects(recorded);
+    return Stream.concat(recorded.stream(), others.stream())
         .filter(source -> ProgramSources.modified(source).compareTo(built) > 0)
+        .filter(source -> recorded.isEmpty() || BinarySources.mayUse(recorded, source))
         .max(Comparator.comparing(ProgramSources::modified));
   }
 
