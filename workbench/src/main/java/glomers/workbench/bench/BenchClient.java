@@ -122,21 +122,21 @@ final class BenchClient implements AutoCloseable {
   byte[] readLine(String due) throws BenchException {
     reads.lazySet(reads.get() + 1); // only this thread writes the counter
     Optional<byte[]> line;
-    boolean skipped = false;
+    Optional<byte[]> skipped = Optional.empty();
     try {
       line = stdout.next();
       while (!silent && line.isPresent() && isToServer(line.get())) {
-        skipped = true;
+        skipped = line;
         line = stdout.next();
       }
     } catch (IOException e) {
       line = Optional.empty(); // the pipe is broken
     }
     reads.lazySet(reads.get() + 1);
-    if (silent && skipped) {
+    if (silent && skipped.isPresent()) {
       throw failure(
-          "sent no reply for %d s when %s was expected. The bench does not deliver its other messages."
-              .formatted(launcher.timeoutSeconds(), due));
+          "sent no reply for %d s when %s was expected. The bench does not deliver its other messages, such as %s"
+              .formatted(launcher.timeoutSeconds(), due, quoted(skipped.get())));
     }
     if (silent || line.isEmpty()) {
       throw failure(whyNoLine(due, quoted(line.orElse(new byte[0]))) + " " + process.lastWords());

@@ -2,7 +2,6 @@ package glomers.workbench.instrumentation;
 
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
@@ -84,7 +83,9 @@ public record ArgumentEffects(
   /** Reports to {@code listener} each argument that the call accesses, excluding the receiver. */
   public void find(MethodEffects call, Object[] arguments, AccessListener listener) {
     for (int i = call.isStatic() ? 0 : 1; i < arguments.length; i++) {
-      if (arguments[i] != null && (i == writtenIndex || reads)) {
+      if (arguments[i] != null
+          && (i == writtenIndex || reads)
+          && !printsIdentity(call, arguments[i])) {
         find(
             arguments[i],
             i == writtenIndex,
@@ -110,10 +111,17 @@ public record ArgumentEffects(
       listener.onAccess(argument, writes, elements);
       if (readsElements && argument instanceof Object[] array) {
         Stream.of(array)
-            .filter(Objects::nonNull)
+            .filter(element -> element != null && !element.getClass().isArray())
             .forEach(element -> find(element, false, ArrayRange.all(element), listener));
       }
     }
+  }
+
+  /** Whether the call prints an array's identity, which does not depend on its elements. */
+  private static boolean printsIdentity(MethodEffects call, Object argument) {
+    return argument.getClass().isArray()
+        && !(argument instanceof char[])
+        && (call.name().equals("print") || call.name().equals("println"));
   }
 
   private static Object componentValue(RecordComponent component, Object body) {

@@ -103,6 +103,9 @@ final class Watchers implements Cluster.Listener {
             messages,
             network.stats().clients()::sent,
             this::onStorm);
+    if (!scenario.faults().isEmpty()) {
+      storms.allowCatchingUp();
+    }
     endless = new EndlessAnswers(messages, this::onStorm);
     protocol = new ProtocolMonitor(network::hasEndpoint, this);
     // Simulated nodes never round message ids, so only real processes are checked for rounding.

@@ -139,7 +139,8 @@ class BenchTest {
   void messages_to_itself_do_not_excuse_a_node_that_never_replies() {
     SystemUnderTest node = named("chatty", List.of("/bin/sh", "-c", "yes '" + GOSSIP + "'"));
     assertThatThrownBy(() -> Bench.run(List.of(node), config(2), (w, n, t) -> {}))
-        .hasMessageStartingWith("chatty sent no reply for 2 s when init_ok was expected.");
+        .hasMessageStartingWith("chatty sent no reply for 2 s when init_ok was expected.")
+        .hasMessageContaining("gossip");
   }
 
   /** The node reads nothing, so the requests fill its pipe. */

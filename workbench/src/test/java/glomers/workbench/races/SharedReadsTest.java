@@ -105,6 +105,13 @@ class SharedReadsTest {
         .isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"printf(\"%s\", array)", "println(array)"})
+  void printing_an_array_reads_only_its_identity(String call) throws Exception {
+    String change = "synchronized (this) { change(value); } System.err." + call + ";";
+    assertThat(program(change, "copy()").races(directory)).isEmpty();
+  }
+
   @Test
   void a_null_list_in_a_record_is_not_accessed() throws Exception {
     RacingProgram program =

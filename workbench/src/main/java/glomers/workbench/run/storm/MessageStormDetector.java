@@ -21,8 +21,8 @@ import java.util.function.ToIntFunction;
  * are all equal. A strict test without faults does not wait so long: 200 times within two seconds
  * of the first are enough, which is what a program does that repeats a message without a pause
  * until it is acknowledged. The second criterion: nodes send more than about 100,000 messages
- * within 1 ms, beyond what it takes to send every value over every link. In virtual time without
- * latency, time would otherwise never advance. Confined to the event-loop thread.
+ * within 1 ms, beyond what it takes to catch up after a fault. In virtual time without latency,
+ * time would otherwise never advance. Confined to the event-loop thread.
  */
 public final class MessageStormDetector implements Watcher {
   private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -62,6 +62,7 @@ public final class MessageStormDetector implements Watcher {
   private long momentBegin;
   private long atOneMoment;
   private long values; // that clients have broadcast
+  private boolean mayCatchUp;
   private Optional<String> storm = Optional.empty(); // the first, in words
 
   /**
@@ -90,9 +91,14 @@ public final class MessageStormDetector implements Watcher {
   @Override
   public void delivering(Packet packet, long now) {
     repeated.delivering(packet);
-    if (NodeNames.isClient(packet.src()) && packet.type().equals("broadcast")) {
+    if (mayCatchUp && NodeNames.isClient(packet.src()) && packet.type().equals("broadcast")) {
       values++;
     }
+  }
+
+  /** Raises the limit for one moment with each value. Only a test with faults needs that. */
+  public void allowCatchingUp() {
+    mayCatchUp = true;
   }
 
   /** Restarts the count for this moment, because a resumed node has just answered its backlog. */

@@ -384,9 +384,17 @@ class MessageStormDetectorTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"c1, 25, 102500", "c1, 1000, 200000", "n1, 1000, 102500"})
+  @CsvSource({
+    "c1, 25, true, 102500",
+    "c1, 1000, true, 200000",
+    "c1, 1000, false, 102500",
+    "n1, 1000, true, 102500"
+  })
   void the_limit_for_one_moment_grows_with_the_values_of_clients(
-      String src, int values, int limit) {
+      String src, int values, boolean hasFaults, int limit) {
+    if (hasFaults) {
+      watch.allowCatchingUp();
+    }
     for (int i = 0; i < values; i++) {
       watch.delivering(Packet.of(Message.request(src, "n0", i, new Body.Broadcast(i))), now);
       watch.delivering(Packet.of(Message.request(src, "n0", i, new Body.Read())), now);
