@@ -6,7 +6,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
@@ -30,6 +29,7 @@ final class StripedExecutor {
   static final int CAPACITY_BYTES = 16 << 20;
 
   private final List<Stripe> stripes = new ArrayList<>();
+  private volatile boolean hasProgress; // whether a task has finished since close last checked
 
   StripedExecutor(int count) {
     for (int i = 0; i < count; i++) {
@@ -61,13 +61,13 @@ final class StripedExecutor {
   List<Thread> close(long patienceMillis, Predicate<Thread> isExcused) throws InterruptedException {
     handOver();
     stripes.forEach(stripe -> stripe.executor.shutdown());
-    long finished = finishedTasks();
+    hasProgress = false;
     long stalledMillis = 0;
     for (Stripe stripe : stripes) {
       while (stalledMillis < patienceMillis
           && !stripe.executor.awaitTermination(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (finishedTasks() > finished) {
-          finished = finishedTasks();
+        if (hasProgress) {
+          hasProgress = false;
           stalledMillis = 0;
         } else if (busyThreads().stream().noneMatch(isExcused)) {
           stalledMillis += POLL_MILLIS;
@@ -77,8 +77,17 @@ final class StripedExecutor {
     return busyThreads();
   }
 
-  private long finishedTasks() {
-    return stripes.stream().mapToLong(stripe -> stripe.finished.get()).sum();
+  /** Reports what a task throws as uncaught, but lets the rest of its batch run. */
+  private void runIsolated(Runnable task) {
+    try {
+      task.run();
+    } catch (Throwable e) {
+      Thread thread = Thread.currentThread();
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+    }
+    if (!hasProgress) { // a write for each task would slow the other threads down
+      hasProgress = true;
+    }
   }
 
   private List<Thread> busyThreads() {
@@ -88,10 +97,9 @@ final class StripedExecutor {
         .toList();
   }
 
-  private static final class Stripe {
+  private final class Stripe {
     private final ExecutorService executor = Executors.newSingleThreadExecutor(this::daemon);
     private final Semaphore room = new Semaphore(CAPACITY_BYTES);
-    private final AtomicLong finished = new AtomicLong(); // tasks
     private List<Runnable> batch = new ArrayList<>();
     private int batchBytes;
     private volatile Thread thread; // null until the first batch
@@ -114,22 +122,12 @@ final class StripedExecutor {
         executor.execute(
             () -> {
               try {
-                tasks.forEach(this::runIsolated);
+                tasks.forEach(StripedExecutor.this::runIsolated);
               } finally {
                 room.release(bytes);
               }
             });
       }
-    }
-
-    /** Reports what a task throws as uncaught, but lets the rest of its batch run. */
-    private void runIsolated(Runnable task) {
-      try {
-        task.run();
-      } catch (Throwable e) {
-        thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
-      }
-      finished.incrementAndGet();
     }
 
     private Thread daemon(Runnable task) {
