@@ -76,7 +76,8 @@ class CompareTest {
     CommandRun good = compare("--challenge", "3a", "--time-limit", "1", "--no-report");
     assertThat(good.output())
         .startsWith("Challenge 3a: 1 node, ")
-        .contains("The verdict covers all rows: 4 of 4 valid\n", "over many.\nNext, read chapter 1: ");
+        .contains(
+            "The verdict covers all rows: 4 of 4 valid\n", "over many.\nNext, read chapter 1: ");
     assertThat(good.status()).isZero();
   }
 
