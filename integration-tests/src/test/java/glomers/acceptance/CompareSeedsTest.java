@@ -80,6 +80,18 @@ class CompareSeedsTest {
     assertThat(run.status()).isEqualTo(status);
   }
 
+  @ParameterizedTest
+  @Tag("slow")
+  @ValueSource(strings = {"project", "--program project"})
+  void a_project_is_judged_in_its_own_challenge_however_it_is_named(String words) throws Exception {
+    CommandRun.of(directory, "new", "3b", "project");
+
+    CommandRun run = run("compare " + words + " --seeds 1");
+
+    assertThat(run.output()).startsWith("Challenge 3b").contains("covers project: 0 of 1 run");
+    assertThat(run.status()).isEqualTo(1);
+  }
+
   @Test
   void the_json_lines_of_two_ranges_join_to_those_of_the_whole() throws Exception {
     String compare = "compare 3b 3c-origin --seeds ";

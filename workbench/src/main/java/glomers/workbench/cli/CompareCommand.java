@@ -9,6 +9,7 @@ import glomers.workbench.page.ComparedRun;
 import glomers.workbench.page.ComparisonPage;
 import glomers.workbench.page.ComparisonPage.Heading;
 import glomers.workbench.page.Lineup;
+import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ComparisonTable;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -278,21 +280,20 @@ final class CompareCommand implements Callable<Integer> {
     boolean hasOwn = !given.stream().allMatch(Ours.class::isInstance);
     return given.stream()
         .filter(program -> !(hasOwn && program instanceof Ours))
-        .map(program -> program.challenge().flatMap(Challenge::of).orElseGet(Challenge::last))
+        // A project that --program names has its challenge only in its POM.
+        .map(program -> program.challenge().or(new JavaProject(program.path())::challenge))
+        .map(id -> id.flatMap(Challenge::of).orElseGet(Challenge::last))
         .max(Challenge::compareTo)
         .orElseGet(Challenge::last);
   }
 
   /** Returns the programs that decide the exit status of {@code --seeds}. There is at least one. */
   private List<ComparedProgram> countedInSweep(Lineup lineup) {
-    Challenge latest = latestChallenge();
-    return (lineup.judged().isEmpty() ? lineup.all() : lineup.judged())
-        .stream()
-            .filter(
-                program ->
-                    isOneScenario()
-                        || program.challenge().orElseGet(Challenge::last).compareTo(latest) >= 0)
-            .toList();
+    List<ComparedProgram> judged = lineup.judged().isEmpty() ? lineup.all() : lineup.judged();
+    Function<ComparedProgram, Challenge> challenge =
+        it -> it.challenge().orElseGet(Challenge::last);
+    Challenge latest = judged.stream().map(challenge).max(Challenge::compareTo).orElseThrow();
+    return judged.stream().filter(it -> isOneScenario() || challenge.apply(it) == latest).toList();
   }
 
   /**
