@@ -251,7 +251,7 @@ public final class ProgramGuard {
       throw new AbandonedError();
     }
     Thread user = Thread.currentThread();
-    if (thread != null && user != thread) {
+    if (thread != null && user != thread && CURRENT.get() != this) {
       String text =
           "a node is used by a thread that the program started, '"
               + user.getName()

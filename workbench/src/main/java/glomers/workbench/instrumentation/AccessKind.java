@@ -15,7 +15,7 @@ public enum AccessKind {
   INCREMENT,
   /** Like {@link #INCREMENT}, but the expression's value is used, as in {@code id = next++}. */
   INCREMENT_AND_USE,
-  /** A field write in a constructor. The field is assumed not to be shared yet. */
+  /** A constructor's write to a field of its own object, which is assumed not to be shared yet. */
   INITIALIZE,
   READ_ELEMENT,
   WRITE_ELEMENT;

@@ -1,7 +1,9 @@
 package glomers.workbench.instrumentation;
 
+import glomers.workbench.instrumentation.LibraryCall.Use;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
+import java.util.Queue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
@@ -11,16 +13,17 @@ import org.objectweb.asm.Handle;
  * inferred mainly from the method's name. Immutable.
  *
  * @param reads whether the method reads the contents of its arguments
- * @param usesIterator whether it uses an iterator, which bypasses a synchronized collection's lock
  * @param readsElements whether it also reads the objects inside an array argument, such as varargs
  * @param writtenIndex the index of the argument that the method modifies, or -1 if there is none.
  *     The receiver of an instance method counts as argument 0
  */
-public record ArgumentEffects(
-    boolean reads, boolean usesIterator, boolean readsElements, int writtenIndex) {
+public record ArgumentEffects(boolean reads, boolean readsElements, int writtenIndex) {
   private static final int NO_ARGUMENT = -1;
 
-  static final ArgumentEffects NONE = new ArgumentEffects(false, false, false, NO_ARGUMENT);
+  static final ArgumentEffects NONE = new ArgumentEffects(false, false, NO_ARGUMENT);
+
+  /** The effects of a copy constructor. */
+  static final ArgumentEffects COPY = new ArgumentEffects(true, false, NO_ARGUMENT);
 
   private static final Pattern READS =
       Pattern.compile(
@@ -36,18 +39,18 @@ public record ArgumentEffects(
   private static final Pattern ITERATING_CLASSES =
       Pattern.compile(
           "java/util/(Set|(Linked)?HashSet|TreeSet|(Linked|Weak|Identity)?HashMap|TreeMap|EnumMap"
-              + "|concurrent/(Concurrent(Linked|Skip).*|LinkedBlocking.*|ConcurrentHashMap))");
+              + "|concurrent/(Concurrent(Linked|Skip).*|LinkedBlocking.*|ConcurrentHashMap.*))");
 
   private static final Pattern READS_ELEMENTS = Pattern.compile("format(ted)?|hash|printf");
 
   /** A listener for a library call's accesses to its arguments. */
   public interface AccessListener {
     /**
-     * Reports that the call reads or writes {@code target}.
+     * Reports how the call uses {@code target}.
      *
      * @param elements the accessed range, if {@code target} is an array
      */
-    void onAccess(Object target, boolean writes, ArrayRange elements);
+    void onAccess(Object target, Use use, ArrayRange elements);
   }
 
   /**
@@ -67,52 +70,59 @@ public record ArgumentEffects(
       writtenIndex = 1;
     }
     return new ArgumentEffects(
-        READS.matcher(name).matches(),
-        ITERATING_METHODS.matcher(name).matches()
-            || (ITERATING_CLASSES.matcher(owner).matches() && !name.equals("retainAll")),
-        READS_ELEMENTS.matcher(name).matches(),
-        writtenIndex);
+        READS.matcher(name).matches(), READS_ELEMENTS.matcher(name).matches(), writtenIndex);
   }
 
-  /** Returns the effects of a copy constructor of the class {@code owner}. */
-  static ArgumentEffects ofCopy(String owner) {
-    return new ArgumentEffects(
-        true, ITERATING_CLASSES.matcher(owner).matches(), false, NO_ARGUMENT);
+  /**
+   * Whether the call reads its arguments with an iterator, which bypasses a synchronized
+   * collection's lock.
+   *
+   * @param receiver the receiver's backing object, or null if the call is static
+   */
+  static boolean usesIterator(MethodEffects call, Object receiver) {
+    String type =
+        receiver == null ? call.owner() : ThreadSafety.baseOf(receiver.getClass()).getName();
+    boolean usesContains =
+        call.name().equals("retainAll")
+            || (receiver instanceof Queue && call.name().equals("removeAll"));
+    return ITERATING_METHODS.matcher(call.name()).matches()
+        || (ITERATING_CLASSES.matcher(type.replace('.', '/')).matches() && !usesContains);
   }
 
-  /** Reports to {@code listener} each argument that the call accesses, excluding the receiver. */
-  public void find(MethodEffects call, Object[] arguments, AccessListener listener) {
+  /** Reports each argument of the call to {@code listener}, excluding the receiver. */
+  void find(MethodEffects call, Object[] arguments, AccessListener listener) {
     for (int i = call.isStatic() ? 0 : 1; i < arguments.length; i++) {
-      if (arguments[i] != null
-          && (i == writtenIndex || reads)
-          && !printsIdentity(call, arguments[i])) {
-        find(
-            arguments[i],
-            i == writtenIndex,
-            ArrayRange.accessedBy(call.name(), arguments, i),
-            listener);
+      Object argument = arguments[i];
+      if (argument == null || printsIdentity(call, argument)) {
+        continue;
+      }
+      ArrayRange elements = ArrayRange.accessedBy(call.name(), arguments, i);
+      if (i == writtenIndex || reads) {
+        find(argument, i == writtenIndex ? Use.WRITE : Use.READ, elements, listener);
+      } else {
+        listener.onAccess(argument, Use.UNKNOWN, elements);
       }
     }
   }
 
   /** Reports the accesses to one argument. For a record, reports the collections inside it. */
-  private void find(Object argument, boolean writes, ArrayRange elements, AccessListener listener) {
+  private void find(Object argument, Use use, ArrayRange elements, AccessListener listener) {
     if (argument instanceof Record body) {
       for (RecordComponent component : body.getClass().getRecordComponents()) {
         if (Iterable.class.isAssignableFrom(component.getType())
             || Map.class.isAssignableFrom(component.getType())) {
           Object collection = componentValue(component, body);
           if (collection != null) {
-            listener.onAccess(collection, writes, elements);
+            listener.onAccess(collection, use, elements);
           }
         }
       }
     } else {
-      listener.onAccess(argument, writes, elements);
+      listener.onAccess(argument, use, elements);
       if (readsElements && argument instanceof Object[] array) {
         Stream.of(array)
             .filter(element -> element != null && !element.getClass().isArray())
-            .forEach(element -> find(element, false, ArrayRange.all(element), listener));
+            .forEach(element -> find(element, Use.READ, ArrayRange.all(element), listener));
       }
     }
   }

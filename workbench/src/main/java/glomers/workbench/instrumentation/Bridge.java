@@ -12,7 +12,7 @@ import org.objectweb.asm.Type;
  * after it. The bridge is static unless it wraps a {@code super} call. Immutable.
  *
  * @param owner the internal name of the class that declares the bridge
- * @param opcode the instruction that invokes the target
+ * @param opcode the instruction that invokes the target, or {@code NEW} for a constructor
  * @param site the index of the call's {@link Site}
  */
 record Bridge(String owner, String name, int opcode, Handle target, int site) {
@@ -24,6 +24,7 @@ record Bridge(String owner, String name, int opcode, Handle target, int site) {
       case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
       case Opcodes.H_INVOKEVIRTUAL -> Opcodes.INVOKEVIRTUAL;
       case Opcodes.H_INVOKEINTERFACE -> Opcodes.INVOKEINTERFACE;
+      case Opcodes.H_NEWINVOKESPECIAL -> Opcodes.NEW;
       default -> Opcodes.NOP;
     };
   }
@@ -34,9 +35,13 @@ record Bridge(String owner, String name, int opcode, Handle target, int site) {
 
   /**
    * Returns the bridge's descriptor. It matches the target's, except that a static bridge to an
-   * instance method takes the receiver as its first parameter.
+   * instance method takes the receiver as its first parameter, and a bridge to a constructor
+   * returns the new object.
    */
   String descriptor() {
+    if (opcode == Opcodes.NEW) {
+      return target.getDesc().replace(")V", ")L" + target.getOwner() + ";");
+    }
     return opcode == Opcodes.INVOKESTATIC || isSuper()
         ? target.getDesc()
         : "("
@@ -74,9 +79,14 @@ record Bridge(String owner, String name, int opcode, Handle target, int site) {
     code.visitInsn(result.getOpcode(Opcodes.IRETURN));
     code.visitLabel(call);
     code.visitFrame(Opcodes.F_APPEND, 1, new Object[] {ARRAY}, 0, null);
+    if (opcode == Opcodes.NEW) {
+      code.visitTypeInsn(Opcodes.NEW, target.getOwner());
+      code.visitInsn(Opcodes.DUP);
+    }
     pushArguments(code, types, arraySlot);
+    int invoke = opcode == Opcodes.NEW ? Opcodes.INVOKESPECIAL : opcode;
     code.visitMethodInsn(
-        opcode, target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
+        invoke, target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
     code.visitLabel(called);
     pushBoxedResult(code, result);
     probe(code, "after", "(Ljava/lang/Object;" + ARRAY + "I)V", arraySlot);

@@ -22,12 +22,14 @@ final class DeferredTasks {
   }
 
   /**
-   * Wraps a task so that the hooks run around it. An object that implements none of the supported
-   * functional interfaces is returned unchanged.
+   * Wraps a task so that the hooks run around it.
+   *
+   * @param type the class name of the parameter that takes the task. Unless that is one of the
+   *     supported functional interfaces, the task is returned unchanged
    */
   @SuppressWarnings("unchecked") // each wrapper passes its arguments on unchanged
-  static Object wrap(Hooks hooks, Object task) {
-    if (task instanceof Runnable callback) {
+  static Object wrap(Hooks hooks, Object task, String type) {
+    if (type.equals(Runnable.class.getName()) && task instanceof Runnable callback) {
       return (Runnable)
           () ->
               call(
@@ -36,7 +38,7 @@ final class DeferredTasks {
                     callback.run();
                     return null;
                   });
-    } else if (task instanceof Consumer<?> callback) {
+    } else if (type.equals(Consumer.class.getName()) && task instanceof Consumer<?> callback) {
       return (Consumer<Object>)
           value ->
               call(
@@ -45,7 +47,8 @@ final class DeferredTasks {
                     ((Consumer<Object>) callback).accept(value);
                     return null;
                   });
-    } else if (task instanceof BiConsumer<?, ?> callback) {
+    } else if (type.equals(BiConsumer.class.getName())
+        && task instanceof BiConsumer<?, ?> callback) {
       return (BiConsumer<Object, Object>)
           (value, error) ->
               call(
@@ -54,10 +57,11 @@ final class DeferredTasks {
                     ((BiConsumer<Object, Object>) callback).accept(value, error);
                     return null;
                   });
-    } else if (task instanceof Function<?, ?> callback) {
+    } else if (type.equals(Function.class.getName()) && task instanceof Function<?, ?> callback) {
       return (Function<Object, Object>)
           value -> call(hooks, () -> ((Function<Object, Object>) callback).apply(value));
-    } else if (task instanceof BiFunction<?, ?, ?> callback) {
+    } else if (type.equals(BiFunction.class.getName())
+        && task instanceof BiFunction<?, ?, ?> callback) {
       return (BiFunction<Object, Object, Object>)
           (value, error) ->
               call(

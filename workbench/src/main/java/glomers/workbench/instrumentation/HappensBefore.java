@@ -1,16 +1,26 @@
 package glomers.workbench.instrumentation;
 
+import glomers.workbench.instrumentation.LibraryCall.Operand;
+import glomers.workbench.instrumentation.LibraryCall.Use;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.objectweb.asm.Type;
 
 /**
  * Tracks the happens-before relation with vector clocks, following section 17.4 of the Java
  * Language Specification and the package documentation of {@code java.util.concurrent}. Threads
- * synchronise through locks, volatile fields, concurrent objects and callbacks. Not thread-safe.
+ * synchronise through locks, volatile fields, class initialisation, thread-safe objects of the JDK
+ * and callbacks. Where the JDK may order two accesses, the model assumes that it does, because a
+ * missed race costs less than a false one. Not thread-safe.
  */
 public final class HappensBefore {
   private static final String MONITOR = "monitor";
@@ -24,7 +34,16 @@ public final class HappensBefore {
       new IdentityHashMap<>();
   private final IdentityHashMap<Object, SyncChannel.UpdatedField> fieldsByUpdater =
       new IdentityHashMap<>(); // keyed by VarHandle or atomic field updater
+  private final IdentityHashMap<ThreadClock, Task> tasks = new IdentityHashMap<>();
+  private final VectorClock releasedToAll = new VectorClock();
   private final Supplier<ThreadClock> current;
+
+  /** What the library may be doing for a thread between two of the thread's reported actions. */
+  private static final class Task {
+    final List<LibraryCall> activeCalls = new ArrayList<>();
+    // The concurrent collections that a stream, an iterator or a constructor may be reading.
+    final Set<Object> traversed = Collections.newSetFromMap(new IdentityHashMap<>());
+  }
 
   /**
    * Creates an empty tracker.
@@ -34,6 +53,36 @@ public final class HappensBefore {
    */
   public HappensBefore(Supplier<ThreadClock> current) {
     this.current = current;
+  }
+
+  /** Records that the current thread begins a handler, a callback or a timer's task. */
+  public void beginTask() {
+    tasks.put(current.get(), new Task());
+    acquire(releasedToAll);
+  }
+
+  /**
+   * Records that other threads run while the current one is paused. If it is paused in a callback,
+   * the enclosing library calls may already have published their writes, and may see new ones.
+   *
+   * @param otherThreads returns when the current thread continues
+   */
+  public void pauseFor(Runnable otherThreads) {
+    Task task = tasks.get(current.get());
+    task.activeCalls.forEach(this::releaseOperands);
+    otherThreads.run();
+    acquire(releasedToAll);
+    task.activeCalls.forEach(this::acquireOperands);
+    task.traversed.forEach(state -> acquire(new SyncChannel(state, SyncChannel.WHOLE)));
+  }
+
+  /**
+   * Orders the current thread's past actions before all future actions of other threads. This
+   * stands in for an edge whose other end is not observed, such as from a class's initialisation to
+   * its uses.
+   */
+  public void releaseToAll() {
+    releasedToAll.join(release());
   }
 
   public void enter(Object monitor) {
@@ -81,19 +130,36 @@ public final class HappensBefore {
   }
 
   /**
-   * Records the start of a library call. May replace callbacks in {@code arguments} with wrappers.
+   * Records the start of a library call. May replace callbacks in its arguments with wrappers.
    *
-   * @param state the receiver, or its backing object if the receiver is a view
+   * @param onOperand called for each operand once the thread has synchronised with it, unless no
+   *     code can run concurrently
    */
-  public void before(MethodEffects call, Object[] arguments, Object state) {
-    acquireForCall(call, arguments, state);
-    if (call.defersCallbacks()) {
-      wrapCallbacks(arguments);
+  public void before(LibraryCall call, Consumer<Operand> onOperand) {
+    if (current.get() != null) {
+      Task task = tasks.get(current.get());
+      for (Operand operand : call.operands()) {
+        acquire(call, operand);
+        onOperand.accept(operand);
+        if (call.effects().traversesLater() && ordersMemory(call, operand)) {
+          task.traversed.add(operand.state());
+        }
+      }
+      task.activeCalls.add(call);
+    }
+    if (call.effects().defersCallbacks()) {
+      wrapCallbacks(call.effects(), call.arguments());
     }
   }
 
-  /** Records the synchronisation performed by a library call that has returned normally. */
-  public void after(MethodEffects call, Object[] arguments, Object state, Object result) {
+  /**
+   * Records the end of a library call.
+   *
+   * @param result null if the call returned nothing, or threw an exception
+   */
+  public void after(LibraryCall call, Object result) {
+    Object[] arguments = call.arguments();
+    String name = call.effects().name();
     StageOrder.Origin origin = pendingOrigins.remove(arguments);
     if (result instanceof CompletionStage<?> stage && stages.isNew(stage)) {
       StageOrder.Origin stageOrigin = origin == null ? new StageOrder.Origin() : origin;
@@ -110,42 +176,71 @@ public final class HappensBefore {
             });
       }
     }
-    if (call.name().equals("newUpdater") && result != null) {
+    if (name.equals("newUpdater") && result != null) {
       fieldsByUpdater.put(
           result, new SyncChannel.UpdatedField("", (String) arguments[arguments.length - 1]));
     }
-    if (state != null && ThreadSafety.of(state) == ThreadSafety.CONCURRENT) {
-      // Other threads or callbacks may have released the object during the call, so acquire again.
-      acquireForCall(call, arguments, state);
-      if (call.writes() && call.ordersMemory()) {
-        release(channel(call, arguments, state));
+    if (current.get() != null) {
+      tasks.get(current.get()).activeCalls.remove(call);
+      acquireOperands(call); // a callback may have completed a stage
+      releaseOperands(call);
+      // A collector can fill a shared collection, and a fence names no object at all.
+      if ((name.equals("collect") && call.isThreadSafe(result)) || name.endsWith("Fence")) {
+        releaseToAll();
       }
     }
   }
 
-  /** Discards the bookkeeping for a library call that has thrown an exception. */
-  public void failed(Object[] arguments) {
-    pendingOrigins.remove(arguments);
+  private void acquireOperands(LibraryCall call) {
+    call.operands().forEach(operand -> acquire(call, operand));
   }
 
-  private void acquireForCall(MethodEffects call, Object[] arguments, Object state) {
-    if (state == null
-        || ThreadSafety.of(state) != ThreadSafety.CONCURRENT
-        || !call.ordersMemory()
-        || call.returnsView()) {
-      return;
+  private void acquire(LibraryCall call, Operand operand) {
+    if (operand.monitor() != null) {
+      enter(operand.monitor());
     }
-    acquire(channel(call, arguments, state));
-    if (state instanceof CompletionStage<?> stage) {
-      acquire(stages.completionClock(stage));
+    if (ordersMemory(call, operand)) {
+      acquire(channel(call, operand));
+      if (operand.state() instanceof CompletionStage<?> stage) {
+        acquireCompletion(stage);
+      }
     }
+  }
+
+  private void releaseOperands(LibraryCall call) {
+    for (Operand operand : call.operands()) {
+      if (operand.monitor() != null) {
+        exit(operand.monitor());
+      }
+      if (ordersMemory(call, operand)
+          && (operand.isReceiver() ? call.effects().mayPublish() : operand.use() == Use.WRITE)) {
+        if (operand.state() instanceof Map.Entry) {
+          releaseToAll(); // the entry writes through to a map, which it does not reveal
+        } else {
+          release(channel(call, operand));
+        }
+      }
+    }
+  }
+
+  /** Whether the operand is a concurrent object, and the call synchronises through it. */
+  private static boolean ordersMemory(LibraryCall call, Operand operand) {
+    MethodEffects effects = call.effects();
+    return ThreadSafety.of(operand.state()) == ThreadSafety.CONCURRENT
+        && effects.ordersMemory()
+        && (!effects.returnsView() || effects.makesIterator());
+  }
+
+  /** Orders the current thread after all that happened before {@code stage} completed. */
+  private void acquireCompletion(CompletionStage<?> stage) {
+    acquire(stages.completionClock(stage, source -> releasedClocks.get(source, ALL)));
   }
 
   /**
    * Wraps each callback argument so that it records happens-before edges when it runs. A callback
    * is ordered after its registration, and after the completion of the stages that it waits for.
    */
-  private void wrapCallbacks(Object[] arguments) {
+  private void wrapCallbacks(MethodEffects call, Object[] arguments) {
     VectorClock now = release();
     List<CompletionStage<?>> dependencies = DeferredTasks.stages(arguments);
     StageOrder.Origin origin = new StageOrder.Origin();
@@ -154,8 +249,7 @@ public final class HappensBefore {
           @Override
           public void begin() {
             acquire(now);
-            dependencies.forEach(stage -> acquire(stages.completionClock(stage)));
-            dependencies.forEach(stage -> acquire(new SyncChannel(stage, SyncChannel.WHOLE)));
+            dependencies.forEach(HappensBefore.this::acquireCompletion);
           }
 
           @Override
@@ -166,22 +260,26 @@ public final class HappensBefore {
             }
           }
         };
-    for (int i = 0; i < arguments.length; i++) {
-      // A stage may also implement a functional interface, so avoid wrapping it as a callback.
-      if (!(arguments[i] instanceof CompletionStage)) {
-        arguments[i] = DeferredTasks.wrap(hooks, arguments[i]);
-      }
+    int index = call.isStatic() ? 0 : 1;
+    for (Type parameter : Type.getArgumentTypes(call.descriptor())) {
+      arguments[index] = DeferredTasks.wrap(hooks, arguments[index], parameter.getClassName());
+      index++;
     }
     pendingOrigins.put(arguments, origin);
   }
 
-  private SyncChannel channel(MethodEffects call, Object[] arguments, Object state) {
+  private SyncChannel channel(LibraryCall call, Operand operand) {
+    Object state = operand.state();
+    Object[] arguments = call.arguments();
+    if (!operand.isReceiver()) {
+      return new SyncChannel(state, SyncChannel.WHOLE);
+    }
     if (state instanceof VarHandle handle) {
       fieldsByUpdater.computeIfAbsent(handle, any -> SyncChannel.UpdatedField.by(handle));
     }
     return fieldsByUpdater.containsKey(state)
         ? fieldsByUpdater.get(state).channel(arguments)
-        : SyncChannel.of(state, call, arguments);
+        : SyncChannel.of(state, call.effects(), arguments);
   }
 
   private void acquire(SyncChannel channel) {
@@ -218,13 +316,18 @@ public final class HappensBefore {
       return !origins.containsKey(stage);
     }
 
-    /** Returns a clock that covers everything that happened before {@code stage} completed. */
-    VectorClock completionClock(CompletionStage<?> stage) {
+    /**
+     * Returns a clock that covers everything that happened before {@code stage} completed.
+     *
+     * @param released returns what calls on a stage, such as {@code complete}, have released
+     */
+    VectorClock completionClock(CompletionStage<?> stage, Function<Object, VectorClock> released) {
       VectorClock clock = new VectorClock();
       IdentityHashMap<CompletionStage<?>, Boolean> seen = new IdentityHashMap<>();
       List<CompletionStage<?>> pending = new ArrayList<>(List.of(stage));
       while (!pending.isEmpty()) {
         CompletionStage<?> next = pending.remove(pending.size() - 1);
+        clock.join(released.apply(next));
         Origin origin = origins.get(next);
         if (origin != null && seen.put(next, true) == null) {
           clock.join(origin.clock);

@@ -14,7 +14,7 @@ import org.objectweb.asm.Type;
  * @param owner the internal name of the library class on which the method is called
  * @param isStatic whether the call has no receiver
  * @param isSuper whether the method is called through {@code super}
- * @param returnDescriptor the descriptor of the return type
+ * @param descriptor the descriptor of the parameter types and the return type
  * @param writes whether the method modifies its receiver; releasing a lock also counts
  * @param ordersMemory whether a call on a concurrent object creates happens-before edges
  * @param onExistingKey the method's effect on a map that already contains the given key
@@ -29,7 +29,7 @@ public record MethodEffects(
     String name,
     boolean isStatic,
     boolean isSuper,
-    String returnDescriptor,
+    String descriptor,
     boolean writes,
     boolean ordersMemory,
     ExistingKeyEffect onExistingKey,
@@ -56,7 +56,7 @@ public record MethodEffects(
           "",
           false,
           false,
-          "V",
+          "()V",
           false,
           true,
           ExistingKeyEffect.SAME_AS_ABSENT,
@@ -77,6 +77,12 @@ public record MethodEffects(
   /** Matches plain and opaque accesses to atomic variables, which create no happens-before edge. */
   private static final Pattern ORDERS_NOTHING = Pattern.compile(".*(Plain|Opaque)");
 
+  /** Matches the methods of concurrent objects that acquire, but don't release. */
+  private static final Pattern ONLY_OBSERVES =
+      Pattern.compile(
+          "(acquire|ceiling|contains|first|floor|get|has|higher|index|is|last|lock|lower|next|peek"
+              + "|tryAcquire|tryLock)([A-Z].*)?|element|mappingCount|size|sum|(double|int|long)Value");
+
   private static final Pattern READS_VALUE =
       Pattern.compile("get(OrDefault)?|(computeI|putI)fAbsent");
 
@@ -89,8 +95,9 @@ public record MethodEffects(
 
   private static final Pattern VIEWS =
       Pattern.compile(
-          "(as|descending|head|sequenced|sub|synchronized|tail|unmodifiable)[A-Z].*|(entry|key|navigableKey)Set|values"
-              + "|(descendingI|i|listI|spli)terator|new(Sequenced)?SetFromMap|reversed|(read|write)Lock|(parallelS|s)tream");
+          "(as|checked|descending|head|sequenced|sub|synchronized|tail|unmodifiable)[A-Z].*|(entry|key|navigableKey)Set|values"
+              + "|(descendingI|i|listI|spli)terator|new(Sequenced)?SetFromMap|reversed|(read|write)Lock|(parallelS|s)tream"
+              + "|elements|enumeration|getMap|keys");
 
   private static final Set<String> MONITOR_METHODS =
       Set.of("wait", "notify", "notifyAll", "holdsLock");
@@ -118,7 +125,7 @@ public record MethodEffects(
         name,
         isStatic,
         opcode == Opcodes.INVOKESPECIAL,
-        Type.getReturnType(method.getDesc()).getDescriptor(),
+        method.getDesc(),
         writes,
         !ORDERS_NOTHING.matcher(name).matches()
             && !(owner.endsWith("/VarHandle") && name.matches("[gs]et")),
@@ -137,18 +144,39 @@ public record MethodEffects(
         CONSTRUCTOR,
         true,
         false,
-        "V",
+        "(Ljava/lang/Object;)L" + owner + ";",
         false,
         true,
         ExistingKeyEffect.SAME_AS_ABSENT,
         true,
         false,
-        ArgumentEffects.ofCopy(owner),
+        ArgumentEffects.COPY,
         false);
   }
 
+  public String returnDescriptor() {
+    return Type.getReturnType(descriptor).getDescriptor();
+  }
+
   public boolean hasResult() {
-    return !returnDescriptor.equals("V");
+    return !descriptor.endsWith(")V");
+  }
+
+  /**
+   * Whether a call on a concurrent object may publish the caller's earlier actions. An unknown
+   * method is assumed to do so, because a missing edge would make a correct program look racy.
+   */
+  boolean mayPublish() {
+    return writes || !(iterates || returnsView || ONLY_OBSERVES.matcher(name).matches());
+  }
+
+  /** Whether the library may still traverse an operand after the observer has seen the call end. */
+  boolean traversesLater() {
+    return makesIterator() || isConstructor();
+  }
+
+  public boolean isConstructor() {
+    return name.equals(CONSTRUCTOR);
   }
 
   /**
@@ -174,11 +202,14 @@ public record MethodEffects(
   }
 
   /**
-   * Whether calling this method on {@code object} runs the program's own override instead of
+   * Whether calling this method with these arguments runs the program's own override instead of
    * library code. Only method names are compared, not signatures.
    */
-  public boolean isOverriddenBy(Object object) {
-    return !isStatic && !isSuper && ThreadSafety.hasProgramMethod(object, name);
+  public boolean isOverridden(Object[] arguments) {
+    return !isStatic
+        && !isSuper
+        && arguments[0] != null
+        && ThreadSafety.hasProgramMethod(arguments[0], name);
   }
 
   private static String returnedClass(String descriptor) {

@@ -24,7 +24,7 @@ public interface Observer {
   void exit(Object monitor, int site);
 
   /**
-   * Called before a non-final field is read, except in constructors and static initializers.
+   * Called before a non-final field is read, unless a class initializes its own field.
    *
    * @param owner the object that holds the field, or the declaring class if the field is static
    */
@@ -36,7 +36,7 @@ public interface Observer {
   }
 
   /**
-   * Called before a non-final field is written, except in static initializers.
+   * Called before a non-final field is written, unless a class initializes its own field.
    *
    * @param old the field's value before the write
    */
@@ -66,11 +66,22 @@ public interface Observer {
   /** Called after a library method returns normally. */
   void after(Object result, Object[] arguments, int site);
 
-  /** Called after a library method throws an exception. */
-  void failed(Object[] arguments, int site);
+  /**
+   * Called after a library method throws an exception. By default, that counts as returning null.
+   */
+  default void failed(Object[] arguments, int site) {
+    after(null, arguments, site);
+  }
 
-  /** Called before a library constructor copies the collection {@code from}. */
-  void copy(Object from, int site);
+  /**
+   * Called before a library constructor copies the collection {@code from}. By default, that counts
+   * as a call that ends at once.
+   */
+  default void copy(Object from, int site) {
+    Object[] arguments = {from};
+    before(arguments, site);
+    after(null, arguments, site);
+  }
 
   /** Returns this observer's registry of views, such as key sets, and their backing objects. */
   Views views();

@@ -61,6 +61,13 @@ public final class Probe {
     }
   }
 
+  /**
+   * Reports a constructor's write, at {@code ownSite} if it is to the object under construction.
+   */
+  public static void write(Object owner, Object old, int site, Object constructed, int ownSite) {
+    write(owner, old, owner == constructed ? ownSite : site);
+  }
+
   public static void name(Object value, int site) {
     Observer observer = OBSERVER.get();
     if (observer != null && value != null) {

@@ -28,7 +28,7 @@ final class ProgramClasses {
       Pattern.compile(
           "java/util/(?!function/|stream/(?!\\w*Stream$)|regex/(?!Matcher)|random/|Optional|Objects).*"
               + "|java/(nio/(charset/)?|security/|text/)\\w+|javax/crypto/\\w+"
-              + "|java/lang/(Iterable|StringBuilder|Thread|ThreadLocal|invoke/VarHandle)"
+              + "|java/lang/(Iterable|Number|StringBuffer|StringBuilder|Thread|ThreadLocal|invoke/VarHandle)"
               + "|glomers/common/node/Node");
 
   /**

@@ -57,9 +57,9 @@ final class RewrittenClass extends ClassVisitor {
 
   /** Adds a method that wraps {@code target} in {@link Probe} calls, and returns its handle. */
   Handle addBridge(int opcode, Handle target, int site) {
+    String method = opcode == Opcodes.NEW ? "new" : target.getName();
     Bridge bridge =
-        new Bridge(
-            name, target.getName() + ProgramFrames.ADDED + bridges.size(), opcode, target, site);
+        new Bridge(name, method + ProgramFrames.ADDED + bridges.size(), opcode, target, site);
     bridges.add(bridge);
     return bridge.handle(isInterface);
   }

@@ -1,5 +1,6 @@
 package glomers.workbench.instrumentation;
 
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Handle;
@@ -12,10 +13,12 @@ import org.objectweb.asm.Type;
 final class RewrittenMethod extends MethodVisitor {
   private static final String INITIALIZER = "<clinit>";
   private static final String CONSTRUCTOR = "<init>";
+  private static final String LAMBDA_FACTORY = "java/lang/invoke/LambdaMetafactory";
 
-  /** Matches the descriptors of constructors that take a single collection or map to copy. */
+  /** Matches the descriptors of constructors whose last parameter is a collection to copy. */
   private static final Pattern COPY_CONSTRUCTORS =
-      Pattern.compile("\\(Ljava/util/(Collection|List|Map|Queue|Set|SortedMap|SortedSet);\\)V");
+      Pattern.compile(
+          "\\((IZ)?Ljava/util/(Collection|List|Map|Queue|Set|SortedMap|SortedSet);\\)V");
 
   /** The {@code LinkedHashMap} constructor that has an {@code accessOrder} parameter. */
   private static final String ORDERED_MAP = "java/util/LinkedHashMap(IFZ)V";
@@ -89,7 +92,10 @@ final class RewrittenMethod extends MethodVisitor {
   @Override
   public void visitFieldInsn(int opcode, String owner, String field, String descriptor) {
     Optional<Field> programField = enclosingClass.classes.findField(owner, field);
-    if (programField.isEmpty() || !isThisInitialized) {
+    // The JVM does not let a constructor pass its object to a probe until it has called super().
+    boolean isEarlyWrite =
+        !isThisInitialized && opcode == Opcodes.PUTFIELD && owner.equals(enclosingClass.name());
+    if (programField.isEmpty() || isEarlyWrite) {
       super.visitFieldInsn(opcode, owner, field, descriptor);
     } else if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) {
       write(opcode, programField.get(), owner, descriptor);
@@ -99,10 +105,16 @@ final class RewrittenMethod extends MethodVisitor {
     previousOpcode = opcode;
   }
 
+  /** Whether no other thread can write the field while this method accesses it. */
+  private boolean needsNoProbe(Field field) {
+    return field.isFinal()
+        || (name.equals(INITIALIZER)
+            && field.isStatic()
+            && field.owner().equals(enclosingClass.name()));
+  }
+
   private void read(int opcode, Field field, String owner, String descriptor) {
-    // Final fields can't change, so their reads need no probe. Reads in constructors and static
-    // initialisers get no probe either, because the state is assumed not to be shared yet.
-    if (field.isFinal() || name.startsWith("<")) {
+    if (needsNoProbe(field)) {
       super.visitFieldInsn(opcode, owner, field.name(), descriptor);
       return;
     }
@@ -138,7 +150,7 @@ final class RewrittenMethod extends MethodVisitor {
       Instructions.push(mv, addSite(AccessKind.WRITE, MethodEffects.NONE, field));
       Instructions.probe(mv, "name", "(Ljava/lang/Object;I)V");
     }
-    if (!field.isFinal() && !name.equals(INITIALIZER)) {
+    if (!needsNoProbe(field)) {
       if (opcode == Opcodes.PUTSTATIC) {
         super.visitLdcInsn(Type.getObjectType(field.owner()));
         super.visitFieldInsn(Opcodes.GETSTATIC, owner, field.name(), descriptor);
@@ -149,15 +161,19 @@ final class RewrittenMethod extends MethodVisitor {
       }
       Instructions.box(mv, type);
       Instructions.push(mv, addSite(nextWriteKind(), MethodEffects.NONE, field));
-      Instructions.probe(mv, "write", "(Ljava/lang/Object;Ljava/lang/Object;I)V");
+      if (name.equals(CONSTRUCTOR) && isThisInitialized) {
+        super.visitVarInsn(Opcodes.ALOAD, 0);
+        Instructions.push(mv, addSite(AccessKind.INITIALIZE, MethodEffects.NONE, field));
+        Instructions.probe(
+            mv, "write", "(Ljava/lang/Object;Ljava/lang/Object;ILjava/lang/Object;I)V");
+      } else {
+        Instructions.probe(mv, "write", "(Ljava/lang/Object;Ljava/lang/Object;I)V");
+      }
     }
     super.visitFieldInsn(opcode, owner, field.name(), descriptor);
   }
 
   private AccessKind nextWriteKind() {
-    if (name.equals(CONSTRUCTOR)) {
-      return AccessKind.INITIALIZE;
-    }
     AccessKind access = AccessKind.WRITE;
     if (inIncrement) {
       access = isIncrementUsed ? AccessKind.INCREMENT_AND_USE : AccessKind.INCREMENT;
@@ -189,9 +205,13 @@ final class RewrittenMethod extends MethodVisitor {
     }
   }
 
+  private boolean isCopyConstructor(String owner, String descriptor) {
+    return COPY_CONSTRUCTORS.matcher(descriptor).matches()
+        && !enclosingClass.classes.hasClass(owner);
+  }
+
   private void construct(int opcode, String owner, String descriptor) {
-    if (COPY_CONSTRUCTORS.matcher(descriptor).matches()
-        && !enclosingClass.classes.hasClass(owner)) {
+    if (isCopyConstructor(owner, descriptor)) {
       super.visitInsn(Opcodes.DUP);
       Instructions.push(mv, addSite(AccessKind.CALL, MethodEffects.copy(owner), null));
       Instructions.probe(mv, "copy", "(Ljava/lang/Object;I)V");
@@ -223,26 +243,34 @@ final class RewrittenMethod extends MethodVisitor {
   public void visitInvokeDynamicInsn(
       String method, String descriptor, Handle bootstrap, Object... arguments) {
     Object[] changed = arguments.clone();
-    for (int i = 0; i < changed.length; i++) {
-      if (changed[i] instanceof Handle handle) {
-        int opcode = Bridge.opcode(handle);
-        if (opcode != Opcodes.NOP) {
-          changed[i] = bridge(opcode, handle).orElse(handle);
-        }
+    Type[] captured = Type.getArgumentTypes(descriptor);
+    if (bootstrap.getOwner().equals(LAMBDA_FACTORY) && arguments[1] instanceof Handle target) {
+      int opcode = Bridge.opcode(target);
+      Optional<Handle> bridge = opcode == Opcodes.NOP ? Optional.empty() : bridge(opcode, target);
+      if (bridge.isPresent()) {
+        changed[1] = bridge.get();
+        // A bound receiver may be of a subtype, but a static method's parameter must match exactly.
+        captured = Arrays.copyOf(Type.getArgumentTypes(bridge.get().getDesc()), captured.length);
       }
     }
-    super.visitInvokeDynamicInsn(method, descriptor, bootstrap, changed);
+    String factory = Type.getMethodDescriptor(Type.getReturnType(descriptor), captured);
+    super.visitInvokeDynamicInsn(method, factory, bootstrap, changed);
     previousOpcode = Opcodes.INVOKEDYNAMIC;
   }
 
   /** Adds a {@link Bridge} for {@code target}. Returns empty if the call needs no probes. */
   private Optional<Handle> bridge(int opcode, Handle target) {
-    return enclosingClass
-        .classes
-        .observedOwner(target)
-        .map(externalOwner -> MethodEffects.of(target, externalOwner, opcode))
-        .map(
-            call -> enclosingClass.addBridge(opcode, target, addSite(AccessKind.CALL, call, null)));
+    Optional<MethodEffects> effects =
+        opcode == Opcodes.NEW
+            ? Optional.of(target.getOwner())
+                .filter(owner -> isCopyConstructor(owner, target.getDesc()))
+                .map(MethodEffects::copy)
+            : enclosingClass
+                .classes
+                .observedOwner(target)
+                .map(owner -> MethodEffects.of(target, owner, opcode));
+    return effects.map(
+        call -> enclosingClass.addBridge(opcode, target, addSite(AccessKind.CALL, call, null)));
   }
 
   private int addSite(AccessKind access, MethodEffects call, Field field) {

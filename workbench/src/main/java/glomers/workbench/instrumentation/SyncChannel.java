@@ -4,6 +4,8 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.DynamicConstantDesc;
 import java.lang.invoke.VarHandle;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.locks.ReentrantReadWriteLock.ReadLock;
@@ -60,9 +62,24 @@ record SyncChannel(Object owner, Object part) {
                 && PER_ELEMENT_METHODS.contains(call.name());
     return new SyncChannel(
         state,
-        isDirect && hasKey
+        isDirect && hasKey && isComparedByValue(state, arguments[1])
             ? new Key(arguments[1])
             : arguments[0] instanceof ReadLock ? READERS : WHOLE);
+  }
+
+  /**
+   * Whether the collection finds {@code key} without running the program's code. That code could
+   * read other keys, or consider different keys equal.
+   */
+  private static boolean isComparedByValue(Object collection, Object key) {
+    boolean hasComparator =
+        (collection instanceof SortedMap<?, ?> map && map.comparator() != null)
+            || (collection instanceof SortedSet<?> set && set.comparator() != null);
+    return !hasComparator
+        && (key instanceof String
+            || key instanceof Long
+            || key instanceof Integer
+            || key instanceof Enum);
   }
 
   /**

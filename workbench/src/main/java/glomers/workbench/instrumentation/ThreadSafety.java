@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Random;
 import java.util.Scanner;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -111,8 +112,14 @@ public enum ThreadSafety {
     return PROGRAM_METHODS.get(object.getClass()).contains(method);
   }
 
+  /** Returns the simple name of an object's class, or of its superclass if it is anonymous. */
+  public static String typeName(Object object) {
+    Class<?> type = object.getClass();
+    return (type.isAnonymousClass() ? type.getSuperclass() : type).getSimpleName();
+  }
+
   /** Returns the nearest {@code java.*} class at or above this type. Arrays are returned as is. */
-  private static Class<?> baseOf(Class<?> type) {
+  static Class<?> baseOf(Class<?> type) {
     Class<?> base = type;
     while (!base.isArray() && !base.getName().startsWith("java.") && base != Object.class) {
       base = base.getSuperclass();
@@ -122,13 +129,19 @@ public enum ThreadSafety {
 
   private static ThreadSafety classify(Class<?> type) {
     String name = type.getName();
-    if (name.startsWith("java.util.concurrent.")
+    // TimeUnit, ThreadLocalRandom and exceptions are in this package, but share no state.
+    boolean isUnshared =
+        type.isEnum()
+            || Random.class.isAssignableFrom(type)
+            || Throwable.class.isAssignableFrom(type);
+    if ((name.startsWith("java.util.concurrent.") && !isUnshared)
         || CompletionStage.class.isAssignableFrom(type)
         || VarHandle.class.isAssignableFrom(type)
         || Properties.class.isAssignableFrom(type)) {
       return CONCURRENT;
     }
     if (name.startsWith("java.util.Collections$Synchronized")
+        || type == StringBuffer.class
         || Hashtable.class.isAssignableFrom(type)
         || Vector.class.isAssignableFrom(type)) {
       return SYNCHRONIZED;

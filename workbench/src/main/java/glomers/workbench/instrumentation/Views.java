@@ -23,13 +23,19 @@ public final class Views {
    * rest of the array. Any numeric argument is assumed to select a slice.
    */
   public void add(MethodEffects call, Object[] arguments, Object result) {
+    if (!call.returnsView() || result == null || arguments.length == 0 || arguments[0] == null) {
+      return;
+    }
     Object from = arguments[0];
+    // A second wrapper has a lock of its own, whereas a wrapper's views share the wrapper's lock.
+    boolean addsSecondLock = call.name().startsWith("synchronized") && monitor(from) != null;
     boolean isPartial =
         backingObject(from).getClass().isArray()
             && (PARTIAL_VIEW_METHODS.contains(call.name())
                 || Arrays.stream(arguments).anyMatch(Number.class::isInstance));
-    if (call.returnsView()
+    if (!addsSecondLock
         && result != from
+        && result != backingObject(from)
         && !isPartial
         && ThreadSafety.of(backingObject(from)) != ThreadSafety.OTHER) {
       backingByView.put(result, from);

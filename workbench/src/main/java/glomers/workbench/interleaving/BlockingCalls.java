@@ -128,7 +128,7 @@ final class BlockingCalls {
   private boolean emulateLockCall(
       ControlledThread current, String name, Lock lock, Object[] arguments, int site) {
     switch (name) {
-      case "lock", "lockInterruptibly" -> turns.await(lock::tryLock, site, false);
+      case "lock", "lockInterruptibly" -> turns.awaitLock(lock, lock::tryLock, site);
       case "tryLock" ->
           result = arguments.length > 1 ? turns.await(lock::tryLock, site, true) : lock.tryLock();
       case "unlock" -> {

@@ -26,9 +26,10 @@ import java.util.function.Supplier;
 final class Clients implements SmallCluster.Surroundings {
   private static final OptionalLong LATENCY_NANOS =
       OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(1));
-  private static final int MAX_TASKS = 3_000;
+  static final int MAX_TASKS = 3_000;
 
   private final Scheduler scheduler;
+  private final TaskChains chains = new TaskChains();
   private final SmallCluster cluster;
   private final Map<Long, Message> requests = new LinkedHashMap<>(); // by message ID
   private final Map<Long, Message> replies = new LinkedHashMap<>(); // first reply, by request ID
@@ -39,10 +40,11 @@ final class Clients implements SmallCluster.Surroundings {
       Supplier<NodeProgram> program,
       List<String> args,
       int nodes,
+      int maxTasks,
       Scheduler scheduler,
       ProgramGuard guard) {
     this.scheduler = scheduler;
-    cluster = new SmallCluster(program, args, nodes, MAX_TASKS, guard, this);
+    cluster = new SmallCluster(program, args, nodes, maxTasks, guard, this);
     cluster.start("n0");
   }
 
@@ -52,6 +54,11 @@ final class Clients implements SmallCluster.Surroundings {
 
   int pendingTimers() {
     return (int) cluster.waiting().stream().filter(task -> task.message().isEmpty()).count();
+  }
+
+  /** Lets the cluster run on, and returns the number of timers that keep repeating. */
+  int repeatingTimers() {
+    return chains.countEndless(cluster);
   }
 
   Map<Long, Message> requests() {
@@ -127,11 +134,12 @@ final class Clients implements SmallCluster.Surroundings {
 
   @Override
   public Runnable wrapDeferred(Runnable code) {
-    VectorClock before = scheduler.release();
-    return () -> {
-      scheduler.acquire(before);
-      code.run();
-    };
+    VectorClock before = scheduler.happensBefore().release();
+    return chains.link(
+        () -> {
+          scheduler.happensBefore().acquire(before);
+          code.run();
+        });
   }
 
   @Override

@@ -27,6 +27,8 @@ final class ControlledThread implements Observer {
   final IdentityHashMap<Object, LockHold> held = new IdentityHashMap<>(); // keyed by lock
   List<Object> locks = List.of(); // has one identifying object for each lock this thread holds
   int atomicDepth; // while this is positive, the thread must not be preempted
+  int initializerDepth; // the number of class initialisers that this thread is in
+  long steps; // the number of reads and library calls so far
   boolean isOptimistic; // true during a StampedLock's optimistic read, which may safely race
   NonVolatileFields.Write unseenWrite; // the write to hide from the current read, or null
   ExecutedLine line; // the line that this thread most recently recorded
@@ -36,8 +38,11 @@ final class ControlledThread implements Observer {
   // Scheduling state, managed by Turns.
   volatile Thread realThread;
   private volatile boolean hasTurn;
+  private volatile boolean isPaused;
   boolean isDone;
   int waitsAt = -1; // the site at which this thread is blocked, or -1
+  Object awaitedLock; // the lock that this thread is blocked on, or null
+  int callSite; // the site of the latest library call
   long waitsSince;
   int lastSwitch;
 
@@ -90,6 +95,7 @@ final class ControlledThread implements Observer {
   void run() {
     Probe.setObserver(this);
     try {
+      scheduler.happensBefore().beginTask();
       code.run();
       scheduler.checkLocksReleased(this);
     } finally {
@@ -103,10 +109,17 @@ final class ControlledThread implements Observer {
   }
 
   void awaitTurn(Turns turns) {
+    isPaused = true;
     while (!hasTurn) {
       LockSupport.park(turns);
     }
+    isPaused = false;
     hasTurn = false;
+  }
+
+  /** Whether this thread has started, and waits for its next turn. Called on any thread. */
+  boolean isPaused() {
+    return isPaused && !hasTurn;
   }
 
   void onAcquire(Object lock, Object state, int site) {
@@ -127,6 +140,10 @@ final class ControlledThread implements Observer {
   @Override
   public void initialize(boolean begins) {
     atomicDepth += begins ? 1 : -1;
+    initializerDepth += begins ? 1 : -1;
+    if (!begins) {
+      scheduler.happensBefore().releaseToAll();
+    }
   }
 
   @Override
@@ -136,11 +153,14 @@ final class ControlledThread implements Observer {
 
   @Override
   public void exit(Object monitor, int site) {
-    accesses.exit(this, monitor);
+    if (!scheduler.isStopped()) {
+      accesses.exit(this, monitor);
+    }
   }
 
   @Override
   public void read(Object owner, int site) {
+    scheduler.step(this, site);
     if (number == ALONE) {
       scheduler.points().countAccess();
     } else {
@@ -169,6 +189,7 @@ final class ControlledThread implements Observer {
 
   @Override
   public void element(Object array, int index, int site) {
+    scheduler.step(this, site);
     if (number == ALONE) {
       scheduler.points().countAccess();
     } else {
@@ -184,9 +205,11 @@ final class ControlledThread implements Observer {
   @Override
   public boolean before(Object[] arguments, int site) {
     MethodEffects call = scheduler.site(site).call();
-    if (arguments.length > 0 && arguments[0] != null && call.isOverriddenBy(arguments[0])) {
+    if (call.isOverridden(arguments)) {
       return false;
     }
+    scheduler.step(this, site);
+    callSite = site;
     return accesses.before(
         this,
         call,
@@ -202,25 +225,23 @@ final class ControlledThread implements Observer {
   @Override
   public void after(Object result, Object[] arguments, int site) {
     MethodEffects call = scheduler.site(site).call();
-    if (arguments.length == 0 || arguments[0] == null || !call.isOverriddenBy(arguments[0])) {
-      accesses.after(this, call, arguments, result, site);
-      recordValue(site, call.hasResult() ? result : "");
+    if (!call.isOverridden(arguments) && !scheduler.isStopped()) {
+      accesses.after(this, arguments, result);
+      recordValue(site, call.hasResult() && !call.isConstructor() ? result : "");
     }
   }
 
   @Override
   public void failed(Object[] arguments, int site) {
-    MethodEffects call = scheduler.site(site).call();
-    if (arguments.length == 0 || arguments[0] == null || !call.isOverriddenBy(arguments[0])) {
-      accesses.failed(this, arguments);
+    if (!scheduler.site(site).call().isOverridden(arguments) && !scheduler.isStopped()) {
+      accesses.after(this, arguments, null);
     }
   }
 
-  @Override
-  public void copy(Object from, int site) {
-    if (number != ALONE) {
-      accesses.copy(this, from, site);
-    }
+  /** Whether the collection can be inspected without throwing, or running the program's code. */
+  private boolean isPassive(Collection<?> collection) {
+    return views().backingObject(collection).getClass().getClassLoader() == null
+        && !collection.getClass().getName().endsWith("SubList");
   }
 
   private void recordValue(int site, Object value) {
@@ -228,7 +249,7 @@ final class ControlledThread implements Observer {
         value == null
             || value instanceof Number
             || value instanceof Boolean
-            || (value instanceof Collection<?> list && list.isEmpty());
+            || (value instanceof Collection<?> list && isPassive(list) && list.isEmpty());
     if (line != null && line.site == site && isShort) {
       line.value = String.valueOf(value);
     }

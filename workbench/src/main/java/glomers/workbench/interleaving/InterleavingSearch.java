@@ -29,12 +29,19 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   /** The limit on state accesses across all runs, in case the program has long loops. */
   private static final int MAX_ACCESSES = 2_000_000;
 
+  /**
+   * A call is considered endless after this many steps, plus ten times as many as the longest call
+   * took when the calls ran sequentially.
+   */
+  private static final long EXTRA_STEPS = 50_000;
+
   private final RewrittenProgram program;
   private final boolean usesReference; // whether every run gives each node its own class loader
   private final Predicate<FindingKind> counts; // the search continues past other failures
   private final ProgramGuard guard;
   private int runs;
   private int accessCount;
+  private long longestSequentialCall;
   boolean isRefuted; // true if a failure could not be reproduced with freshly loaded classes
   // The first reason why the search may have missed a failure.
   Optional<String> problem = Optional.empty();
@@ -43,7 +50,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   private static final class Frontier {
     final ConcurrentCalls concurrentCalls;
     final Set<InterleavingFailure> sequentialFailures = new HashSet<>();
-    int maxSequentialTimers;
+    int harmlessTimers; // the most pending timers that a run without a failure has ended with
     // The list at index i holds the schedules with i preemptions.
     private final List<List<ThreadSchedule>> schedules = new ArrayList<>();
     private final Set<ThreadSchedule> known = new HashSet<>();
@@ -69,6 +76,8 @@ final class InterleavingSearch implements ProgramGuard.Watched {
     /** Runs the calls one after another, on one thread. */
     SEQUENTIAL,
     CONCURRENT,
+    /** Like {@link #CONCURRENT}, but counts the timers that keep repeating instead of judging. */
+    PROLONGED,
     /** Replays a failure concurrently, without pooled classes, and records each line's caller. */
     DETAILED
   }
@@ -155,7 +164,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
         return again.or(() -> blocked);
       }
       frontier.sequentialFailures.addAll(run.failures());
-      frontier.maxSequentialTimers = Math.max(frontier.maxSequentialTimers, run.timers());
+      frontier.harmlessTimers = Math.max(frontier.harmlessTimers, run.timers());
       if (calls > 0) {
         frontier.add(ThreadSchedule.of(first));
       }
@@ -188,14 +197,26 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   private Optional<InterleavingFailure> concurrencyFailure(Frontier frontier, ScheduledRun run) {
     Set<InterleavingFailure> failures = new LinkedHashSet<>(run.failures());
     failures.removeAll(frontier.sequentialFailures);
-    if (failures.isEmpty() && run.timers() > frontier.maxSequentialTimers) {
-      failures.add(
-          new InterleavingFailure(
-              FindingKind.NOT_QUIET,
-              "%d timers repeat for ever, but only %d if the calls come one after another"
-                  .formatted(run.timers(), frontier.maxSequentialTimers)));
+    if (failures.isEmpty() && run.timers() > frontier.harmlessTimers) {
+      extraTimers(frontier.concurrentCalls, run)
+          .ifPresentOrElse(failures::add, () -> frontier.harmlessTimers = run.timers());
     }
     return failures.stream().filter(failure -> counts.test(failure.kind())).findFirst();
+  }
+
+  /** Returns a failure if more timers keep repeating after this run than without preemptions. */
+  private Optional<InterleavingFailure> extraTimers(ConcurrentCalls calls, ScheduledRun run) {
+    int repeating = run(calls, run.schedule(), Mode.PROLONGED).timers();
+    int usual = 0;
+    for (int first = 0; first < run.names().size() && usual < repeating; first++) {
+      usual = Math.max(usual, run(calls, ThreadSchedule.of(first), Mode.PROLONGED).timers());
+    }
+    String text =
+        "%d timers repeat for ever, but only %d if the calls come one after another"
+            .formatted(repeating, usual);
+    return repeating > usual
+        ? Optional.of(new InterleavingFailure(FindingKind.NOT_QUIET, text))
+        : Optional.empty();
   }
 
   /** Runs the calls once in a new cluster. Returns an empty run if the program throws an error. */
@@ -221,12 +242,16 @@ final class InterleavingSearch implements ProgramGuard.Watched {
 
   private ScheduledRun runGuarded(
       ConcurrentCalls concurrentCalls, ThreadSchedule schedule, Mode mode) {
-    Scheduler scheduler = new Scheduler(program.sites(), schedule, guard, mode == Mode.DETAILED);
+    long maxSteps =
+        mode == Mode.SEQUENTIAL ? Long.MAX_VALUE : EXTRA_STEPS + 10 * longestSequentialCall;
+    int maxTasks = mode == Mode.PROLONGED ? TaskChains.MAX_TASKS : Clients.MAX_TASKS;
+    Scheduler scheduler =
+        new Scheduler(program.sites(), schedule, guard, mode == Mode.DETAILED, maxSteps);
     try {
       boolean isReference = usesReference || (mode == Mode.DETAILED && isPooled());
       Supplier<NodeProgram> nodes = isReference ? program.nodes()::reference : program.nodes();
       Clients clients =
-          new Clients(nodes, program.args(), concurrentCalls.nodes(), scheduler, guard);
+          new Clients(nodes, program.args(), concurrentCalls.nodes(), maxTasks, scheduler, guard);
       List<ConcurrentCalls.Call> calls = concurrentCalls.calls().apply(clients);
       List<ControlledThread> threads = new ArrayList<>();
       for (ConcurrentCalls.Call call : calls) {
@@ -241,11 +266,15 @@ final class InterleavingSearch implements ProgramGuard.Watched {
         scheduler.runConcurrently(threads);
       }
       Set<InterleavingFailure> failures =
-          calls.isEmpty() ? Set.of() : InterleavingJudge.finishAndJudge(clients, scheduler);
+          calls.isEmpty() || mode == Mode.PROLONGED
+              ? Set.of()
+              : InterleavingJudge.finishAndJudge(clients, scheduler);
       // Exceptions that occur sequentially are not reported as failures, but they may hide bugs.
       if (mode == Mode.SEQUENTIAL) {
         clients.exceptions().forEach(thrown -> recordProblem(thrown.words()));
+        longestSequentialCall = Math.max(longestSequentialCall, scheduler.longestCall());
       }
+      int timers = mode == Mode.PROLONGED ? clients.repeatingTimers() : clients.pendingTimers();
       return new ScheduledRun(
           schedule,
           calls.stream().map(ConcurrentCalls.Call::name).toList(),
@@ -253,7 +282,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
           scheduler.points().lines(),
           failures,
           scheduler.points().overlap(),
-          clients.pendingTimers());
+          scheduler.isStopped() ? 0 : timers);
     } finally {
       accessCount += scheduler.points().accessCount();
       Probe.setObserver(null);

@@ -5,8 +5,8 @@ import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.HappensBefore;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.instrumentation.ThreadClock;
-import glomers.workbench.instrumentation.VectorClock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -21,16 +21,25 @@ final class Scheduler {
   private final SchedulingPoints points;
   private final SharedAccesses accesses;
   private final List<InterleavingFailure> failures = new ArrayList<>();
+  private final long maxSteps;
+  private long longestCall;
 
   /**
    * Creates a scheduler for one run.
    *
    * @param isDetailed whether to record the caller of each executed line
+   * @param maxSteps the number of {@linkplain #step steps} after which a call is considered endless
    */
-  Scheduler(List<Site> sites, ThreadSchedule schedule, ProgramGuard guard, boolean isDetailed) {
+  Scheduler(
+      List<Site> sites,
+      ThreadSchedule schedule,
+      ProgramGuard guard,
+      boolean isDetailed,
+      long maxSteps) {
+    this.maxSteps = maxSteps;
     this.sites = sites;
     this.schedule = schedule;
-    turns = new Turns(guard);
+    turns = new Turns(guard, happensBefore);
     Monitors monitors = new Monitors();
     points = new SchedulingPoints(sites.size(), schedule, turns, monitors, isDetailed);
     accesses = new SharedAccesses(sites, turns, monitors, points, happensBefore);
@@ -67,16 +76,29 @@ final class Scheduler {
     return turns.isStopped();
   }
 
-  /**
-   * Starts a happens-before edge, such as from sending a message to handling it. Returns a snapshot
-   * of the running thread's vector clock, which {@link #acquire} takes to complete the edge.
-   */
-  VectorClock release() {
-    return happensBefore.release();
+  HappensBefore happensBefore() {
+    return happensBefore;
   }
 
-  void acquire(VectorClock before) {
-    happensBefore.acquire(before);
+  /** Returns the number of {@linkplain #step steps} in the longest call so far. */
+  long longestCall() {
+    return longestCall;
+  }
+
+  /** Counts a read or a library call. Fails and aborts the run if the thread has made too many. */
+  void step(ControlledThread thread, int site) {
+    turns.throwIfStopped();
+    longestCall = Math.max(longestCall, ++thread.steps);
+    if (thread.steps > maxSteps && thread.initializerDepth > 0) {
+      throw turns.abort(); // an initialiser never yields, so it may be waiting for a paused thread
+    } else if (thread.steps > maxSteps) {
+      String location = site(points.collapseLoop(thread).orElse(site)).location();
+      failures.add(
+          new InterleavingFailure(
+              FindingKind.HANDLER_TIMEOUT,
+              "a thread is stuck in a loop: " + thread.name() + " at " + location));
+      throw turns.abort();
+    }
   }
 
   /** Runs a call on the current thread without preemption. Does nothing if the run has stopped. */
@@ -126,8 +148,9 @@ final class Scheduler {
    * thread can release that lock.
    */
   void checkLocksReleased(ControlledThread thread) {
+    turns.throwIfStopped(); // an aborted call skips its unlocking
     thread.held.values().stream()
-        .findFirst()
+        .min(Comparator.comparingInt(lock -> lock.site))
         .ifPresent(
             lock -> {
               failures.add(

@@ -1,9 +1,14 @@
 package glomers.workbench.interleaving;
 
 import glomers.workbench.guard.ProgramFrames;
+import glomers.workbench.instrumentation.ThreadSafety;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Records a run's scheduling points and executed lines, and applies the schedule's preemptions as
@@ -20,6 +25,9 @@ final class SchedulingPoints {
 
   /** The number of accesses after which a thread must yield, in case it is busy-waiting. */
   private static final int MAX_ACCESSES_PER_TURN = 1_000;
+
+  /** How many turns an atomic call may last, because even a callback can be busy-waiting. */
+  private static final int ATOMIC_TURNS = 5;
 
   private final int siteCount;
   private final ThreadSchedule schedule;
@@ -130,8 +138,26 @@ final class SchedulingPoints {
     return seesOld;
   }
 
+  /**
+   * Keeps only the first executed line of each thread and site, so that a table shows an endless
+   * loop once. Returns the site at which the loop accesses what another thread has accessed, if
+   * any.
+   */
+  OptionalInt collapseLoop(ControlledThread looping) {
+    Set<List<Integer>> seen = new HashSet<>();
+    lines.removeIf(line -> !seen.add(List.of(line.thread, line.site)));
+    overlap = Optional.empty(); // it refers to a position in the lines
+    boolean[] conflicting = Conflicts.conflictingPoints(all);
+    return IntStream.range(0, all.size())
+        .filter(i -> conflicting[i] && all.get(i).thread() == looping.number())
+        .map(i -> all.get(i).site())
+        .filter(site -> visits[looping.number() * siteCount + site] > MAX_ACCESSES_PER_TURN)
+        .findFirst();
+  }
+
   private void yieldPeriodically(ControlledThread current) {
-    if (++accessesInTurn > MAX_ACCESSES_PER_TURN && current.atomicDepth == 0) {
+    if (++accessesInTurn > MAX_ACCESSES_PER_TURN * (current.atomicDepth == 0 ? 1 : ATOMIC_TURNS)
+        && current.initializerDepth == 0) {
       accessesInTurn = 0;
       turns.yieldTurn();
     }
@@ -161,13 +187,16 @@ final class SchedulingPoints {
               (access.monitor() != null && access.monitor() == otherAccess.monitor())
                   || monitors.isHeld(access.monitor())
                   || monitors.isHeld(otherAccess.monitor());
-          if (access.needsLock() && access.conflictsWith(otherAccess) && !isLocked) {
+          if (access.needsLock()
+              && otherAccess.needsLock()
+              && access.conflictsWith(otherAccess)
+              && !isLocked) {
             overlap =
                 overlap.or(
                     () ->
                         Optional.of(
                             new OverlappingAccess(
-                                access.state().getClass().getSimpleName(),
+                                ThreadSafety.typeName(access.state()),
                                 lines.size(),
                                 other.number(),
                                 other.pending.site(),

@@ -1,20 +1,20 @@
 package glomers.workbench.interleaving;
 
 import glomers.workbench.instrumentation.AccessKind;
-import glomers.workbench.instrumentation.ArgumentEffects;
 import glomers.workbench.instrumentation.HappensBefore;
+import glomers.workbench.instrumentation.LibraryCall;
+import glomers.workbench.instrumentation.LibraryCall.Operand;
+import glomers.workbench.instrumentation.LibraryCall.Use;
 import glomers.workbench.instrumentation.MethodEffects;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.instrumentation.ThreadSafety;
 import glomers.workbench.instrumentation.Views;
-import java.util.ArrayList;
+import java.io.PrintStream;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
 
@@ -36,7 +36,7 @@ final class SharedAccesses {
   private final NonVolatileFields fields = new NonVolatileFields();
   private final Views views = new Views();
   private final ReferenceSources referenceSources = new ReferenceSources();
-  private final Set<Object[]> atomicCalls = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final IdentityHashMap<Object[], LibraryCall> activeCalls = new IdentityHashMap<>();
   private Object result;
 
   SharedAccesses(
@@ -67,7 +67,7 @@ final class SharedAccesses {
     if (current.isAt(site)) {
       current.line.waitsForLock = !monitors.isFreeFor(current, monitor);
     }
-    turns.await(() -> monitors.isFreeFor(current, monitor), site, false);
+    turns.awaitLock(monitor, () -> monitors.isFreeFor(current, monitor), site);
     monitors.acquire(current, monitor, 1);
     current.onAcquire(monitor, monitor, site);
     happensBefore.enter(monitor);
@@ -128,61 +128,27 @@ final class SharedAccesses {
         current, List.of(PendingAccess.of(array, "", sites.get(site).access().writes())), site);
   }
 
-  void copy(ControlledThread current, Object from, int site) {
-    List<PendingAccess> accesses = new ArrayList<>();
-    addArguments(accesses, sites.get(site).call(), new Object[] {from});
-    points.reach(current, accesses, site);
-  }
-
   /**
    * Handles a library call that the program is about to make. Returns true if the call was
    * emulated, in which case the program skips it and uses {@link #result()}.
    */
-  boolean before(ControlledThread current, MethodEffects call, Object[] arguments, int site) {
-    turns.throwIfStopped();
-    Object first = arguments.length == 0 ? null : arguments[0];
-    Object state = first == null ? null : views.backingObject(first);
+  boolean before(ControlledThread current, MethodEffects effects, Object[] arguments, int site) {
+    LibraryCall call = new LibraryCall(effects, arguments, views);
     if (!current.isAlone()) {
-      List<PendingAccess> accesses = new ArrayList<>();
-      boolean writes = views.writes(call, state) || BlockingCalls.isBlocking(call, state);
-      if (first != null && (!call.isStatic() || call.returnsView())) {
-        addAccess(
-            accesses,
-            first,
-            writes,
-            call.makesIterator(),
-            BlockingCalls.waitsUntilAvailable(call, state));
-      }
-      addArguments(accesses, call, arguments);
-      if (!accesses.isEmpty()) {
-        points.reach(current, accesses, site);
-        if (writes && first != null && current.isAt(site)) {
-          referenceSources.onModify(current, first);
-        }
-      } else if (call.sendsOrSetsTimer()) {
-        points.recordLine(current, site, ExecutedLine.NO_POINT);
-      }
+      reach(current, call, site);
+      turns.await(() -> areMonitorsFree(current, call), site, false);
     }
-    Object monitor = first == null ? null : views.monitor(first);
-    if (monitor != null) {
-      turns.await(() -> monitors.isFreeFor(current, monitor), site, false);
-    }
-    happensBefore.before(call, arguments, state);
-    if (state != null && blocking.emulate(current, call, arguments, site)) {
+    happensBefore.before(call, operand -> {});
+    if (arguments.length > 0 && blocking.emulate(current, effects, arguments, site)) {
       result = blocking.result();
-      happensBefore.after(call, arguments, state, null);
+      happensBefore.after(call, null);
       return true;
     }
-    // Preempting a call that holds a real lock could hang the run, so make such calls atomic.
-    // Streams and ConcurrentSkipListMap hold no lock, so they are excluded.
-    if (monitor != null
-        || (ThreadSafety.of(state == null ? "" : state) == ThreadSafety.CONCURRENT
-            && (first instanceof Map || first instanceof Collection)
-            && !(state instanceof ConcurrentSkipListMap)
-            && HOLDS_LOCK.matcher(call.name()).matches())) {
-      atomicCalls.add(arguments);
-      current.atomicDepth++;
+    activeCalls.put(arguments, call);
+    if (call.receiverMonitor() != null) {
+      monitors.acquire(current, call.receiverMonitor(), 1);
     }
+    current.atomicDepth += isAtomic(current, call) ? 1 : 0;
     return false;
   }
 
@@ -190,54 +156,77 @@ final class SharedAccesses {
     return result;
   }
 
-  void after(
-      ControlledThread current, MethodEffects call, Object[] arguments, Object returned, int site) {
-    endAtomicCall(current, arguments);
-    Object first = arguments.length == 0 ? null : arguments[0];
-    happensBefore.after(
-        call, arguments, first == null ? null : views.backingObject(first), returned);
-    if (first != null && returned != null) {
-      views.add(call, arguments, returned);
-    }
-    blocking.after(current, call, first, returned);
-    if (call.name().equals("onSpinWait") && current.atomicDepth == 0) {
+  /**
+   * Handles the end of a library call. If the call threw an exception, {@code returned} is null.
+   */
+  void after(ControlledThread current, Object[] arguments, Object returned) {
+    LibraryCall call = activeCalls.remove(arguments);
+    current.atomicDepth -= isAtomic(current, call) ? 1 : 0;
+    monitors.release(current, call.receiverMonitor());
+    happensBefore.after(call, returned);
+    views.add(call.effects(), arguments, returned);
+    blocking.after(current, call.effects(), call.receiver(), returned);
+    if (call.effects().name().equals("onSpinWait")) {
       turns.yieldTurn();
     }
     turns.recordProgress();
   }
 
-  void failed(ControlledThread current, Object[] arguments) {
-    endAtomicCall(current, arguments);
-    happensBefore.failed(arguments);
+  private boolean areMonitorsFree(ControlledThread current, LibraryCall call) {
+    return call.operands().stream()
+        .filter(operand -> operand.isReceiver() || operand.use() != Use.UNKNOWN)
+        .allMatch(operand -> monitors.isFreeFor(current, operand.monitor()));
   }
 
-  private void endAtomicCall(ControlledThread current, Object[] arguments) {
-    if (atomicCalls.remove(arguments)) {
-      current.atomicDepth--;
+  /**
+   * Whether the call may hold a lock inside the JDK while it runs the program's callbacks. Such a
+   * call is not preempted, because a thread that needs that lock would end the run.
+   */
+  private static boolean isAtomic(ControlledThread current, LibraryCall call) {
+    return !current.isAlone()
+        && (call.receiver() instanceof PrintStream
+            || call.operands().stream().anyMatch(operand -> holdsLock(call, operand)));
+  }
+
+  private static boolean holdsLock(LibraryCall call, Operand operand) {
+    return operand.monitor() != null
+        || (operand.isReceiver()
+            && ThreadSafety.of(operand.state()) == ThreadSafety.CONCURRENT
+            && (operand.object() instanceof Map || operand.object() instanceof Collection)
+            && !(operand.state() instanceof ConcurrentSkipListMap)
+            && HOLDS_LOCK.matcher(call.effects().name()).matches());
+  }
+
+  /** Reports a library call as a scheduling point, if it accesses mutable state. */
+  private void reach(ControlledThread current, LibraryCall call, int site) {
+    List<PendingAccess> accesses =
+        call.operands().stream()
+            .filter(
+                operand ->
+                    operand.use() != Use.UNKNOWN || !ThreadSafety.of(operand.state()).needsLock())
+            .map(operand -> accessTo(operand, call))
+            .toList();
+    if (!accesses.isEmpty()) {
+      points.reach(current, accesses, site);
+      if (accesses.get(0).writes() && current.isAt(site)) {
+        referenceSources.onModify(current, call.arguments()[0]);
+      }
+    } else if (call.effects().sendsOrSetsTimer()) {
+      points.recordLine(current, site, ExecutedLine.NO_POINT);
     }
   }
 
-  private void addArguments(List<PendingAccess> accesses, MethodEffects call, Object[] arguments) {
-    ArgumentEffects effects = call.onArguments();
-    effects.find(
-        call,
-        arguments,
-        (accessed, writes, any) ->
-            addAccess(accesses, accessed, writes, effects.usesIterator(), false));
-  }
-
-  private void addAccess(
-      List<PendingAccess> accesses,
-      Object accessed,
-      boolean writes,
-      boolean usesIterator,
-      boolean waits) {
-    Object state = views.backingObject(accessed);
-    ThreadSafety kind = ThreadSafety.of(state);
-    if (kind != ThreadSafety.OTHER) {
-      boolean needsLock = kind.needsLock() && !state.getClass().isArray();
-      Object monitor = usesIterator ? null : views.monitor(accessed);
-      accesses.add(new PendingAccess(state, "", writes, needsLock, monitor, waits));
-    }
+  private static PendingAccess accessTo(Operand operand, LibraryCall call) {
+    Object state = operand.state();
+    boolean blocks = operand.isReceiver() && BlockingCalls.isBlocking(call.effects(), state);
+    boolean writes = operand.use() == Use.WRITE || blocks;
+    Object monitor = operand.monitor() == null ? call.receiverMonitor() : operand.monitor();
+    // Threads may replace the values of different keys at the same time.
+    boolean needsLock =
+        ThreadSafety.of(state).needsLock()
+            && !state.getClass().isArray()
+            && !(writes && monitor == null && call.usesExistingKey());
+    boolean waits = blocks && BlockingCalls.waitsUntilAvailable(call.effects(), state);
+    return new PendingAccess(state, "", writes, needsLock, monitor, waits);
   }
 }

@@ -1,6 +1,9 @@
 package glomers.workbench.interleaving;
 
 import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.instrumentation.HappensBefore;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -14,17 +17,24 @@ import java.util.function.BooleanSupplier;
 final class Turns {
   private static final ExecutorService POOL = Executors.newCachedThreadPool(Turns::newThread);
 
+  /** How often the caller checks whether the running thread is blocked inside the JDK. */
+  private static final long POLL_NANOS = 2_000_000;
+
   private final ProgramGuard guard;
+  private final HappensBefore happensBefore;
   private final Thread callerThread = Thread.currentThread();
   private List<ControlledThread> threads = List.of(); // empty while one call runs alone
-  private ControlledThread running;
+  private volatile ControlledThread running;
   private List<ControlledThread> blocked = List.of();
   private volatile boolean isOver;
   private volatile boolean isStopped;
+  private boolean isUnwinding; // guarded by this; whether all threads abort without taking turns
+  private volatile Error thrown; // the error that escaped from a call, or null
   private long progress; // counts the events that could unblock a waiting thread
   private int switches;
 
-  Turns(ProgramGuard guard) {
+  Turns(ProgramGuard guard, HappensBefore happensBefore) {
+    this.happensBefore = happensBefore;
     this.guard = guard;
   }
 
@@ -63,7 +73,8 @@ final class Turns {
     try {
       giveTurn(all.get(first));
       while (!isOver) {
-        LockSupport.park(this);
+        LockSupport.parkNanos(POLL_NANOS);
+        unwindIfBlockedInJdk();
         // An interrupt means that ProgramGuard has abandoned the simulation, so abort the run.
         if (Thread.currentThread().isInterrupted()) {
           throw new RunAbortedError();
@@ -71,22 +82,62 @@ final class Turns {
       }
     } finally {
       if (!isOver) {
-        stop();
-        all.forEach(ControlledThread::wake);
+        unwind();
       }
       guard.handOver(callerThread);
       threads = List.of();
       running = null;
     }
+    if (thrown != null) {
+      throw thrown;
+    }
+  }
+
+  /**
+   * Ends the run if the running thread needs a lock inside the JDK that a paused thread holds, as
+   * in a callback of {@code compute}. If the paused thread waits for a lock of the running one,
+   * that is a deadlock. Otherwise real threads would continue, so the run shows no failure.
+   */
+  private void unwindIfBlockedInJdk() {
+    ControlledThread current = running;
+    Thread real = current.realThread;
+    if (real == null || real.getState() == Thread.State.RUNNABLE) {
+      return;
+    }
+    List<ControlledThread> paused = threads.stream().filter(ControlledThread::isPaused).toList();
+    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(real.getId());
+    for (ControlledThread owner : paused) {
+      if (info != null && info.getLockOwnerId() == owner.realThread.getId() && owner.isPaused()) {
+        if (!isStopped && current.held.containsKey(owner.awaitedLock)) {
+          current.waitsAt = current.callSite;
+          blocked =
+              threads.stream().filter(thread -> thread == current || thread == owner).toList();
+        }
+        unwind();
+      }
+    }
+  }
+
+  /** Stops the run, and lets all threads abort at once. */
+  private synchronized void unwind() {
+    isUnwinding = true;
+    stop();
+    threads.forEach(ControlledThread::wake);
   }
 
   /** Passes the turn to another thread, and waits until the current thread gets it back. */
   void switchTo(ControlledThread to) {
     ControlledThread current = running;
+    if (current.initializerDepth > 0) {
+      throw abort(); // the JVM would block each thread that uses the class, without a trace
+    }
     current.lastSwitch = ++switches;
-    giveTurn(to);
-    current.awaitTurn(this);
-    throwIfStopped();
+    happensBefore.pauseFor(
+        () -> {
+          giveTurn(to);
+          current.awaitTurn(this);
+          throwIfStopped();
+        });
   }
 
   /** Switches to another thread, if any is runnable. */
@@ -117,14 +168,26 @@ final class Turns {
           return false;
         }
         blocked = threads.isEmpty() ? List.of(current) : unfinished();
-        stop();
-        throw new RunAbortedError();
+        throw abort();
       }
       switchTo(to);
     }
     current.waitsAt = -1;
     progress++;
     return true;
+  }
+
+  /** Like {@link #await}, for an attempt to acquire {@code lock} that has no timeout. */
+  void awaitLock(Object lock, BooleanSupplier attempt, int site) {
+    running.awaitedLock = lock;
+    await(attempt, site, false);
+    running.awaitedLock = null;
+  }
+
+  /** Stops the run, and returns the error that unwinds the running thread. */
+  RunAbortedError abort() {
+    stop();
+    return new RunAbortedError();
   }
 
   /** Marks the run as stopped, so that each thread aborts at its next {@link #throwIfStopped}. */
@@ -186,15 +249,22 @@ final class Turns {
       }
     } catch (RunAbortedError e) {
       // This error only unwinds the call after the run has stopped, so it is ignored.
+    } catch (Error e) {
+      thrown = e; // the guard judges it on the caller's thread
+      stop();
     } finally {
-      thread.isDone = true;
-      progress++;
-      onThreadEnd();
+      onThreadEnd(thread);
     }
   }
 
   /** Passes the turn to the next thread, or ends the run if no thread can continue. */
-  private void onThreadEnd() {
+  private synchronized void onThreadEnd(ControlledThread ended) {
+    ended.isDone = true;
+    progress++;
+    if (isUnwinding) {
+      isOver = unfinished().stream().allMatch(thread -> thread.realThread == null);
+      return;
+    }
     ControlledThread to = nextRunnable();
     if (to == null && !unfinished().isEmpty()) {
       blocked = isStopped ? blocked : unfinished();

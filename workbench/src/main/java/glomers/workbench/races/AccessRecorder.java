@@ -3,6 +3,7 @@ package glomers.workbench.races;
 import glomers.workbench.instrumentation.AccessKind;
 import glomers.workbench.instrumentation.Field;
 import glomers.workbench.instrumentation.HappensBefore;
+import glomers.workbench.instrumentation.LibraryCall;
 import glomers.workbench.instrumentation.MethodEffects;
 import glomers.workbench.instrumentation.Observer;
 import glomers.workbench.instrumentation.Site;
@@ -14,9 +15,8 @@ import java.util.List;
 import java.util.concurrent.locks.Lock;
 
 /**
- * Records a run's accesses to state, and the synchronisation that orders them. The class is long
- * because it handles every way in which one access can happen before another. Confined to the
- * simulation's thread.
+ * Records a run's accesses to state, and reports its synchronisation to {@link HappensBefore}.
+ * Confined to the simulation's thread.
  */
 final class AccessRecorder implements Observer {
   private final List<Site> sites;
@@ -25,7 +25,7 @@ final class AccessRecorder implements Observer {
   private final LogicalThreads threads = new LogicalThreads();
   private final HappensBefore happensBefore = new HappensBefore(threads::clock);
   private final AccessedState state;
-  private final IdentityHashMap<Object[], Object> monitorsByCall = new IdentityHashMap<>();
+  private final IdentityHashMap<Object[], LibraryCall> activeCalls = new IdentityHashMap<>();
   private Object valueToWrite; // the program is about to store this in a field; may be null
   private Object result;
   private int maxIndex; // the highest array index that the current task has accessed
@@ -44,6 +44,7 @@ final class AccessRecorder implements Observer {
 
   void beginTask() {
     maxIndex = 0;
+    happensBefore.beginTask();
   }
 
   LogicalThreads threads() {
@@ -66,7 +67,9 @@ final class AccessRecorder implements Observer {
 
   @Override
   public void initialize(boolean begins) {
-    threads.initialize(begins);
+    if (!begins) {
+      happensBefore.releaseToAll();
+    }
   }
 
   @Override
@@ -91,7 +94,7 @@ final class AccessRecorder implements Observer {
   @Override
   public void write(Object owner, Object old, int site) {
     AccessKind access = sites.get(site).access();
-    if (access != AccessKind.INITIALIZE) {
+    if (access != AccessKind.INITIALIZE || sites.get(site).field().isVolatile()) {
       if (access == AccessKind.INCREMENT_AND_USE) {
         accessField(owner, site, false);
       }
@@ -137,30 +140,22 @@ final class AccessRecorder implements Observer {
 
   @Override
   public boolean before(Object[] arguments, int site) {
-    MethodEffects call = sites.get(site).call();
-    Object first = arguments.length == 0 ? null : arguments[0];
-    if (first != null && call.isOverriddenBy(first)) {
+    MethodEffects effects = sites.get(site).call();
+    if (effects.isOverridden(arguments)) {
       return false;
     }
-    if (call.isMonitorMethod()) {
-      result = threads.holds(scopeToNode(first));
+    if (effects.isMonitorMethod()) {
+      result = threads.holds(scopeToNode(arguments[0]));
       return true;
     }
-    happensBefore.before(call, arguments, first == null ? null : views.backingObject(first));
-    if (first != null && !call.isStatic() && (!call.returnsView() || call.makesIterator())) {
-      Object monitor = call.makesIterator() ? null : views.monitor(first);
-      // A synchronised collection holds its monitor for the whole call, including callbacks.
-      if (monitor != null) {
-        monitorsByCall.put(arguments, monitor);
-        enter(monitor, site);
-      }
-      if (first instanceof ThreadLocal<?> local) {
-        threads.track(local);
-      } else {
-        state.accessReceiver(call, arguments, site);
-      }
+    LibraryCall call = new LibraryCall(effects, arguments, views);
+    activeCalls.put(arguments, call);
+    if (call.receiver() instanceof ThreadLocal<?> local) {
+      threads.track(local);
+    } else if (call.receiverMonitor() != null) {
+      threads.acquire(new HeldLock(call.receiverMonitor(), sites.get(site)));
     }
-    accessArguments(call, arguments, site);
+    happensBefore.before(call, operand -> state.accessOperand(call, operand, site));
     return false;
   }
 
@@ -171,23 +166,19 @@ final class AccessRecorder implements Observer {
 
   @Override
   public void after(Object returned, Object[] arguments, int site) {
-    exitCollectionMonitor(arguments, site);
-    MethodEffects call = sites.get(site).call();
-    Object first = arguments.length == 0 ? null : arguments[0];
-    if (first != null && call.isOverriddenBy(first)) {
-      return;
+    LibraryCall call = activeCalls.remove(arguments);
+    if (call == null) {
+      return; // the program overrides the method
     }
-    Object backing = first == null ? null : views.backingObject(first);
-    happensBefore.after(call, arguments, backing, returned);
-    if (first instanceof Lock) {
-      trackLock(first, returned, site);
+    happensBefore.after(call, returned);
+    if (call.receiver() instanceof Lock lock) {
+      trackLock(lock, returned, site);
+    } else if (call.receiverMonitor() != null) {
+      threads.release(call.receiverMonitor());
     }
-    if (returned == null || first == null) {
-      return;
-    }
-    views.add(call, arguments, returned);
-    if (!call.returnsView()) {
-      state.nameElement(returned, backing);
+    views.add(call.effects(), arguments, returned);
+    if (returned != null && arguments.length > 0 && !call.effects().returnsView()) {
+      state.nameElement(returned, views.backingObject(arguments[0]));
     }
   }
 
@@ -202,40 +193,5 @@ final class AccessRecorder implements Observer {
       }
       default -> {}
     }
-  }
-
-  @Override
-  public void failed(Object[] arguments, int site) {
-    happensBefore.failed(arguments);
-    exitCollectionMonitor(arguments, site);
-  }
-
-  private void exitCollectionMonitor(Object[] arguments, int site) {
-    Object monitor = monitorsByCall.remove(arguments);
-    if (monitor != null) {
-      exit(monitor, site);
-    }
-  }
-
-  @Override
-  public void copy(Object from, int site) {
-    accessArguments(sites.get(site).call(), new Object[] {from}, site);
-  }
-
-  private void accessArguments(MethodEffects call, Object[] arguments, int site) {
-    call.onArguments()
-        .find(
-            call,
-            arguments,
-            (accessed, writes, elements) -> {
-              Object monitor = call.onArguments().usesIterator() ? null : views.monitor(accessed);
-              if (monitor != null) {
-                enter(monitor, site);
-              }
-              state.access(views.backingObject(accessed), elements, writes, true, site);
-              if (monitor != null) {
-                exit(monitor, site);
-              }
-            });
   }
 }

@@ -2,13 +2,13 @@ package glomers.workbench.races;
 
 import glomers.workbench.instrumentation.ArrayRange;
 import glomers.workbench.instrumentation.Field;
+import glomers.workbench.instrumentation.LibraryCall;
 import glomers.workbench.instrumentation.MethodEffects;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.instrumentation.ThreadSafety;
 import glomers.workbench.instrumentation.Views;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Works out which field, array element or part of a collection each operation accesses, and reports
@@ -36,8 +36,10 @@ final class AccessedState {
 
   /** Remembers the first field that holds an object, so that race reports can name the object. */
   void name(Object value, Field field) {
-    if (ThreadSafety.of(value) != ThreadSafety.OTHER) {
-      names.putIfAbsent(views.backingObject(value), NamedState.in(field, value));
+    Object state = views.backingObject(value);
+    if (ThreadSafety.of(state) != ThreadSafety.OTHER) {
+      boolean isMereWrapper = ThreadSafety.of(value) == ThreadSafety.OTHER;
+      names.putIfAbsent(state, NamedState.in(field, isMereWrapper ? state : value));
     }
   }
 
@@ -59,31 +61,28 @@ final class AccessedState {
   }
 
   /**
-   * Records a call's access to its receiver. Replacing the value of an existing map key counts as a
+   * Records a call's access to an operand. Replacing the value of an existing map key counts as a
    * write to that value, not to the map's structure.
    */
-  void accessReceiver(MethodEffects call, Object[] arguments, int site) {
-    Object receiver = arguments[0];
-    Object state = views.backingObject(receiver);
-    boolean writes = views.writes(call, state);
-    if (call.onExistingKey() != MethodEffects.ExistingKeyEffect.SAME_AS_ABSENT
-        && writes == call.writes()
-        && ThreadSafety.of(state) != ThreadSafety.CONCURRENT
-        && receiver instanceof Map<?, ?> map
-        && map.containsKey(arguments[1])) {
-      boolean replaces = call.onExistingKey() == MethodEffects.ExistingKeyEffect.REPLACES_VALUE;
+  void accessOperand(LibraryCall call, LibraryCall.Operand operand, int site) {
+    Object state = operand.state();
+    if (operand.isReceiver() && call.usesExistingKey()) {
+      boolean replaces =
+          call.effects().onExistingKey() == MethodEffects.ExistingKeyEffect.REPLACES_VALUE;
       access(state, CollectionPart.WHOLE, site, false);
-      access(state, arguments[1], site, replaces);
+      access(state, call.arguments()[1], site, replaces);
       if (replaces) {
         access(state, CollectionPart.ALL_VALUES, site, true);
       }
-    } else {
-      access(state, ArrayRange.all(state), writes, call.iterates(), site);
+    } else if (operand.use() != LibraryCall.Use.UNKNOWN) {
+      boolean iterates = !operand.isReceiver() || call.effects().iterates();
+      access(state, operand.elements(), operand.use() == LibraryCall.Use.WRITE, iterates, site);
     }
   }
 
   /** Records a read or write of a collection, or of a range of array elements. */
-  void access(Object state, ArrayRange elements, boolean writes, boolean iterates, int site) {
+  private void access(
+      Object state, ArrayRange elements, boolean writes, boolean iterates, int site) {
     for (int i = elements.from(); i < Math.min(elements.to(), MAX_ELEMENTS); i++) {
       access(state, i, site, writes);
     }

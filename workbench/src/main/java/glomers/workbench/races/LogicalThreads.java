@@ -17,8 +17,6 @@ final class LogicalThreads {
   private List<HeldLock> locks = List.of();
   private int count;
   private LogicalThread running;
-  private LogicalThread initializingThread; // this thread resumes after class initialisation
-  private int initializerDepth; // class initialisers can nest, so a flag would not suffice
 
   LogicalThread add(Sharing sharing) {
     count++;
@@ -26,8 +24,7 @@ final class LogicalThreads {
   }
 
   /**
-   * Returns the running thread, or null during node startup and class initialisation, which are
-   * treated as happening before everything else.
+   * Returns the running thread, or null during node startup, which happens before everything else.
    */
   LogicalThread running() {
     return running;
@@ -54,22 +51,8 @@ final class LogicalThreads {
       task.run();
     } finally {
       thread.pause();
-      initializerDepth = 0;
       locks = List.of();
       running = null;
-    }
-  }
-
-  /**
-   * Marks the beginning or end of a class initialiser. Its accesses are attributed to no thread,
-   * because initialisation happens before every use of the class.
-   */
-  void initialize(boolean begins) {
-    if (begins && initializerDepth++ == 0) {
-      initializingThread = running;
-      running = null;
-    } else if (!begins && --initializerDepth == 0) {
-      running = initializingThread;
     }
   }
 

@@ -1,6 +1,7 @@
 package glomers.workbench.races;
 
 import glomers.workbench.instrumentation.Field;
+import glomers.workbench.instrumentation.ThreadSafety;
 import java.util.regex.Pattern;
 
 /**
@@ -42,6 +43,6 @@ record NamedState(Field field, String type, boolean isNested) {
   }
 
   private static String typeOf(Object collection) {
-    return SYNCHRONIZED.matcher(collection.getClass().getSimpleName()).replaceAll("synchronized ");
+    return SYNCHRONIZED.matcher(ThreadSafety.typeName(collection)).replaceAll("synchronized ");
   }
 }

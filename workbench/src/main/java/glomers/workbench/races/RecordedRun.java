@@ -130,9 +130,11 @@ final class RecordedRun implements SmallCluster.Surroundings {
 
   @Override
   public void run(SmallCluster.NodeTask task) {
-    recorder.beginTask();
     Runnable call =
-        () -> guard.call(task::node, task::words, task.code()).ifPresent(this::stopBecause);
+        () -> {
+          recorder.beginTask();
+          guard.call(task::node, task::words, task.code()).ifPresent(this::stopBecause);
+        };
     if (task.isStart()) { // startup happens before everything else, so it needs no logical thread
       call.run();
     } else {

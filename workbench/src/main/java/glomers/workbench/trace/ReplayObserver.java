@@ -84,11 +84,6 @@ interface ReplayObserver extends Observer {
   default void after(Object result, Object[] arguments, int site) {}
 
   @Override
-  default void failed(Object[] arguments, int site) {
-    after(null, arguments, site);
-  }
-
-  @Override
   default void copy(Object from, int site) {
     flushPendingWrite();
   }

@@ -1,5 +1,8 @@
 package glomers.workbench.races;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.protocol.Body;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.interleaving.Interleavings;
@@ -15,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A program for tests: what it does with its state, on a line each. */
 public record RacingProgram(String state, String broadcast, String read, String acknowledged) {
@@ -70,13 +74,44 @@ public record RacingProgram(String state, String broadcast, String read, String 
 
   /** The program, compiled in a directory. If it has static state, that is tested, too. */
   public RewrittenProgram rewritten(Path directory) throws IOException, ProgramException {
-    Files.writeString(
-        directory.resolve("Mine.java"), TEXT.formatted(state, broadcast, read, acknowledged));
-    Compiled compiled = compile(directory);
+    Compiled compiled = compiled(directory);
     if (state.contains("static ")) {
       Reference.assertSameBytes(LoadedProgram.load(compiled));
     }
     return RewrittenProgram.of(compiled, List.of());
+  }
+
+  /** What the two checks say about the program, with their remarks. The searches run lazily. */
+  Stream<String> accusations(Path directory) throws IOException, ProgramException {
+    RewrittenProgram program = faithfullyRewritten(directory);
+    Races.Report races = Races.find(program);
+    return Stream.concat(
+        Stream.concat(races.races().stream().map(Race::text), races.problem().stream()),
+        Arrays.stream(Sharing.values())
+            .map(sharing -> Interleavings.find(program, sharing, false))
+            .flatMap(
+                report ->
+                    report
+                        .found()
+                        .map(found -> found.failure().text())
+                        .or(report::problem)
+                        .stream()));
+  }
+
+  /** The rewritten program, after a check that it sends the same messages as the plain one. */
+  RewrittenProgram faithfullyRewritten(Path directory) throws IOException, ProgramException {
+    Compiled compiled = compiled(directory);
+    RewrittenProgram program = RewrittenProgram.of(compiled, List.of());
+    assertThat(SequentialRun.messages(program.nodes(), program.sites()))
+        .anyMatch(message -> message.body() instanceof Body.ReadOk)
+        .isEqualTo(SequentialRun.messages(LoadedProgram.load(compiled), List.of()));
+    return program;
+  }
+
+  private Compiled compiled(Path directory) throws IOException, ProgramException {
+    Files.writeString(
+        directory.resolve("Mine.java"), TEXT.formatted(state, broadcast, read, acknowledged));
+    return compile(directory);
   }
 
   /** The races of the program in a directory. */

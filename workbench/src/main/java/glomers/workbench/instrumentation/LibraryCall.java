@@ -1,0 +1,138 @@
+package glomers.workbench.instrumentation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One call of a library method. Combines the method's {@link MethodEffects} with the classes that
+ * its receiver and arguments have at run time, to find what the call accesses and locks. Not
+ * thread-safe.
+ */
+public final class LibraryCall {
+  private final MethodEffects effects;
+  private final Object[] arguments;
+  private final Views views;
+  private List<Operand>
+      operands; // computed on demand, because many calls have no concurrent thread
+
+  /** How a call uses an object's contents. */
+  public enum Use {
+    /** The call is not known to access the contents. It may store the object, or make a view. */
+    UNKNOWN,
+    READ,
+    WRITE
+  }
+
+  /**
+   * The receiver of a call, an argument, or a collection inside an argument.
+   *
+   * @param state the object that backs {@code object} if that is a view; otherwise {@code object}
+   * @param monitor the monitor that the library acquires to use the object, or null
+   * @param elements the accessed range, if the object is an array
+   */
+  public record Operand(
+      Object object,
+      Object state,
+      boolean isReceiver,
+      Use use,
+      Object monitor,
+      ArrayRange elements) {}
+
+  /**
+   * Describes a call that is about to be made.
+   *
+   * @param arguments the receiver, if any, followed by the arguments
+   */
+  public LibraryCall(MethodEffects effects, Object[] arguments, Views views) {
+    this.effects = effects;
+    this.arguments = arguments;
+    this.views = views;
+  }
+
+  public MethodEffects effects() {
+    return effects;
+  }
+
+  public Object[] arguments() {
+    return arguments;
+  }
+
+  /** Returns the receiver, or null if the call has none. */
+  public Object receiver() {
+    return effects.isStatic() ? null : arguments[0];
+  }
+
+  /** Returns the monitor that the receiver holds during the call and its callbacks, or null. */
+  public Object receiverMonitor() {
+    return effects.makesIterator() ? null : views.monitor(receiver());
+  }
+
+  /** Whether the call only reads or replaces the value of a key that a map already has. */
+  public boolean usesExistingKey() {
+    Object state = views.backingObject(receiver());
+    return effects.onExistingKey() != MethodEffects.ExistingKeyEffect.SAME_AS_ABSENT
+        && receiver() instanceof Map<?, ?> map
+        && views.writes(effects, state) == effects.writes()
+        && ThreadSafety.of(state) != ThreadSafety.CONCURRENT
+        && map.containsKey(arguments[1]);
+  }
+
+  /** Returns the operands that are mutable objects of the JDK, with the receiver first. */
+  public List<Operand> operands() {
+    if (operands == null) {
+      operands = new ArrayList<>();
+      if (receiver() != null && !effects.isMonitorMethod()) {
+        add(
+            receiver(),
+            true,
+            receiverUse(),
+            receiverMonitor(),
+            ArrayRange.all(views.backingObject(receiver())));
+      }
+      effects.onArguments().find(effects, arguments, this::addArgument);
+    }
+    return operands;
+  }
+
+  /** Whether {@code result} is a thread-safe object of the JDK, or a view of one. */
+  boolean isThreadSafe(Object result) {
+    return result != null
+        && (views.monitor(result) != null
+            || ThreadSafety.of(views.backingObject(result)) == ThreadSafety.CONCURRENT);
+  }
+
+  private Use receiverUse() {
+    if (effects.returnsView() && !effects.makesIterator()) {
+      return Use.UNKNOWN;
+    }
+    return views.writes(effects, views.backingObject(receiver())) ? Use.WRITE : Use.READ;
+  }
+
+  private void addArgument(Object argument, Use use, ArrayRange elements) {
+    Object monitor = effects.returnsView() ? null : views.monitor(argument);
+    boolean bypassesLock =
+        use == Use.READ
+            && monitor != null
+            && ArgumentEffects.usesIterator(effects, views.backingObject(receiver()));
+    // The library reads such a collection through the program's code, which reports its accesses.
+    boolean isReadByProgram =
+        ThreadSafety.hasProgramMethod(argument, "toArray")
+            || ThreadSafety.hasProgramMethod(argument, "iterator")
+            || ThreadSafety.hasProgramMethod(argument, "entrySet");
+    add(
+        argument,
+        false,
+        isReadByProgram ? Use.UNKNOWN : use,
+        bypassesLock ? null : monitor,
+        elements);
+  }
+
+  private void add(
+      Object object, boolean isReceiver, Use use, Object monitor, ArrayRange elements) {
+    Object state = views.backingObject(object);
+    if (ThreadSafety.of(state) != ThreadSafety.OTHER) {
+      operands.add(new Operand(object, state, isReceiver, use, monitor, elements));
+    }
+  }
+}
