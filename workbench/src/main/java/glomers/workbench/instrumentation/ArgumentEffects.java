@@ -3,7 +3,7 @@ package glomers.workbench.instrumentation;
 import glomers.workbench.instrumentation.LibraryCall.Use;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
-import java.util.Queue;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
@@ -77,14 +77,14 @@ public record ArgumentEffects(boolean reads, boolean readsElements, int writtenI
    * Whether the call reads its arguments with an iterator, which bypasses a synchronized
    * collection's lock.
    *
-   * @param receiver the receiver's backing object, or null if the call is static
+   * @param receiver null if the call is static
+   * @param state the object that backs the receiver
    */
-  static boolean usesIterator(MethodEffects call, Object receiver) {
-    String type =
-        receiver == null ? call.owner() : ThreadSafety.baseOf(receiver.getClass()).getName();
+  static boolean usesIterator(MethodEffects call, Object receiver, Object state) {
+    String type = receiver == null ? call.owner() : ThreadSafety.baseOf(state.getClass()).getName();
     boolean usesContains =
         call.name().equals("retainAll")
-            || (receiver instanceof Queue && call.name().equals("removeAll"));
+            || (!(receiver instanceof Set) && call.name().equals("removeAll"));
     return ITERATING_METHODS.matcher(call.name()).matches()
         || (ITERATING_CLASSES.matcher(type.replace('.', '/')).matches() && !usesContains);
   }

@@ -78,11 +78,19 @@ public final class HappensBefore {
 
   /**
    * Orders the current thread's past actions before all future actions of other threads. This
-   * stands in for an edge whose other end is not observed, such as from a class's initialisation to
-   * its uses.
+   * stands in for an edge whose other end is not observed.
    */
-  public void releaseToAll() {
+  private void releaseToAll() {
     releasedToAll.join(release());
+  }
+
+  /** Records a use of a class. The end of its initialisation happens before every other use. */
+  public void useClass(String type, boolean initializes) {
+    if (initializes) {
+      release(new SyncChannel(type, SyncChannel.WHOLE));
+    } else if (current.get() != null) {
+      acquire(releasedClocks.get(type, SyncChannel.WHOLE));
+    }
   }
 
   public void enter(Object monitor) {

@@ -114,7 +114,8 @@ public final class LibraryCall {
     boolean bypassesLock =
         use == Use.READ
             && monitor != null
-            && ArgumentEffects.usesIterator(effects, views.backingObject(receiver()));
+            && !(argument instanceof CharSequence)
+            && ArgumentEffects.usesIterator(effects, receiver(), views.backingObject(receiver()));
     // The library reads such a collection through the program's code, which reports its accesses.
     boolean isReadByProgram =
         ThreadSafety.hasProgramMethod(argument, "toArray")

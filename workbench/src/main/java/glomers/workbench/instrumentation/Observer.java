@@ -17,7 +17,15 @@ public interface Observer {
   }
 
   /** Called when a static initializer begins, and again when it returns normally. */
-  void initialize(boolean begins);
+  default void initialize(boolean begins) {}
+
+  /**
+   * Called when the program uses a class that has a static initializer.
+   *
+   * @param type the class's name, interned
+   * @param initializes whether this use is the end of that initializer
+   */
+  default void useClass(String type, boolean initializes) {}
 
   void enter(Object monitor, int site);
 

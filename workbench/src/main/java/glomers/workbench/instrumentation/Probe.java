@@ -25,6 +25,13 @@ public final class Probe {
     }
   }
 
+  public static void useClass(String type, boolean initializes) {
+    Observer observer = OBSERVER.get();
+    if (observer != null) {
+      observer.useClass(type, initializes);
+    }
+  }
+
   public static void enter(Object monitor, int site) {
     Observer observer = OBSERVER.get();
     if (monitor == null) {

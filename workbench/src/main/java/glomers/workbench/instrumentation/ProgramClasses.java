@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.FieldVisitor;
@@ -62,6 +63,15 @@ final class ProgramClasses {
   /** Whether the program itself defines the class with this internal name. */
   boolean hasClass(String name) {
     return supertypes.containsKey(name);
+  }
+
+  /**
+   * Returns the program's types that have a static initializer, among a type and its supertypes.
+   */
+  Stream<String> withInitializer(String type) {
+    return Stream.concat(
+        Stream.of(type).filter(own -> methods.contains(key(own, "<clinit>()V"))),
+        supertypes.getOrDefault(type, List.of()).stream().flatMap(this::withInitializer));
   }
 
   /** Looks up a field in {@code owner} and its superclasses; empty if it is a library field. */

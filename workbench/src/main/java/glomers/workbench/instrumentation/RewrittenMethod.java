@@ -45,6 +45,7 @@ final class RewrittenMethod extends MethodVisitor {
   public void visitCode() {
     super.visitCode();
     probeInitializer(true);
+    probeClassUse(enclosingClass.name(), false);
   }
 
   @Override
@@ -91,6 +92,7 @@ final class RewrittenMethod extends MethodVisitor {
 
   @Override
   public void visitFieldInsn(int opcode, String owner, String field, String descriptor) {
+    probeClassUse(owner, false);
     Optional<Field> programField = enclosingClass.classes.findField(owner, field);
     // The JVM does not let a constructor pass its object to a probe until it has called super().
     boolean isEarlyWrite =
@@ -101,6 +103,9 @@ final class RewrittenMethod extends MethodVisitor {
       write(opcode, programField.get(), owner, descriptor);
     } else {
       read(opcode, programField.get(), owner, descriptor);
+    }
+    if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
+      probeClassUse(owner, false); // another thread may have initialized it during the probe above
     }
     previousOpcode = opcode;
   }
@@ -281,6 +286,15 @@ final class RewrittenMethod extends MethodVisitor {
     if (name.equals(INITIALIZER)) {
       super.visitInsn(begins ? Opcodes.ICONST_1 : Opcodes.ICONST_0);
       Instructions.probe(mv, "initialize", "(Z)V");
+      probeClassUse(enclosingClass.name(), !begins);
+    }
+  }
+
+  private void probeClassUse(String used, boolean initializes) {
+    for (String type : enclosingClass.classes.withInitializer(used).toList()) {
+      super.visitLdcInsn(type);
+      Instructions.push(mv, initializes ? 1 : 0);
+      Instructions.probe(mv, "useClass", "(Ljava/lang/String;Z)V");
     }
   }
 }

@@ -6,6 +6,7 @@ import glomers.workbench.instrumentation.Probe;
 import glomers.workbench.instrumentation.ThreadClock;
 import glomers.workbench.instrumentation.Views;
 import java.util.Collection;
+import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -132,6 +133,12 @@ final class ControlledThread implements Observer {
     updateLocks();
   }
 
+  /** Whether this thread holds the lock, or the other side of the same read-write lock. */
+  boolean holds(Object lock) {
+    return held.keySet().stream()
+        .anyMatch(own -> views().backingObject(own) == views().backingObject(lock));
+  }
+
   private void updateLocks() {
     locks = held.values().stream().map(entry -> entry.state).toList();
   }
@@ -141,8 +148,12 @@ final class ControlledThread implements Observer {
   public void initialize(boolean begins) {
     atomicDepth += begins ? 1 : -1;
     initializerDepth += begins ? 1 : -1;
-    if (!begins) {
-      scheduler.happensBefore().releaseToAll();
+  }
+
+  @Override
+  public void useClass(String type, boolean initializes) {
+    if (!scheduler.isStopped()) {
+      scheduler.happensBefore().useClass(type, initializes);
     }
   }
 
@@ -238,10 +249,14 @@ final class ControlledThread implements Observer {
     }
   }
 
-  /** Whether the collection can be inspected without throwing, or running the program's code. */
-  private boolean isPassive(Collection<?> collection) {
-    return views().backingObject(collection).getClass().getClassLoader() == null
-        && !collection.getClass().getName().endsWith("SubList");
+  /** Whether the collection is empty, if that can be seen without running the program's code. */
+  private boolean isKnownEmpty(Collection<?> collection) {
+    try {
+      return views().backingObject(collection).getClass().getClassLoader() == null
+          && collection.isEmpty();
+    } catch (ConcurrentModificationException e) {
+      return false; // an outdated sublist, which the program may never use
+    }
   }
 
   private void recordValue(int site, Object value) {
@@ -249,7 +264,7 @@ final class ControlledThread implements Observer {
         value == null
             || value instanceof Number
             || value instanceof Boolean
-            || (value instanceof Collection<?> list && isPassive(list) && list.isEmpty());
+            || (value instanceof Collection<?> list && isKnownEmpty(list));
     if (line != null && line.site == site && isShort) {
       line.value = String.valueOf(value);
     }

@@ -33,7 +33,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
    * A call is considered endless after this many steps, plus ten times as many as the longest call
    * took when the calls ran sequentially.
    */
-  private static final long EXTRA_STEPS = 50_000;
+  private static final long EXTRA_STEPS = 500_000;
 
   private final RewrittenProgram program;
   private final boolean usesReference; // whether every run gives each node its own class loader
@@ -212,8 +212,10 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       usual = Math.max(usual, run(calls, ThreadSchedule.of(first), Mode.PROLONGED).timers());
     }
     String text =
-        "%d timers repeat for ever, but only %d if the calls come one after another"
-            .formatted(repeating, usual);
+        "%s, compared with %d if the calls come one after another"
+            .formatted(
+                repeating == 1 ? "a timer keeps repeating" : repeating + " timers keep repeating",
+                usual);
     return repeating > usual
         ? Optional.of(new InterleavingFailure(FindingKind.NOT_QUIET, text))
         : Optional.empty();

@@ -11,16 +11,29 @@ package glomers.workbench.interleaving;
  *     HashMap}; false for accesses to fields and arrays
  * @param monitor the monitor that the called method acquires internally, or null if there is none
  * @param waits whether the access blocks until the object, such as a lock, is available
+ * @param keyHash if the access concerns one key and leaves the map's structure alone, the key's
+ *     hash code; otherwise null
  */
 record PendingAccess(
-    Object state, String part, boolean writes, boolean needsLock, Object monitor, boolean waits) {
+    Object state,
+    String part,
+    boolean writes,
+    boolean needsLock,
+    Object monitor,
+    boolean waits,
+    Integer keyHash) {
   /** Creates an access to a field or to an array's elements. */
   static PendingAccess of(Object owner, String part, boolean writes) {
-    return new PendingAccess(owner, part, writes, false, null, false);
+    return new PendingAccess(owner, part, writes, false, null, false, null);
   }
 
   boolean hasSameTarget(PendingAccess other) {
     return state == other.state && part.equals(other.part);
+  }
+
+  /** Whether the accesses are to different keys' values, which threads may use at the same time. */
+  boolean hasOtherKey(PendingAccess other) {
+    return keyHash != null && other.keyHash != null && !keyHash.equals(other.keyHash);
   }
 
   boolean conflictsWith(PendingAccess other) {

@@ -14,8 +14,12 @@ import java.util.List;
  * indefinitely. Each instance serves one run; confined to the thread whose turn it is.
  */
 final class Scheduler {
+  /** Restarts the guard's time limit this often, so that a slow machine finds the same loops. */
+  private static final int STEPS_PER_TIME_LIMIT = 50_000;
+
   private final List<Site> sites;
   private final ThreadSchedule schedule;
+  private final ProgramGuard guard;
   private final Turns turns;
   private final HappensBefore happensBefore = new HappensBefore(this::clock);
   private final SchedulingPoints points;
@@ -39,6 +43,7 @@ final class Scheduler {
     this.maxSteps = maxSteps;
     this.sites = sites;
     this.schedule = schedule;
+    this.guard = guard;
     turns = new Turns(guard, happensBefore);
     Monitors monitors = new Monitors();
     points = new SchedulingPoints(sites.size(), schedule, turns, monitors, isDetailed);
@@ -98,6 +103,8 @@ final class Scheduler {
               FindingKind.HANDLER_TIMEOUT,
               "a thread is stuck in a loop: " + thread.name() + " at " + location));
       throw turns.abort();
+    } else if (!thread.isAlone() && thread.steps % STEPS_PER_TIME_LIMIT == 0) {
+      guard.progress();
     }
   }
 

@@ -188,7 +188,7 @@ final class SchedulingPoints {
                   || monitors.isHeld(access.monitor())
                   || monitors.isHeld(otherAccess.monitor());
           if (access.needsLock()
-              && otherAccess.needsLock()
+              && !access.hasOtherKey(otherAccess)
               && access.conflictsWith(otherAccess)
               && !isLocked) {
             overlap =

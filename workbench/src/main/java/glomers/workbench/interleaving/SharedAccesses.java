@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
@@ -59,7 +60,9 @@ final class SharedAccesses {
 
   void enter(ControlledThread current, Object monitor, int site) {
     points.reach(
-        current, List.of(new PendingAccess(monitor, "monitor", true, false, null, true)), site);
+        current,
+        List.of(new PendingAccess(monitor, "monitor", true, false, null, true, null)),
+        site);
     acquire(current, monitor, site);
   }
 
@@ -221,12 +224,11 @@ final class SharedAccesses {
     boolean blocks = operand.isReceiver() && BlockingCalls.isBlocking(call.effects(), state);
     boolean writes = operand.use() == Use.WRITE || blocks;
     Object monitor = operand.monitor() == null ? call.receiverMonitor() : operand.monitor();
-    // Threads may replace the values of different keys at the same time.
-    boolean needsLock =
-        ThreadSafety.of(state).needsLock()
-            && !state.getClass().isArray()
-            && !(writes && monitor == null && call.usesExistingKey());
+    boolean needsLock = ThreadSafety.of(state).needsLock() && !state.getClass().isArray();
+    boolean isPerKey =
+        monitor == null && (call.usesExistingKey() || call.effects().name().equals("containsKey"));
+    Integer keyHash = isPerKey ? Objects.hashCode(call.arguments()[1]) : null;
     boolean waits = blocks && BlockingCalls.waitsUntilAvailable(call.effects(), state);
-    return new PendingAccess(state, "", writes, needsLock, monitor, waits);
+    return new PendingAccess(state, "", writes, needsLock, monitor, waits, keyHash);
   }
 }

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class TaskChains {
   /** The budget of a run in which chains are counted. */
-  static final int MAX_TASKS = 10_000;
+  static final int MAX_TASKS = 30_000;
 
   private static final long SETTLE_MILLIS = 2_000;
-  private static final long WATCH_MILLIS = TimeUnit.HOURS.toMillis(1);
+  private static final long WATCH_MILLIS = TimeUnit.DAYS.toMillis(365);
   private static final int MIN_LENGTH = 10;
 
   private boolean isCounting;

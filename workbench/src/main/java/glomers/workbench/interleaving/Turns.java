@@ -57,6 +57,7 @@ final class Turns {
   /** Runs a single call on the calling thread, with no other threads to switch to. */
   void runAlone(ControlledThread thread, Runnable code) {
     running = thread;
+    guard.progress(); // the time limit is for one call, not for the whole run
     try {
       code.run();
     } catch (RunAbortedError e) {
@@ -108,7 +109,7 @@ final class Turns {
     ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(real.getId());
     for (ControlledThread owner : paused) {
       if (info != null && info.getLockOwnerId() == owner.realThread.getId() && owner.isPaused()) {
-        if (!isStopped && current.held.containsKey(owner.awaitedLock)) {
+        if (!isStopped && current.holds(owner.awaitedLock)) {
           current.waitsAt = current.callSite;
           blocked =
               threads.stream().filter(thread -> thread == current || thread == owner).toList();

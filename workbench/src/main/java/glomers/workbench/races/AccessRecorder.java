@@ -66,10 +66,8 @@ final class AccessRecorder implements Observer {
   }
 
   @Override
-  public void initialize(boolean begins) {
-    if (!begins) {
-      happensBefore.releaseToAll();
-    }
+  public void useClass(String type, boolean initializes) {
+    happensBefore.useClass(type, initializes);
   }
 
   @Override

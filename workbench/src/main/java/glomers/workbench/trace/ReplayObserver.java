@@ -60,9 +60,6 @@ interface ReplayObserver extends Observer {
     return object; // keep the real Class, which is needed to read static fields by reflection
   }
 
-  @Override
-  default void initialize(boolean begins) {}
-
   /** Does nothing: a replay is single-threaded, so it needs no locking. */
   @Override
   default void enter(Object monitor, int site) {}

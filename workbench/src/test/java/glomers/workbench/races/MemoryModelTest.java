@@ -38,6 +38,7 @@ class MemoryModelTest {
           timers that end | volatile boolean started; void tick(int left) { if (left > 0) { node.runLater(Duration.ofSeconds(1), () -> tick(left - 1)); } } | values.add(value); if (!started) { started = true; tick(50); } | ;
           a callback of two types | class Both implements Runnable, java.util.function.Consumer<Long> { public void run() {} public void accept(Long value) { values.add(value); } } | CompletableFuture.completedFuture(value).thenAccept(new Both()); | ;
           a key for each client | final Map<String, Long> last = new HashMap<>(); { for (int i = 0; i < 12; i++) { last.put("c" + i, 0L); } } | values.add(value); if (last.containsKey(src)) { last.put(src, value); } | ;
+          a view that only asks | final Set<Long> done = Collections.synchronizedSet(new HashSet<>()); | values.add(value); done.add(value); | new HashMap<>(Map.of(1, 1L)).values().removeAll(done);
           a hidden superclass | final ConcurrentHashMap.KeySetView<Long, Boolean> keys = ConcurrentHashMap.newKeySet(); | values.add(value); Optional.of(values).ifPresent(keys::removeAll); Optional.of(0).ifPresent(new StringBuilder()::setLength); | ;
           """)
   void a_correct_program_is_not_accused(String name, String state, String broadcast, String read)
@@ -56,10 +57,12 @@ class MemoryModelTest {
           an inherited method | `seen`, a TreeSet | final SortedSet<Long> seen = new TreeSet<>(); | List.of(value).forEach(seen::add); | ;
           a copy by its real class | `seen`, a Vector | final List<Long> seen = new Vector<>(); | seen.add(value); | Collection<Long> copy = new HashSet<>(); copy.addAll(seen);
           calls that order nothing | `seen`, a HashSet | final Set<Long> seen = new HashSet<>(); void idle() { System.err.print(""); node.log(""); TimeUnit.DAYS.toHours(1); } | idle(); seen.add(value); idle(); | ;
+          an unrelated initializer | a read shows 0 | Item first; enum Kind { ONE } | synchronized (this) { if (first == null) { first = new Item(value); } } Kind.ONE.name(); | Item seen = first; if (seen != null) { values.add(seen.value); }
+          one key for two threads | two threads use one HashMap | final Map<Long, Long> sums = new HashMap<>(Map.of(0L, 0L)); final AtomicLong count = new AtomicLong(); | count.incrementAndGet(); sums.merge(0L, value, Long::sum); count.incrementAndGet(); | ;
           an endless loop | a thread is stuck in a loop: broadcast 1128 at Mine.java:21 | final AtomicLong last = new AtomicLong(); | long old = last.get(); while (!last.compareAndSet(old, value)) {} | ;
           a deadlock in compute | the threads wait for each other, for ever: broadcast 1128 at Mine.java:21, and read at Mine.java:29 | final Map<Long, Long> map = new ConcurrentHashMap<>(); | map.compute(0L, (key, old) -> { synchronized (this) { return value; } }); | synchronized (this) { map.put(0L, 0L); }
           an error in one order | n0 threw java.lang.InternalError | final AtomicInteger inside = new AtomicInteger(); | if (inside.incrementAndGet() > 1) { throw new InternalError(); } inside.set(0); | ;
-          a second endless timer | 2 timers repeat for ever, but only 1 | volatile boolean started; void tick() { node.runLater(Duration.ofSeconds(1), this::tick); } | if (!started) { started = true; tick(); } | ;
+          a second endless timer | 2 timers keep repeating, compared with 1 | volatile boolean started; void tick() { node.runLater(Duration.ofSeconds(1), this::tick); } | if (!started) { started = true; tick(); } | ;
           """)
   void a_mistake_is_named(String name, String text, String state, String broadcast, String read)
       throws Exception {
