@@ -32,10 +32,10 @@ public final class Gallery {
         Exhibit.of(
                 EchoesToSender::new,
                 "storm",
-                "round and round: the links n0 -> n1, n1 -> n0 carried it")
+                "the same message again and again: the link n")
             .fails(slow(5), "2 nodes: 0 s n0 100, 0 s n1 101; latency 50 ms", "not-quiet")
             .fails(healthy(5), "2 nodes: 0 s n0 100", "message-storm"),
-        Exhibit.of(ForwardsToItself::new, "storm", "the links n0 -> n0 carried it")
+        Exhibit.of(ForwardsToItself::new, "storm", "the link n0 -> n0 carried it")
             .fails(
                 slow(6),
                 "1 node: 0 s n0 100, 0 s n0 101; latency 50 ms",

@@ -217,7 +217,7 @@ public final class MessageStormDetector implements Watcher {
         () ->
             repeated
                 .most()
-                .filter(body -> !body.loop().isEmpty())
+                .filter(RepeatedBody::hasLoop)
                 .filter(body -> acknowledged(body.most().message).isEmpty())
                 .map(
                     body ->

@@ -1,5 +1,6 @@
 package glomers.workbench.run.storm;
 
+import java.util.LinkedHashSet;
 import glomers.workbench.message.BodyNumbers;
 import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessage;
@@ -63,25 +64,16 @@ final class RepeatedBody {
     return links.values().stream().max(Comparator.comparingInt(link -> link.sent)).orElseThrow();
   }
 
-  /** The shortest cycle of links that carried it often; empty if there is none. */
-  List<String> loop() {
-    ShortestLoop loop = new ShortestLoop();
-    links.keySet().forEach(link -> loop.add(link.src(), link.dest()));
-    return loop.find();
-  }
-
-  /** How often each link of a loop carried it at least. */
-  int leastSent(List<String> loop) {
-    return links.values().stream()
-        .filter(link -> isNext(loop, link.src, link.dest))
-        .mapToInt(link -> link.sent)
-        .min()
-        .orElseThrow();
-  }
-
-  private static boolean isNext(List<String> loop, String src, String dest) {
-    int place = loop.indexOf(src);
-    return place >= 0 && loop.get(place + 1).equals(dest);
+  /** Whether the links that carried it often contain a cycle. */
+  boolean hasLoop() {
+    List<OnLink> rest = new ArrayList<>(links.values());
+    boolean removedDeadEnd = true;
+    while (removedDeadEnd) {
+      Set<String> senders = new LinkedHashSet<>();
+      rest.forEach(link -> senders.add(link.src));
+      removedDeadEnd = rest.removeIf(link -> !senders.contains(link.dest));
+    }
+    return !rest.isEmpty();
   }
 
   /** Records that a node got it. */

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
  *     uncertain which incoming message caused an outgoing one
  */
 record StormText(boolean realTime) {
+  private static final String REPEATED_VALUE_CAUSE = ". The usual cause is that a node passes on a value that it already had";
   private static final String REPEATED_LIST_CAUSES =
       ". Either a node passes on values that it already had, or a timer sends them too often";
 
@@ -47,7 +48,7 @@ record StormText(boolean realTime) {
     return busiest.again > busiest.sent / 2 && !mayRelay;
   }
 
-  /** Describes a storm in which a message is relayed endlessly, or resent after each reply. */
+  /** Describes a storm in which a message is relayed endlessly, or resent after each reply. It names only the busiest link, because the counts do not show which route a message took. */
   String ofLoop(RepeatedBody body, double seconds) {
     RepeatedBody.OnLink busiest = body.most();
     if (isResentOnReply(body)) {
@@ -62,8 +63,7 @@ record StormText(boolean realTime) {
           seconds,
           body.text);
     }
-    List<String> loop = body.loop();
-    return loop.isEmpty()
+    return !body.hasLoop()
         ? String.format(
             Locale.ROOT,
             "the same message goes on and on: %s at least %d times in %.1f s: %s",
@@ -74,16 +74,11 @@ record StormText(boolean realTime) {
         : String.format(
             Locale.ROOT,
             body.isAcknowledgement
-                ? "nodes reply to replies: the links %s carried the same one at least %d times each"
-                    + " in %.1f s: %s. A reply needs no reply"
-                : body.isOfOneValue
-                    ? "the same message goes round and round: the links %s carried it at least %d times"
-                        + " each in %.1f s: %s. The usual cause is that a node passes on a value that it already had"
-                    : "nodes send the same message again and again: the links %s carried it at least %d"
-                        + " times each in %.1f s: %s"
-                        + (body.isOfList ? REPEATED_LIST_CAUSES : ""),
-            links(loop),
-            body.leastSent(loop),
+                ? "nodes reply to replies: the link %s carried the same one at least %d times"
+ + " in %.1f s: %s. A reply needs no reply"
+ : "nodes send the same message again and again: the link %s carried it at least %d"
+ + " times in %.1f s: %s" + (body.isOfOneValue ? REPEATED_VALUE_CAUSE : "") + (body.isOfList ? REPEATED_LIST_CAUSES : ""),
+ busiest, busiest.sent,
             seconds,
             body.text);
   }
@@ -104,13 +99,6 @@ record StormText(boolean realTime) {
         seconds,
         resent.dest,
         resent.body.text);
-  }
-
-  /** Lists a loop's links separately, because a message may not have travelled the whole loop. */
-  private static String links(List<String> loop) {
-    return IntStream.range(1, loop.size())
-        .mapToObj(i -> loop.get(i - 1) + " -> " + loop.get(i))
-        .collect(Collectors.joining(", "));
   }
 
   /**

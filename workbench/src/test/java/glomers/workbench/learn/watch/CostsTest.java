@@ -16,7 +16,7 @@ class CostsTest {
         .singleElement()
         .asString()
         .startsWith("What it costs is not known, because it fails with 100 ms for each message: ")
-        .contains("goes round");
+        .contains("the same message again and again");
   }
 
   @Test

@@ -52,14 +52,14 @@ class MessageStormDetectorTest {
   }
 
   @Test
-  void a_message_that_two_nodes_send_back_and_forth_is_a_storm_and_the_loop_is_shown() {
+  void a_message_that_two_nodes_send_back_and_forth_is_a_storm_and_a_link_is_named() {
     for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
       send("n0", "n1", 3);
       send("n1", "n0", 3);
     }
     assertThat(storm.orElseThrow())
         .containsPattern(
-            "the links n0 -> n1, n1 -> n0 carried it at least \\d+ times each in 0\\.1 s: ")
+            "the link n0 -> n1 carried it at least \\d+ times in 0\\.1 s: ")
         .contains("{\"type\":\"broadcast\",\"message\":3}");
   }
 
@@ -74,26 +74,20 @@ class MessageStormDetectorTest {
       sent(packet);
       watch.delivering(packet, now);
     }
-    assertThat(storm.orElseThrow()).contains("the links n0 -> n1, n1 -> n0 carried it");
-    assertThat(storm.orElseThrow().contains("round and round")).isEqualTo(isSaid);
+    assertThat(storm.orElseThrow()).contains("the link n0 -> n1 carried it");
     assertThat(storm.orElseThrow().contains("The usual cause")).isEqualTo(isSaid);
   }
 
   @Test
-  void the_loop_is_the_shortest_one_with_the_same_body() {
-    List<String> ring = List.of("n0", "n1", "n2", "n3", "n0");
+  void a_value_that_circles_in_both_directions_is_not_said_to_be_sent_back() {
+    List<String> ring = List.of("n0", "n1", "n2", "n0");
     for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
-      send("n1", "n9", 3); // not part of a cycle
-      if (i % 100 == 0) {
-        send("n1", "n0", 3); // a shorter cycle, but no more frequent than a retry
-      }
-      for (int node = 0; node < 4; node++) {
-        send(ring.get(node), ring.get(node + 1), 3);
-        send(ring.get(node + 1), ring.get(node), 4 + i); // each message on the way back differs
+      for (int hop = 0; hop < 3; hop++) {
+        send(ring.get(hop), ring.get(hop + 1), 3);
+        send(ring.get(3 - hop), ring.get(2 - hop), 3);
       }
     }
-    assertThat(storm.orElseThrow()).containsPattern("n1 -> n2, n2 -> n3, n3 -> n0, n0 -> n1");
-    assertThat(storm.orElseThrow()).doesNotContain("n9");
+    assertThat(storm.orElseThrow()).containsOnlyOnce(" -> ").contains("The usual cause");
   }
 
   @Test
@@ -101,7 +95,7 @@ class MessageStormDetectorTest {
     for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
       send("n2", "n2", 3);
     }
-    assertThat(storm.orElseThrow()).contains("the links n2 -> n2 carried");
+    assertThat(storm.orElseThrow()).contains("the link n2 -> n2 carried");
   }
 
   @Test
@@ -173,7 +167,7 @@ class MessageStormDetectorTest {
             Packet.of(Message.reply(link.get(1), link.get(0), i, new Body.BroadcastOk())), now);
       }
     }
-    assertThat(storm.orElseThrow()).contains("goes round and round");
+    assertThat(storm.orElseThrow()).contains("passes on a value that it already had");
   }
 
   @Test
