@@ -212,7 +212,6 @@ final class EffectRecorder implements ReplayObserver, Journal {
     } else if (trackStatics(owner) || isInMutatingCall) {
       recordChangesIfAffordable(activeCalls.peek());
     }
-    reads.onMethodEntry();
     if (method.name().startsWith("<")) {
       return; // constructors and static initialisers never count as the event's handler
     } else if (running.method == null) {

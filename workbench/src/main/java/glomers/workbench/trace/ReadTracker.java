@@ -34,8 +34,7 @@ final class ReadTracker {
   private Object writeOwner; // the object that the program is writing to
   private String writeField = "";
   private String lastCall = "";
-  // Whether a call is in progress and has not yet invoked a callback.
-  private boolean isCallWithoutCallback;
+  private boolean isInEmptyForEach;
   private String callBeforeLast = "";
 
   void begin(Event event) {
@@ -55,10 +54,6 @@ final class ReadTracker {
 
   void onCondition() {
     writers.clear();
-  }
-
-  void onMethodEntry() {
-    isCallWithoutCallback = false;
   }
 
   /** Remembers {@code value} as the current peer if it is another node's id, such as "n2". */
@@ -94,7 +89,7 @@ final class ReadTracker {
   void beforeCall(String name, Object[] arguments) {
     callBeforeLast = lastCall;
     lastCall = name;
-    isCallWithoutCallback = true;
+    isInEmptyForEach = name.equals("forEach") && arguments.length > 0 && isEmpty(arguments[0]);
     for (Object argument : arguments) {
       notePeer(argument);
     }
@@ -117,15 +112,15 @@ final class ReadTracker {
     if (arguments.length > 0 && result != null && VIEW.matcher(name).matches()) {
       backingObjects.put(result, backingObjects.getOrDefault(arguments[0], arguments[0]));
     }
-    boolean hadNoIteration = isCallWithoutCallback && name.equals("forEach");
-    isCallWithoutCallback = false;
+    boolean hadNoIteration = isInEmptyForEach;
+    isInEmptyForEach = false;
     boolean isFalse = Boolean.FALSE.equals(result);
     boolean isCollectionCall =
         arguments.length > 0 && (arguments[0] instanceof Collection || arguments[0] instanceof Map);
     if (name.equals("peers") && result instanceof List<?> peers && peers.isEmpty()) {
       return Optional.of(Lookup.NO_PEERS);
     } else if ((name.equals("hasNext") && isFalse && callBeforeLast.equals("iterator"))
-        || (hadNoIteration && isCollectionCall && result == null)) {
+        || (hadNoIteration && result == null)) {
       return Optional.of(new Lookup("the loop has nothing to go through", true));
     } else if (path.isEmpty() || !isCollectionCall) {
       return Optional.empty();
@@ -153,6 +148,15 @@ final class ReadTracker {
   private int[] lastWrite(Object owner, String field) {
     // Static fields of different nodes may have the same owner, so the key includes the node.
     return lastWrites.get(backingObjects.getOrDefault(owner, owner), node + field);
+  }
+
+  /** Whether this is an empty collection or map of the JDK. The program's classes are not called. */
+  private static boolean isEmpty(Object receiver) {
+    if (receiver == null || receiver.getClass().getClassLoader() != null) {
+      return false;
+    }
+    return (receiver instanceof Collection<?> collection && collection.isEmpty())
+        || (receiver instanceof Map<?, ?> map && map.isEmpty());
   }
 
   /** Whether {@code value} has a basic type that can be printed without running program code. */

@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.program.Source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -417,6 +418,15 @@ class TracerTest {
   @Test
   void a_run_in_which_nothing_is_lost_thrown_or_logged_has_no_trace() throws Exception {
     assertThat(trace("none", "cut 0.4")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"values.forEach(copy::add);, false", "copy.forEach(values::add);, true"})
+  void only_a_loop_over_an_empty_collection_has_nothing_to_go_through(
+      String loop, boolean isEmpty, @TempDir Path own) throws Exception {
+    LoadedProgram looping = Source.load(own, Source.program(loop, "List<Long> copy = new ArrayList<>();"));
+    List<String> rows = rows(trace(looping, "none", "cut 0.4").orElseThrow());
+    assertThat(rows.contains("the loop has nothing to go through")).isEqualTo(isEmpty);
   }
 
   @Test
