@@ -114,7 +114,8 @@ public final class PrintedClimb implements Climb.Listener {
     source.remark().map(Lines::wrapped).ifPresent(out::println);
     // The learner's best score may come from a longer challenge, so cap it at the number of steps.
     int best = Math.min(progress.best(), ladder.steps().size());
-    progress.climbed(done);
+    int passedSteps = (int) reports.stream().filter(StepReport::passed).count();
+    progress.climbed(passedSteps);
     Optional<Costs> costs = Optional.empty();
     if (isTop(reports)) {
       // Update the page first, because measuring the costs takes seconds with 25 nodes.
@@ -127,7 +128,7 @@ public final class PrintedClimb implements Climb.Listener {
       source.solved();
       passed = Optional.of(subject);
     } else {
-      if (done < best) {
+      if (passedSteps < best) {
         out.printf("An earlier attempt passed %s.%n", Phrases.count(best, "step"));
       }
       page.showStopped(reports, files.shown());

@@ -248,6 +248,8 @@ class LoopTest {
         .contains(
             "skips   shows each value once\n", "8 of 9 steps, 1 skipped, ", "All other steps pass.")
         .doesNotContain("s skip this step");
+    save("never stores");
+    assertThat(screen.until(KEYS)).contains("An earlier attempt passed 8 steps.");
     keys.add('q');
     nextEnd.get(1, TimeUnit.MINUTES);
   }
