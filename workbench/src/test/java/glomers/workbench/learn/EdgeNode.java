@@ -73,7 +73,7 @@ final class EdgeNode implements NodeProgram {
   }
 
   private int attempts() {
-    return is("tries fifty times") ? 50 : is("tries for seven seconds") ? 14 : Integer.MAX_VALUE;
+    return is("tries 1000 times") ? 1000 : is("tries for seven seconds") ? 14 : Integer.MAX_VALUE;
   }
 
   private void gossip(Request<Gossip> request) {

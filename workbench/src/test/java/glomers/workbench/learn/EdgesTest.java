@@ -72,7 +72,7 @@ class EdgesTest {
           has room for 1000 values | C3A   | full
           knows ten peers          | C3B   | 25 nodes:
           retries only to ten peers | C3C  | 25 nodes and a partition:
-          tries fifty times        | C3C   | a partition of 40 s:
+          tries 1000 times         | C3C   | a partition of ten minutes:
           queues 100 values        | C3C   | 140 values during a partition of 20 s:
           """)
   void a_run_beyond_the_challenge_makes_a_remark_that_can_be_repeated(
@@ -89,7 +89,7 @@ class EdgesTest {
 
   @Tag("slow")
   @ParameterizedTest
-  @CsvSource({"none, CRASH", "tries fifty times, C3B", "knows ten peers, C3A"})
+  @CsvSource({"none, CRASH", "tries 1000 times, C3B", "knows ten peers, C3A"})
   void runs_beyond_a_challenge_have_only_its_own_kinds_of_faults(
       String mistake, Challenge challenge) throws Exception {
     assertThat(beyond(challenge, mistake)).isEmpty();
