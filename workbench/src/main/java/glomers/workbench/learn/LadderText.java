@@ -176,11 +176,16 @@ public final class LadderText {
         .toList();
   }
 
-  /** How to go on without a step that failed; empty if the challenge asks for it. */
+  /** How to continue without the check that failed; empty if it can't be skipped. */
   public List<String> skip(StepReport report) {
-    return !report.isWorthSkipping()
-        ? List.of()
-        : List.of(indent + "to skip it: press s, or use --skip " + report.step().id());
+    return report.stepToSkip().stream()
+        .map(id -> indent + "to skip %s: press s, or use --skip %s".formatted(skipped(report), id))
+        .toList();
+  }
+
+  /** Names what the learner can skip after a failure, in words that follow "to skip". */
+  static String skipped(StepReport report) {
+    return report.skipsOnlyThreads() ? "the checks of threads" : "it";
   }
 
   /** A bar that shows how many steps passed. */

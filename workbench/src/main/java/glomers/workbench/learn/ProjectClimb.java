@@ -205,9 +205,9 @@ public final class ProjectClimb {
     LadderText text = new LadderText(ladder, Ansi.OFF, 2);
     lines.addAll(text.explanation(last));
     lines.addAll(text.debug(last, source));
-    if (last.isWorthSkipping()) {
-      lines.add("To skip it, add \"%s\" to %s.".formatted(step.id(), method));
-    }
+    last.stepToSkip()
+        .map(id -> "To skip %s, add \"%s\" to %s.".formatted(LadderText.skipped(last), id, method))
+        .ifPresent(lines::add);
     return withCommand(lines);
   }
 

@@ -79,14 +79,14 @@ class FailureTextTest {
   void an_exception_at_a_copy_is_what_the_step_about_copies_is_about() throws Exception {
     StepReport report = climb("duplicates", PROGRAM, "tells");
     assertThat(report.guide()).isEqualTo(report.step().guide());
-    assertThat(report.isWorthSkipping()).isTrue();
+    assertThat(report.stepToSkip()).isPresent();
   }
 
   @Test
   void an_exception_that_needs_no_copy_is_about_something_else() throws Exception {
     StepReport report = climb("duplicates", PROGRAM.replace("!values.add", "values.add"), "tells");
     assertThat(report.result()).isInstanceOf(StepResult.Failed.class);
-    assertThat(report.isWorthSkipping()).isFalse();
+    assertThat(report.stepToSkip()).isEmpty();
   }
 
   private static Ladder ladder(String step) {

@@ -113,8 +113,16 @@ class LadderTest {
     Step step = step(Ladder.to(Challenge.C3C), id);
     Scenario copies = ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.DUPLICATE).build();
     assertThat(whyMaelstromPasses(id, kind, copies).isPresent()).isEqualTo(isOwn);
-    assertThat(failed(step, kind).isWorthSkipping()).isEqualTo(isOwn);
+    assertThat(failed(step, kind).stepToSkip().isPresent()).isEqualTo(isOwn || kind == FindingKind.UNLOCKED);
     assertThat(failed(step, kind).guide().equals(step.guide())).isEqualTo(isOwn);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"peers, RACE", "partition, UNLOCKED", "duplicates, ADDED_BY_TWO_HANDLERS", "storm, DATA_RACE"})
+  void a_later_check_of_threads_offers_to_skip_concurrent(String id, FindingKind kind) {
+    Ladder ladder = Ladder.to(Challenge.C3C);
+    assertThat(new LadderText(ladder, Ansi.OFF, 0).skip(failed(step(ladder, id), kind)))
+        .containsExactly("to skip the checks of threads: press s, or use --skip concurrent");
   }
 
   private static Optional<String> whyMaelstromPasses(
@@ -141,9 +149,9 @@ class LadderTest {
     StepReport lost = failed(quiet, FindingKind.LOST);
     assertThat(lost.guide().task()).startsWith("A value was lost");
     assertThat(Hints.of(lost, Optional.empty()).texts()).containsAll(lost.guide().hints());
-    assertThat(lost.isWorthSkipping()).isFalse();
+    assertThat(lost.stepToSkip()).isEmpty();
     assertThat(failed(quiet, FindingKind.NOT_QUIET).guide()).isEqualTo(quiet.guide());
-    assertThat(failed(quiet, FindingKind.NOT_QUIET).isWorthSkipping()).isTrue();
+    assertThat(failed(quiet, FindingKind.NOT_QUIET).stepToSkip()).isPresent();
   }
 
   @Test

@@ -78,8 +78,8 @@ class MistakesTest {
           answers a client only once for each value | duplicates   | had a value that a client had broadcast before
           compares with the last fifty values     | duplicates   | after n1 and n2 sent it to n0 one after another
           repeats what was acknowledged           | storm        | n0 sends n1 the same message again as soon as n1 has answered it
-          sends on for ever, but not back         | storm        | goes round and round
-          sends on for ever along the topology    | storm        | goes round and round
+          sends on for ever, but not back         | storm        | passes on a value that it already had
+          sends on for ever along the topology    | storm        | passes on a value that it already had
           sends without a pause until it is acknowledged | storm | sends n1 the same message again and again, at least
           sends every two milliseconds until it is acknowledged | storm | Between two attempts, a node must wait
           sends each value five hundred times     | storm        | the same message again and again, at least
@@ -155,7 +155,7 @@ class MistakesTest {
             .run(subject, Climb.Listener.NONE)
             .get(0);
     assertStopped(LADDER, report, "duplicates", "died");
-    assertThat(report.isWorthSkipping()).isTrue();
+    assertThat(report.stepToSkip()).isPresent();
   }
 
   static void assertProcessStops(String mistake, String step, String words, Path directory)

@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -76,6 +77,23 @@ class ProjectClimbTest {
         .isEqualTo("there is no failing run to replay");
     assertThat(printed.toString(StandardCharsets.UTF_8))
         .contains("there is no failing run to replay");
+  }
+
+  @Tag("slow")
+  @Test
+  void skipping_concurrent_skips_only_the_checks_of_threads_in_later_steps() throws Exception {
+    Files.writeString(directory.resolve("pom.xml"), "<challenge>3b</challenge>");
+    String racy =
+        SHOWS_TWICE
+            .replace("public String name", "Map<String, Object> last = new HashMap<>(); public String name")
+            .replace("values.add(", "if (node.peers().contains(request.src())) last.put(request.src(), request); values.add(");
+    Files.writeString(directory.resolve("Mine.java"), racy);
+    assertThat(rows(climb()).get(5))
+        .contains("To skip the checks of threads, add \"concurrent\" to ProjectClimb.of.");
+
+    List<String> rows = rows(climb("concurrent"));
+    assertThat(rows.get(5)).isEqualTo("passes");
+    assertThat(rows.get(6)).contains("fails: shows each value once");
   }
 
   @Test

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** The steps that lead to the Gossip Glomers challenges 3a to 3e, in order. */
 final class GlomersSteps {
+  static final String CONCURRENT = "concurrent";
+
   private static final String TARGETS_TASK =
       " A partition may delay values, but every value must still reach every node."
           + " The suggested topology is a grid, but a node may choose its own neighbours from"
@@ -65,7 +67,7 @@ final class GlomersSteps {
                           + " ReadOk take?"),
               check(1, seed -> Scenarios.conversation(), Scenarios.conversation())),
           new Step(
-                  "concurrent",
+                  CONCURRENT,
                   Challenge.C3A,
                   "keeps every value when requests come concurrently",
                   new Guide(

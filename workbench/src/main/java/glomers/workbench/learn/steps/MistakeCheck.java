@@ -13,8 +13,10 @@ import java.util.Optional;
 /**
  * Searches a simulated program for a specific mistake that ordinary scenarios may not reveal.
  * Immutable.
+ *
+ * @param isAboutThreads whether the search is skipped together with the step {@code concurrent}
  */
-record MistakeCheck(Search search) implements Check {
+record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
   interface Search {
     /** Returns the failure that the mistake causes, or empty if the mistake was not found. */
     Optional<StepFailure> run(Subject subject);
@@ -26,7 +28,7 @@ record MistakeCheck(Search search) implements Check {
    * @param sharing which races to report: those involving clients, peers or timers
    */
   static Check race(Sharing sharing) {
-    return new MistakeCheck(
+    return ofThreads(
         subject ->
             subject.races().stream()
                 .filter(race -> race.sharing() == sharing)
@@ -51,13 +53,13 @@ record MistakeCheck(Search search) implements Check {
 
   /** Returns a check for an interleaving of concurrent calls that breaks the program. */
   static Check interleaving(Sharing sharing) {
-    return new MistakeCheck(
+    return ofThreads(
         subject -> subject.interleaving(sharing).map(found -> interleavingFailure(found, subject)));
   }
 
   /** Like {@link #interleaving}, but ignores one kind of failure, which another step covers. */
   static Check interleavingExcept(FindingKind ignored, Sharing sharing) {
-    return new MistakeCheck(
+    return ofThreads(
         subject ->
             subject
                 .threads()
@@ -88,7 +90,11 @@ record MistakeCheck(Search search) implements Check {
                 .map(
                     "a read shows value %d twice, after n1 and n2 sent it to n0 one after another"
                         ::formatted)
-                .map(got -> failure(FindingKind.DUPLICATE_IN_READ, got, List.of(), subject)));
+                .map(got -> failure(FindingKind.DUPLICATE_IN_READ, got, List.of(), subject)), /* isAboutThreads= */ false);
+  }
+
+  private static Check ofThreads(Search search) {
+    return new MistakeCheck(search, /* isAboutThreads= */ true);
   }
 
   private static StepFailure failure(
@@ -103,6 +109,9 @@ record MistakeCheck(Search search) implements Check {
 
   @Override
   public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files) {
+    if (isAboutThreads && judge.ignoresThreads()) {
+      return new StepResult.Passed();
+    }
     return search
         .run(subject)
         .<StepResult>map(StepResult.Failed::new)

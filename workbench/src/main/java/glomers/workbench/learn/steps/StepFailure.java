@@ -44,6 +44,10 @@ public record StepFailure(
           FindingKind.NOT_EVERYWHERE,
           FindingKind.FORGOTTEN_VALUE);
 
+  /** The kinds that the checks for races and interleavings report. */
+  private static final Set<FindingKind> OF_THREADS =
+      Set.of(FindingKind.DATA_RACE, FindingKind.RACE, FindingKind.UNLOCKED, FindingKind.ADDED_BY_TWO_HANDLERS);
+
   /** The kinds whose expectation ends with a time limit. */
   private static final Set<FindingKind> TIMED =
       Set.of(
@@ -115,6 +119,10 @@ public record StepFailure(
 
   public List<Finding> findings() {
     return simulated.map(Simulated::findings).orElse(List.of());
+  }
+
+  boolean isAboutThreads() {
+    return OF_THREADS.contains(kind);
   }
 
   boolean isLoss() {

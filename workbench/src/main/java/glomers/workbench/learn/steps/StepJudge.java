@@ -70,6 +70,11 @@ public record StepJudge(
         .or(() -> missed(outcome));
   }
 
+  /** Whether the step about races, {@code concurrent}, is skipped or has not been reached. */
+  boolean ignoresThreads() {
+    return others.contains(FindingKind.DATA_RACE);
+  }
+
   /** The habits that a run shows, which lose no value; and what a later challenge asks for. */
   List<Finding> remarks(Outcome outcome) {
     return Stream.concat(

@@ -18,9 +18,20 @@ public record StepReport(Step step, StepResult result, long millis) {
         .orElse(step.guide());
   }
 
-  /** Whether skipping the step would leave its failure behind. */
-  public boolean isWorthSkipping() {
-    return step.extra().isPresent() && besideTheStep().isEmpty();
+  /**
+   * Returns the name of the optional step that the learner can skip to get past this failure. The
+   * checks of threads belong to {@code concurrent}, whichever step runs them.
+   */
+  public Optional<String> stepToSkip() {
+    if (result instanceof StepResult.Failed failed && failed.failure().isAboutThreads()) {
+      return Optional.of(GlomersSteps.CONCURRENT);
+    }
+    return step.extra().filter(any -> besideTheStep().isEmpty()).map(any -> step.id());
+  }
+
+  /** Whether {@link #stepToSkip} would skip only this step's checks of threads. */
+  public boolean skipsOnlyThreads() {
+    return stepToSkip().filter(id -> !id.equals(step.id())).isPresent();
   }
 
   private Optional<StepFailure> besideTheStep() {

@@ -237,17 +237,19 @@ public final class Loop {
     return last.map(reports -> reports.get(reports.size() - 1)).filter(StepReport::stops);
   }
 
-  /** The name of the step that fails, if it asks for more than the challenge. */
+  /** The name of the step that the key s skips, if there is one. */
   public Optional<String> optional() {
-    return failing().filter(StepReport::isWorthSkipping).map(StepReport::step).map(Step::id);
+    return failing().flatMap(StepReport::stepToSkip);
   }
 
   private String keysLine() {
+    boolean onlyThreads = failing().filter(StepReport::skipsOnlyThreads).isPresent();
+    String skip = onlyThreads ? "s skip the checks of threads, " : "s skip this step, ";
     String offered =
         "h hint, p page, "
             + (climb.solution().isPresent() ? "d diff with ours, " : "")
             + (isGreen() && climb.next().hasKey() ? "n " + climb.next().words() + ", " : "")
-            + (optional().isPresent() ? "s skip this step, " : "")
+            + (optional().isPresent() ? skip : "")
             + "r again, q quit"
             + (immediate ? "" : "; then Enter");
     return new Line("keys: ", offered).wrapped();
