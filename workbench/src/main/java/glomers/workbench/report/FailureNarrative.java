@@ -77,7 +77,7 @@ public final class FailureNarrative {
                 count(broadcasts, "broadcast"),
                 reads == 0 ? "" : count(reads, "read") + ", ",
                 count(scenario.schedule().scheduledFaults().size(), "fault"),
-                ScenarioText.latencyIfAny(scenario));
+                ScenarioText.latencyAndTopology(scenario));
     lines.add(Line.of(title));
     scenario.faults().stream()
         .filter(kind -> !shrunk.faults().contains(kind))

@@ -1,5 +1,6 @@
 package glomers.workbench.report;
 
+import java.util.List;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Setting.Subject;
@@ -21,10 +22,10 @@ public final class ScenarioText {
     return text(scenario, setting -> setting.subject() != Subject.VERDICT);
   }
 
-  /** Such as {@code , latency 100 ms}; empty if there is none. */
-  public static String latencyIfAny(Scenario scenario) {
-    String latency = Settings.LATENCY.text(scenario);
-    return latency.isEmpty() ? "" : ", " + latency;
+  /** Such as {@code , latency 100 ms, topology line}; omits each setting that has its default. */
+  public static String latencyAndTopology(Scenario scenario) {
+    String text = text(scenario, List.of(Settings.LATENCY, Settings.TOPOLOGY)::contains);
+    return text.isEmpty() ? "" : ", " + text;
   }
 
   private static String text(Scenario scenario, Predicate<Setting<?>> chosen) {

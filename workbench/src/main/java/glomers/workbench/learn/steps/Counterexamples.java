@@ -200,7 +200,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
                         count(scenario.nodeCount(), "node"),
                         count(requests.size(), "request"),
                         count(scenario.schedule().scheduledFaults().size(), "fault"),
-                        ScenarioText.latencyIfAny(scenario)))
+                        ScenarioText.latencyAndTopology(scenario)))
         .orElseGet(() -> ScenarioText.runSettings(scenario));
   }
 }

@@ -245,7 +245,7 @@ final class GlomersSteps {
                           "A node may hear from a peer that does not hear from it.",
                           "A paused node does not notice the pause. When it continues, what does it believe"
                               + " that is no longer true?")),
-                  check(40, Scenarios::faults, Scenarios.faultsShortly()))
+                  check(40, Scenarios::faults, Scenarios.faultsShortly(), Scenarios.slowPeer()))
               .beyond(
                   new Step.Extra(
                       "partitions are its only faults",

@@ -242,6 +242,21 @@ public final class Scenarios {
     return strict(Challenge.C3B).seconds(5).faults(FAULTS).interval(1).build();
   }
 
+  /**
+   * One of n1's neighbours is cut off, while the other pauses and then acknowledges several attempts
+   * at once. A program that counts replies instead of peers stops retrying too early.
+   */
+  static Scenario slowPeer() {
+    Fault cut = Fault.cut(FaultKind.PARTITION, List.of(new Link("n1", "n0")));
+    List<ScheduledFault> faults =
+        List.of(
+            new ScheduledFault(0, Scenario.seconds(3), cut),
+            new ScheduledFault(0, Scenario.millis(1700), Fault.pause(List.of("n2"))));
+    return written(3, List.of(ScheduledOperation.broadcast(GAP, "n1", 100)), faults)
+        .topology(Topology.LINE)
+        .build();
+  }
+
   /** The first nodes of a cluster are cut off from the others. */
   static Fault cutOff(int first, int nodes) {
     List<String> names = NodeNames.numbered(nodes);
