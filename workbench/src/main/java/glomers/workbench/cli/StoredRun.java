@@ -91,6 +91,7 @@ record StoredRun(
     } finally {
       running.over();
     }
+    recording.findLateValues(system);
     return write(system, recording, Map.of(), command, store, flags, picture);
   }
 

@@ -124,7 +124,7 @@ final class Diagnosis {
   /** Why these nodes did not show the value in the last reads. */
   List<Fact> whyNotAtTheEnd(List<String> lacking) {
     whyMissing(lacking);
-    if (dissemination.attemptsBesides(Set.of()).isEmpty()) {
+    if (!question.isLate() && dissemination.attemptsBesides(Set.of()).isEmpty()) {
       lacking.stream()
           .flatMap(node -> dissemination.pathTo(node).stream())
           .filter(hop -> hop.sent() > question.before())
@@ -139,7 +139,7 @@ final class Diagnosis {
   }
 
   /** Why a node showed the value late, and how the value reached it. */
-  List<Fact> whyLate(String node) {
+  List<Fact> whyStale(String node) {
     reportEarlierDelays(node);
     whyMissing(List.of(node));
     if (!dissemination.had(node)) {
@@ -195,7 +195,7 @@ final class Diagnosis {
               .map(Attempts::last)
               .max(Comparator.comparingLong(Transmission::id))
               .orElseThrow();
-      String until = question.before() == Question.END ? "" : " before that read";
+      String until = question.before() == Question.END || question.isLate() ? "" : " before that read";
       facts.add(
           more == 1
               ? Fact.sent(last)

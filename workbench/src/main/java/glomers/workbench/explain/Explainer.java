@@ -1,5 +1,6 @@
 package glomers.workbench.explain;
 
+import java.util.Map;
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
@@ -21,13 +22,15 @@ import java.util.stream.Stream;
  */
 public final class Explainer {
   /** Maximum number of values that are explained. */
-  private static final int MOST = 8;
+  static final int MOST = 8;
 
   private final Outcome outcome;
   private final Calls calls;
   private final FinalReads end;
+  private final Map<Long, List<String>> lateValues;
 
-  private Explainer(Outcome outcome, Calls calls) {
+  private Explainer(Outcome outcome, Calls calls, Map<Long, List<String>> lateValues) {
+ this.lateValues = lateValues;
     this.outcome = outcome;
     this.calls = calls;
     end = FinalReads.of(outcome, calls);
@@ -39,15 +42,16 @@ public final class Explainer {
    * @param journal the file of messages and their fates
    */
   public static List<Explanation> explain(Outcome outcome, Path journal) throws IOException {
-    return explain(outcome, TracedRun.of(outcome, journal));
+    return explain(outcome, TracedRun.of(outcome, journal), Map.of());
   }
 
   /**
    * Explains an outcome.
    *
    * @param traced what its messages carried; empty if the run is too large to know that
+   * @param lateValues the result of {@link LateValues#find}
    */
-  public static List<Explanation> explain(Outcome outcome, Optional<TracedRun> traced)
+  static List<Explanation> explain(Outcome outcome, Optional<TracedRun> traced, Map<Long, List<String>> lateValues)
       throws IOException {
     List<Long> lost = FinalReads.of(outcome).missing().stream().limit(MOST).toList();
     List<Long> stale =
@@ -60,7 +64,7 @@ public final class Explainer {
       return List.of();
     }
     return traced.isPresent()
-        ? new Explainer(outcome, traced.get().calls()).explain(lost, stale, traced.get())
+        ? new Explainer(outcome, traced.get().calls(), lateValues).explain(lost, stale, traced.get())
         : explain(outcome.history(), outcome.workload());
   }
 
@@ -79,7 +83,7 @@ public final class Explainer {
     List<Question> questions =
         Stream.concat(
                 lost.stream().map(value -> lost(value, traced.possession())),
-                stale.stream().map(this::late))
+                stale.stream().map(this::stale))
             .toList();
     boolean allUnseen = traced.possession().hasUnseenArrivals();
     StoredValues stored = new StoredValues(calls, questions.stream().map(Question::value).toList());
@@ -95,25 +99,27 @@ public final class Explainer {
       explanations.add(
           isLost
               ? explainLost(own, diagnosis, traced.messages())
-              : explainLate(question, diagnosis));
+              : explainStale(question, diagnosis));
     }
     return explanations;
   }
 
   private Question lost(long value, Possession possession) {
-    Question late = late(value);
+    Question stale = stale(value);
     List<String> lacking = end.lacking(value);
     boolean cameAfterwards =
         lacking.stream()
             .mapToLong(node -> possession.received(node, value))
-            .anyMatch(time -> time != Possession.NEVER && time > late.before());
-    return lacking.isEmpty() || cameAfterwards ? late : new Question(value, Question.END);
+            .anyMatch(time -> time != Possession.NEVER && time > stale.before());
+    boolean isLate = lateValues.containsKey(value);
+ boolean hasDeadline = isLate || lacking.isEmpty() || cameAfterwards;
+ return new Question(value, hasDeadline ? stale.before() : Question.END, isLate);
   }
 
   /** The last read without the value decides what was in time. */
-  private Question late(long value) {
-    return new Question(
-        value, calls.lastWithout(value).map(read -> read.begin().time()).orElse(Question.END));
+  private Question stale(long value) {
+long before = calls.lastWithout(value).map(read -> read.begin().time()).orElse(Question.END);
+return new Question(value, before, /* isLate= */ false);
   }
 
   private Explanation explainLost(Dissemination own, Diagnosis diagnosis, MessageColumns messages)
@@ -131,11 +137,12 @@ public final class Explainer {
     if (givenUp.isPresent()) {
       SharedMsgId.of(value, givenUp.get(), messages).ifPresent(why::add);
     }
+    lateValues.getOrDefault(value, List.of()).forEach(sentence -> why.add(Fact.of(sentence)));
     String fate = outcome.workload().lost().contains(value) ? "lost" : "missing";
     return new Explanation(value, fate, seen, sentences(why));
   }
 
-  private Explanation explainLate(Question question, Diagnosis diagnosis) {
+  private Explanation explainStale(Question question, Diagnosis diagnosis) {
     List<String> seen = new ArrayList<>(Seen.broadcasts(question.value(), calls));
     List<Fact> why = new ArrayList<>();
     calls
@@ -145,7 +152,7 @@ public final class Explainer {
               seen.add(
                   "%s still did not show it in the read at %s."
                       .formatted(read.node(), read.began()));
-              why.addAll(diagnosis.whyLate(read.node()));
+              why.addAll(diagnosis.whyStale(read.node()));
             });
     return new Explanation(question.value(), "stale", seen, sentences(why));
   }

@@ -91,6 +91,16 @@ public final class FinalReads {
     return Stream.concat(lost.stream(), notEverywhere).distinct().toList();
   }
 
+  /** When the final reads began. There must be at least one. */
+  long began() {
+    return last.values().stream().mapToLong(read -> read.begin().time()).min().orElseThrow();
+  }
+
+  /** Whether every node was read, and showed the value. */
+  boolean isEverywhere(long value) {
+    return unread.isEmpty() && showing(value).size() == last.size();
+  }
+
   List<String> showing(long value) {
     return nodes(read -> read.shows(value));
   }

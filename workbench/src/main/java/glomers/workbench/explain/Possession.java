@@ -133,6 +133,12 @@ public final class Possession {
     return NEVER;
   }
 
+  /** When a node first had a value after its last crash, or at all if it never crashed. */
+  long keptSince(String node, long value) {
+    List<Life> own = lives.get(node);
+    return own.get(own.size() - 1).since(value);
+  }
+
   /** Whether a node had a value at a time, and did not crash at that moment. */
   boolean holds(String node, long value, long time) {
     return of(node, value).stream().anyMatch(held -> held.from <= time && time < held.until);

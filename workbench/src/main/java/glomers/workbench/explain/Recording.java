@@ -1,5 +1,7 @@
 package glomers.workbench.explain;
 
+import glomers.workbench.program.SystemUnderTest;
+import java.util.Map;
 import glomers.workbench.journal.FirstMessages;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
@@ -21,6 +23,7 @@ public final class Recording {
   private final RetransmissionCounter messages;
   private final Path journal;
   private final LoggedRun logged;
+  private Map<Long, List<String>> lateValues = Map.of();
   private Optional<TracedRun> traced; // computed lazily; null until then
   private List<Explanation> explanations; // computed lazily; null until then
 
@@ -102,10 +105,23 @@ public final class Recording {
     return traced;
   }
 
+  /**
+   * Finds out which missing values are only {@linkplain LateValues late}. Call this only for a
+   * simulated run, and before {@link #explanations}.
+   */
+  public void findLateValues(SystemUnderTest system) throws IOException {
+    lateValues = LateValues.find(system, outcome);
+  }
+
+  /** Whether values are missing, and all of them are known to be only late. */
+  public boolean isOnlyLate() {
+    return !lateValues.isEmpty() && lateValues.size() == FinalReads.of(outcome).missing().size();
+  }
+
   /** The explanations of lost and stale values. */
   public List<Explanation> explanations() throws IOException {
     if (explanations == null) {
-      explanations = Explainer.explain(outcome, traced());
+      explanations = Explainer.explain(outcome, traced(), lateValues);
     }
     return explanations;
   }

@@ -206,6 +206,15 @@ public enum FindingKind {
       "every acknowledged value in the last read of every node",
       STEP_ONLY,
       DEPENDS_ON_TIME),
+  /** The cause of a missing value that would reach every node if the test waited longer. */
+  LATE_VALUE(
+      "late-value",
+      LOST.due,
+      List.of(
+          "The value would arrive, but the test allows only ten seconds for recovery. What is the longest time that your node waits before it sends a value, or sends it again?",
+          "Does a wait grow with each attempt? How long is it after a long partition, and what limits it?",
+          "Waits add up: a timeout, the delay after it, and both again at each hop."),
+      STEP_ONLY),
   /** Like {@link #LOST}, for a value that appeared in a read but was never acknowledged. */
   LOST_AFTER_READ(
       LOST.id, "values that stay once a read has shown them", STEP_ONLY, DEPENDS_ON_TIME),

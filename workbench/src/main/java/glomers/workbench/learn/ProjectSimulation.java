@@ -100,6 +100,7 @@ public final class ProjectSimulation {
   }
 
   private List<String> explain(Recording run) throws IOException {
+    run.findLateValues(system);
     Outcome outcome = run.outcome();
     List<String> lines = new ArrayList<>();
     lines.add("the run with seed " + outcome.scenario().seed() + " is not valid:");

@@ -50,6 +50,7 @@ public record SmallestFailure(
     }
     Recording run =
         Recording.of(messages, journal -> budget.runOutsideBudget(shrunk.scenario(), journal));
+    run.findLateValues(system);
     List<Line> story = FailureNarrative.of(shrunk, run.explanations());
     List<Finding> findings =
         run.outcome().findings().stream()

@@ -56,6 +56,7 @@ public final class TestRun {
   private final BroadcastWorkload workload;
   private final List<Nemesis> nemeses;
   private Optional<Coverage> coverage = Optional.empty(); // if the recovery may end early
+  private Optional<Overtime> overtime = Optional.empty();
   private Phase phase = Phase.STARTING;
   private Consumer<Phase> phaseListener = entered -> {};
   private Optional<Recovery.Quiescence> quiescence = Optional.empty();
@@ -112,6 +113,11 @@ public final class TestRun {
     Coverage values = new Coverage(scenario.nodeIds());
     watchers.add(values);
     coverage = Optional.of(values);
+  }
+
+  /** Postpones the last reads by an {@link Overtime}. To be called before the run. */
+  void allowOvertime() {
+    overtime = Optional.of(new Overtime(loop));
   }
 
   /** Lets the recovery take its whole time, as in Maelstrom. To be called before the run. */
@@ -261,7 +267,7 @@ public final class TestRun {
   private void recoverInSilence() {
     Recovery recovery =
         new Recovery(
-            loop, network, timeouts.recoveryNanos(), watchers.intervals(), this::readFinally);
+            loop, network, timeouts.recoveryNanos(), watchers.intervals(), this::endRecovery);
     watchers.inThisPhase(recovery);
     coverage
         .filter(any -> !readsAdvanceNodes())
@@ -275,6 +281,11 @@ public final class TestRun {
                         scenario.nodeIds(),
                         history.operations())
                     .watch());
+  }
+
+  private void endRecovery(Recovery.Quiescence decided) {
+    Runnable lastReads = () -> readFinally(decided);
+    overtime.ifPresentOrElse(extra -> extra.begin(lastReads), lastReads);
   }
 
   private void readFinally(Recovery.Quiescence decided) {

@@ -34,6 +34,13 @@ class SimulateCommandTest {
   }
 
   @Test
+  void a_value_that_is_in_flight_at_the_last_reads_is_late_and_still_fails() throws Exception {
+    CommandLineRun run = simulate("relay", "--node-count=2", "--time-limit=5", "--latency=20000", "--seed=1");
+    assertThat(run.status()).isEqualTo(1);
+    assertThat(run.out()).contains("It is only late");
+  }
+
+  @Test
   void a_test_that_passes_has_nothing_to_shrink() throws Exception {
     CommandLineRun run = simulate("relay", "--seed", "1", "--shrink");
     assertThat(run.status()).isZero();

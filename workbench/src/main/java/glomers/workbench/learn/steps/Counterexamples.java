@@ -81,7 +81,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
             .stream()
             .filter(finding -> !finding.equals(found))
             .toList();
-    return new StepFailure(
+    StepFailure described = new StepFailure(
             found.what(),
             small.outcome(),
             expected,
@@ -91,6 +91,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
             command,
             page(small, trace, command, expected, got))
         .in(smallest, trace, others, subject);
+    return small.recording().isOnlyLate() ? described.withLateValues() : described;
   }
 
   /** Replays a failure's smallest run, and returns whether the program fails in the same way. */

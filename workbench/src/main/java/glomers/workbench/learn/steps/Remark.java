@@ -1,5 +1,6 @@
 package glomers.workbench.learn.steps;
 
+import glomers.workbench.explain.LateValues;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.program.LoadedProgram;
@@ -70,13 +71,22 @@ public record Remark(String message, String command) {
   }
 
   private static Optional<String> findFailure(Subject subject, EdgeCase edge)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     try {
       Outcome outcome = subject.run(edge.scenario(), Journal.NONE);
-      return JUDGE.against(outcome).map(finding -> Got.of(finding, outcome, subject));
+      Optional<String> got = JUDGE.against(outcome).map(found -> Got.of(found, outcome, subject));
+      return got.isEmpty() ? got : Optional.of(got.get() + firstLateValue(subject, outcome));
     } catch (OutOfMemoryError e) {
       // Skip an edge case that exhausts the workbench's heap, so it can't affect the verdict.
       return Optional.empty();
     }
+  }
+
+  /** Returns a further line that explains the run's first late value; empty if none is late. */
+  private static String firstLateValue(Subject subject, Outcome outcome) throws IOException {
+    return LateValues.find(subject.program(), outcome).entrySet().stream()
+        .map(late -> "\nvalue " + late.getKey() + ": " + String.join(" ", late.getValue()))
+        .findFirst()
+        .orElse("");
   }
 }

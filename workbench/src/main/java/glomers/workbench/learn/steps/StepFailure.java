@@ -99,6 +99,20 @@ public record StepFailure(
         kind, cause, followsCopy, expected, got, lines, seed, command, page, Optional.of(run));
   }
 
+  /**
+   * The same failure, given that its run's missing values are only late. That becomes the cause of a
+   * loss, unless the loss has a cause with hints of its own, such as an exception.
+   */
+  StepFailure withLateValues() {
+    if (!isLoss() || !cause.hints().isEmpty()) {
+      return this;
+    }
+    String late = got + "\nEvery value would reach every node, but too late for the test.";
+    FindingKind why = FindingKind.LATE_VALUE;
+    return new StepFailure(
+        kind, why, followsCopy, expected, late, lines, seed, command, page, simulated);
+  }
+
   /** The same failure, with what was unusual about the run in which it was found. */
   public StepFailure foundIn(String unusual) {
     List<Line> all = new ArrayList<>(lines);

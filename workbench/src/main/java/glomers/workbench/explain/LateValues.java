@@ -1,0 +1,98 @@
+package glomers.workbench.explain;
+
+import static glomers.workbench.explain.TransmissionText.names;
+import static glomers.workbench.explain.TransmissionText.seconds;
+
+import glomers.common.node.NodeProgram;
+import glomers.workbench.journal.Journal;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Tells late values from lost ones, by repeating a simulation with its last reads postponed. A
+ * missing value is late if it then reaches every node while the clients are still silent.
+ */
+public final class LateValues {
+  private LateValues() {}
+
+  /**
+   * Returns the sentences that explain each late value of a simulated run. Only the first few
+   * missing values are examined, because no others are explained.
+   */
+  public static Map<Long, List<String>> find(SystemUnderTest system, Outcome outcome)
+      throws IOException {
+    FinalReads end = FinalReads.of(outcome);
+    List<Long> missing = end.missing().stream().limit(Explainer.MOST).toList();
+    if (!outcome.completed() || missing.isEmpty()) {
+      return Map.of();
+    }
+    Supplier<NodeProgram> program = system.inProcess().orElseThrow();
+    Recording.Run<RuntimeException> longer =
+        journal -> Simulation.runWithOvertime(outcome.scenario(), program, system.args(), journal);
+    try {
+      // Most missing values never arrive, so the first run saves the cost of recording messages.
+      FinalReads later = FinalReads.of(longer.with(Journal.NONE));
+      return missing.stream().anyMatch(later::isEverywhere) ? explain(missing, end, longer) : Map.of();
+    } catch (OutOfMemoryError e) {
+      return Map.of(); // the experiment must not affect the verdict
+    }
+  }
+
+  private static Map<Long, List<String>> explain(
+      List<Long> missing, FinalReads end, Recording.Run<RuntimeException> longer) throws IOException {
+    Map<Long, List<String>> late = new LinkedHashMap<>();
+    Path file = Files.createTempFile("glomers-messages", ".jsonl");
+    try {
+      Outcome outcome = Recording.of(file, longer).outcome();
+      Optional<TracedRun> traced = TracedRun.of(outcome, file, Long.MAX_VALUE);
+      if (traced.isPresent()) {
+        for (long value : missing) {
+          arrival(value, end, traced.get()).ifPresent(text -> late.put(value, sentences(text, end)));
+        }
+      }
+      return late;
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  /** Says when a value reaches the nodes that lacked it; empty if the value is not late. */
+  private static Optional<String> arrival(long value, FinalReads end, TracedRun longer)
+      throws IOException {
+    List<String> lacking = end.lacking(value);
+    if (lacking.isEmpty() || !longer.finalReads().isEverywhere(value)) {
+      return Optional.empty();
+    }
+    long postponedReads = longer.finalReads().began();
+    LongSummaryStatistics arrivals =
+        lacking.stream()
+            .mapToLong(node -> longer.possession().keptSince(node, value))
+            .summaryStatistics();
+    if (arrivals.getMin() >= end.began() && arrivals.getMax() < postponedReads) {
+      String when = (lacking.size() == 1 ? " at " : " by ") + seconds(arrivals.getMax());
+      return Optional.of("it reaches " + names(lacking) + when);
+    }
+    // The messages don't show when it arrived, so rule out that the reads set it moving.
+    return longer.lastArrival() < postponedReads
+        ? Optional.of("every node shows it in a read at " + seconds(postponedReads))
+        : Optional.empty();
+  }
+
+  private static List<String> sentences(String arrival, FinalReads end) {
+    return List.of(
+        "It is only late: if the run continues and the clients stay silent, " + arrival + ".",
+        "But the test allows only ten seconds for recovery, so the last reads began at %s."
+            .formatted(seconds(end.began())),
+        "The usual cause is a wait that is too long: a growing backoff, a long timeout, or a slow timer.");
+  }
+}
