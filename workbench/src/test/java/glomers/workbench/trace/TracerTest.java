@@ -421,7 +421,7 @@ class TracerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"values.forEach(copy::add);, false", "copy.forEach(values::add);, true"})
+  @CsvSource({"values.forEach(Objects::requireNonNull);, false", "values.forEach(Long::intValue);, false", "copy.forEach(values::add);, true"})
   void only_a_loop_over_an_empty_collection_has_nothing_to_go_through(
       String loop, boolean isEmpty, @TempDir Path own) throws Exception {
     LoadedProgram looping = Source.load(own, Source.program(loop, "List<Long> copy = new ArrayList<>();"));
