@@ -1,6 +1,5 @@
 package glomers.workbench.explain;
 
-import java.util.Map;
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,7 +30,7 @@ public final class Explainer {
   private final Map<Long, List<String>> lateValues;
 
   private Explainer(Outcome outcome, Calls calls, Map<Long, List<String>> lateValues) {
- this.lateValues = lateValues;
+    this.lateValues = lateValues;
     this.outcome = outcome;
     this.calls = calls;
     end = FinalReads.of(outcome, calls);
@@ -51,7 +51,8 @@ public final class Explainer {
    * @param traced what its messages carried; empty if the run is too large to know that
    * @param lateValues the result of {@link LateValues#find}
    */
-  static List<Explanation> explain(Outcome outcome, Optional<TracedRun> traced, Map<Long, List<String>> lateValues)
+  static List<Explanation> explain(
+      Outcome outcome, Optional<TracedRun> traced, Map<Long, List<String>> lateValues)
       throws IOException {
     List<Long> lost = FinalReads.of(outcome).missing().stream().limit(MOST).toList();
     List<Long> stale =
@@ -64,7 +65,8 @@ public final class Explainer {
       return List.of();
     }
     return traced.isPresent()
-        ? new Explainer(outcome, traced.get().calls(), lateValues).explain(lost, stale, traced.get())
+        ? new Explainer(outcome, traced.get().calls(), lateValues)
+            .explain(lost, stale, traced.get())
         : explain(outcome.history(), outcome.workload());
   }
 
@@ -112,14 +114,14 @@ public final class Explainer {
             .mapToLong(node -> possession.received(node, value))
             .anyMatch(time -> time != Possession.NEVER && time > stale.before());
     boolean isLate = lateValues.containsKey(value);
- boolean hasDeadline = isLate || lacking.isEmpty() || cameAfterwards;
- return new Question(value, hasDeadline ? stale.before() : Question.END, isLate);
+    boolean hasDeadline = isLate || lacking.isEmpty() || cameAfterwards;
+    return new Question(value, hasDeadline ? stale.before() : Question.END, isLate);
   }
 
   /** The last read without the value decides what was in time. */
   private Question stale(long value) {
-long before = calls.lastWithout(value).map(read -> read.begin().time()).orElse(Question.END);
-return new Question(value, before, /* isLate= */ false);
+    long before = calls.lastWithout(value).map(read -> read.begin().time()).orElse(Question.END);
+    return new Question(value, before, /* isLate= */ false);
   }
 
   private Explanation explainLost(Dissemination own, Diagnosis diagnosis, MessageColumns messages)

@@ -42,14 +42,17 @@ public final class LateValues {
     try {
       // Most missing values never arrive, so the first run saves the cost of recording messages.
       FinalReads later = FinalReads.of(longer.with(Journal.NONE));
-      return missing.stream().anyMatch(later::isEverywhere) ? explain(missing, end, longer) : Map.of();
+      return missing.stream().anyMatch(later::isEverywhere)
+          ? explain(missing, end, longer)
+          : Map.of();
     } catch (OutOfMemoryError e) {
       return Map.of(); // the experiment must not affect the verdict
     }
   }
 
   private static Map<Long, List<String>> explain(
-      List<Long> missing, FinalReads end, Recording.Run<RuntimeException> longer) throws IOException {
+      List<Long> missing, FinalReads end, Recording.Run<RuntimeException> longer)
+      throws IOException {
     Map<Long, List<String>> late = new LinkedHashMap<>();
     Path file = Files.createTempFile("glomers-messages", ".jsonl");
     try {
@@ -57,7 +60,8 @@ public final class LateValues {
       Optional<TracedRun> traced = TracedRun.of(outcome, file, Long.MAX_VALUE);
       if (traced.isPresent()) {
         for (long value : missing) {
-          arrival(value, end, traced.get()).ifPresent(text -> late.put(value, sentences(text, end)));
+          arrival(value, end, traced.get())
+              .ifPresent(text -> late.put(value, sentences(text, end)));
         }
       }
       return late;

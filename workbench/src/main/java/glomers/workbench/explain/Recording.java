@@ -1,17 +1,17 @@
 package glomers.workbench.explain;
 
-import glomers.workbench.program.SystemUnderTest;
-import java.util.Map;
 import glomers.workbench.journal.FirstMessages;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.journal.LoggedRun;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.journal.Tee;
+import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
 package glomers.workbench.report;
 
-import java.util.List;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Setting.Subject;
 import glomers.workbench.scenario.Settings;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 

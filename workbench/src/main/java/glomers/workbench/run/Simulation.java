@@ -82,13 +82,15 @@ public final class Simulation {
 
   /**
    * Runs a program with up to a minute more before the last reads, in which clients stay silent.
-   * Until then, the run is the same as an ordinary one. A run with too many events is not completed.
+   * Until then, the run is the same as an ordinary one. A run with too many events is not
+   * completed.
    */
   public static Outcome runWithOvertime(
       Scenario scenario, Supplier<NodeProgram> program, List<String> args, Journal journal) {
     EventLoop loop = EventLoop.virtual();
     ProgramGuard guard = new ProgramGuard(scenario.seed());
-    SimulatedCluster cluster = new SimulatedCluster(loop, program, args, scenario, NodeLog.NONE, guard);
+    SimulatedCluster cluster =
+        new SimulatedCluster(loop, program, args, scenario, NodeLog.NONE, guard);
     TestRun test = new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, call -> {}, journal);
     test.allowOvertime();
     return guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.text()));

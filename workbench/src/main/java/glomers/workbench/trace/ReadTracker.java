@@ -150,7 +150,9 @@ final class ReadTracker {
     return lastWrites.get(backingObjects.getOrDefault(owner, owner), node + field);
   }
 
-  /** Whether this is an empty collection or map of the JDK. The program's classes are not called. */
+  /**
+   * Whether this is an empty collection or map of the JDK. The program's classes are not called.
+   */
   private static boolean isEmpty(Object receiver) {
     if (receiver == null || receiver.getClass().getClassLoader() != null) {
       return false;

@@ -35,7 +35,8 @@ class SimulateCommandTest {
 
   @Test
   void a_value_that_is_in_flight_at_the_last_reads_is_late_and_still_fails() throws Exception {
-    CommandLineRun run = simulate("relay", "--node-count=2", "--time-limit=5", "--latency=20000", "--seed=1");
+    CommandLineRun run =
+        simulate("relay", "--node-count=2", "--time-limit=5", "--latency=20000", "--seed=1");
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.out()).contains("It is only late");
   }

@@ -29,10 +29,7 @@ public final class Gallery {
             .fails(slow(3), "2 nodes: 0 s n0 100, 0 s n0 101", "not-quiet"),
         Exhibit.of(AcknowledgesBeforeStoring::new, "stores", "is lost")
             .fails(lenient(4).faults(FaultKind.PARTITION), "1 node: 0 s n0 100", "lost"),
-        Exhibit.of(
-                EchoesToSender::new,
-                "storm",
-                "the same message again and again: the link n")
+        Exhibit.of(EchoesToSender::new, "storm", "the same message again and again: the link n")
             .fails(slow(5), "2 nodes: 0 s n0 100, 0 s n1 101; latency 50 ms", "not-quiet")
             .fails(healthy(5), "2 nodes: 0 s n0 100", "message-storm"),
         Exhibit.of(ForwardsToItself::new, "storm", "the link n0 -> n0 carried it")

@@ -113,12 +113,18 @@ class LadderTest {
     Step step = step(Ladder.to(Challenge.C3C), id);
     Scenario copies = ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.DUPLICATE).build();
     assertThat(whyMaelstromPasses(id, kind, copies).isPresent()).isEqualTo(isOwn);
-    assertThat(failed(step, kind).stepToSkip().isPresent()).isEqualTo(isOwn || kind == FindingKind.UNLOCKED);
+    assertThat(failed(step, kind).stepToSkip().isPresent())
+        .isEqualTo(isOwn || kind == FindingKind.UNLOCKED);
     assertThat(failed(step, kind).guide().equals(step.guide())).isEqualTo(isOwn);
   }
 
   @ParameterizedTest
-  @CsvSource({"peers, RACE", "partition, UNLOCKED", "duplicates, ADDED_BY_TWO_HANDLERS", "storm, DATA_RACE"})
+  @CsvSource({
+    "peers, RACE",
+    "partition, UNLOCKED",
+    "duplicates, ADDED_BY_TWO_HANDLERS",
+    "storm, DATA_RACE"
+  })
   void a_later_check_of_threads_offers_to_skip_concurrent(String id, FindingKind kind) {
     Ladder ladder = Ladder.to(Challenge.C3C);
     assertThat(new LadderText(ladder, Ansi.OFF, 0).skip(failed(step(ladder, id), kind)))

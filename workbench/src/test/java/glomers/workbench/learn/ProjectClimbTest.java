@@ -1,6 +1,5 @@
 package glomers.workbench.learn;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,8 +85,12 @@ class ProjectClimbTest {
     Files.writeString(directory.resolve("pom.xml"), "<challenge>3b</challenge>");
     String racy =
         SHOWS_TWICE
-            .replace("public String name", "Map<String, Object> last = new HashMap<>(); public String name")
-            .replace("values.add(", "if (node.peers().contains(request.src())) last.put(request.src(), request); values.add(");
+            .replace(
+                "public String name",
+                "Map<String, Object> last = new HashMap<>(); public String name")
+            .replace(
+                "values.add(",
+                "if (node.peers().contains(request.src())) last.put(request.src(), request); values.add(");
     Files.writeString(directory.resolve("Mine.java"), racy);
     assertThat(rows(climb()).get(5))
         .contains("To skip the checks of threads, add \"concurrent\" to ProjectClimb.of.");

@@ -1,6 +1,5 @@
 package glomers.workbench.trace;
 
-import glomers.workbench.program.Source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -9,6 +8,7 @@ import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.program.Source;
 import glomers.workbench.program.SourceFile;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
@@ -421,10 +421,15 @@ class TracerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"values.forEach(Objects::requireNonNull);, false", "values.forEach(Long::intValue);, false", "copy.forEach(values::add);, true"})
+  @CsvSource({
+    "values.forEach(Objects::requireNonNull);, false",
+    "values.forEach(Long::intValue);, false",
+    "copy.forEach(values::add);, true"
+  })
   void only_a_loop_over_an_empty_collection_has_nothing_to_go_through(
       String loop, boolean isEmpty, @TempDir Path own) throws Exception {
-    LoadedProgram looping = Source.load(own, Source.program(loop, "List<Long> copy = new ArrayList<>();"));
+    LoadedProgram looping =
+        Source.load(own, Source.program(loop, "List<Long> copy = new ArrayList<>();"));
     List<String> rows = rows(trace(looping, "none", "cut 0.4").orElseThrow());
     assertThat(rows.contains("the loop has nothing to go through")).isEqualTo(isEmpty);
   }

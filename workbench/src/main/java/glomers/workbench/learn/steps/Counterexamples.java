@@ -81,16 +81,17 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
             .stream()
             .filter(finding -> !finding.equals(found))
             .toList();
-    StepFailure described = new StepFailure(
-            found.what(),
-            small.outcome(),
-            expected,
-            got,
-            lines,
-            outcome.scenario().seed(),
-            command,
-            page(small, trace, command, expected, got))
-        .in(smallest, trace, others, subject);
+    StepFailure described =
+        new StepFailure(
+                found.what(),
+                small.outcome(),
+                expected,
+                got,
+                lines,
+                outcome.scenario().seed(),
+                command,
+                page(small, trace, command, expected, got))
+            .in(smallest, trace, others, subject);
     return small.recording().isOnlyLate() ? described.withLateValues() : described;
   }
 

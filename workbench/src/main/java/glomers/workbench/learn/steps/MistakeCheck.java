@@ -90,7 +90,8 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
                 .map(
                     "a read shows value %d twice, after n1 and n2 sent it to n0 one after another"
                         ::formatted)
-                .map(got -> failure(FindingKind.DUPLICATE_IN_READ, got, List.of(), subject)), /* isAboutThreads= */ false);
+                .map(got -> failure(FindingKind.DUPLICATE_IN_READ, got, List.of(), subject)),
+        /* isAboutThreads= */ false);
   }
 
   private static Check ofThreads(Search search) {

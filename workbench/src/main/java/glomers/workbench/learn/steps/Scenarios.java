@@ -243,8 +243,8 @@ public final class Scenarios {
   }
 
   /**
-   * One of n1's neighbours is cut off, while the other pauses and then acknowledges several attempts
-   * at once. A program that counts replies instead of peers stops retrying too early.
+   * One of n1's neighbours is cut off, while the other pauses and then acknowledges several
+   * attempts at once. A program that counts replies instead of peers stops retrying too early.
    */
   static Scenario slowPeer() {
     Fault cut = Fault.cut(FaultKind.PARTITION, List.of(new Link("n1", "n0")));

@@ -46,7 +46,11 @@ public record StepFailure(
 
   /** The kinds that the checks for races and interleavings report. */
   private static final Set<FindingKind> OF_THREADS =
-      Set.of(FindingKind.DATA_RACE, FindingKind.RACE, FindingKind.UNLOCKED, FindingKind.ADDED_BY_TWO_HANDLERS);
+      Set.of(
+          FindingKind.DATA_RACE,
+          FindingKind.RACE,
+          FindingKind.UNLOCKED,
+          FindingKind.ADDED_BY_TWO_HANDLERS);
 
   /** The kinds whose expectation ends with a time limit. */
   private static final Set<FindingKind> TIMED =
@@ -100,8 +104,8 @@ public record StepFailure(
   }
 
   /**
-   * The same failure, given that its run's missing values are only late. That becomes the cause of a
-   * loss, unless the loss has a cause with hints of its own, such as an exception.
+   * The same failure, given that its run's missing values are only late. That becomes the cause of
+   * a loss, unless the loss has a cause with hints of its own, such as an exception.
    */
   StepFailure withLateValues() {
     if (!isLoss() || !cause.hints().isEmpty()) {

@@ -1,7 +1,6 @@
 package glomers.workbench.learn.watch;
 
 import glomers.workbench.learn.LadderText;
-import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.text.Line;
 import glomers.workbench.text.Lines;

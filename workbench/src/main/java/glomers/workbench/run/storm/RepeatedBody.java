@@ -1,6 +1,5 @@
 package glomers.workbench.run.storm;
 
-import java.util.LinkedHashSet;
 import glomers.workbench.message.BodyNumbers;
 import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessage;
@@ -8,6 +7,7 @@ import glomers.workbench.message.SentMessages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,8 @@
 package glomers.workbench.run.storm;
 
 import glomers.workbench.message.Packet;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Describes message storms to the user, with advice on how to stop them.
@@ -14,7 +11,8 @@ import java.util.stream.IntStream;
  *     uncertain which incoming message caused an outgoing one
  */
 record StormText(boolean realTime) {
-  private static final String REPEATED_VALUE_CAUSE = ". The usual cause is that a node passes on a value that it already had";
+  private static final String REPEATED_VALUE_CAUSE =
+      ". The usual cause is that a node passes on a value that it already had";
   private static final String REPEATED_LIST_CAUSES =
       ". Either a node passes on values that it already had, or a timer sends them too often";
 
@@ -48,7 +46,10 @@ record StormText(boolean realTime) {
     return busiest.again > busiest.sent / 2 && !mayRelay;
   }
 
-  /** Describes a storm in which a message is relayed endlessly, or resent after each reply. It names only the busiest link, because the counts do not show which route a message took. */
+  /**
+   * Describes a storm in which a message is relayed endlessly, or resent after each reply. It names
+   * only the busiest link, because the counts do not show which route a message took.
+   */
   String ofLoop(RepeatedBody body, double seconds) {
     RepeatedBody.OnLink busiest = body.most();
     if (isResentOnReply(body)) {
@@ -75,10 +76,13 @@ record StormText(boolean realTime) {
             Locale.ROOT,
             body.isAcknowledgement
                 ? "nodes reply to replies: the link %s carried the same one at least %d times"
- + " in %.1f s: %s. A reply needs no reply"
- : "nodes send the same message again and again: the link %s carried it at least %d"
- + " times in %.1f s: %s" + (body.isOfOneValue ? REPEATED_VALUE_CAUSE : "") + (body.isOfList ? REPEATED_LIST_CAUSES : ""),
- busiest, busiest.sent,
+                    + " in %.1f s: %s. A reply needs no reply"
+                : "nodes send the same message again and again: the link %s carried it at least %d"
+                    + " times in %.1f s: %s"
+                    + (body.isOfOneValue ? REPEATED_VALUE_CAUSE : "")
+                    + (body.isOfList ? REPEATED_LIST_CAUSES : ""),
+            busiest,
+            busiest.sent,
             seconds,
             body.text);
   }

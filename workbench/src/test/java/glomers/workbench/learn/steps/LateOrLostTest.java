@@ -10,33 +10,34 @@ import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Body.TopologyOk;
-import java.time.Duration;
+import glomers.workbench.explain.LateValues;
+import glomers.workbench.journal.Journal;
+import glomers.workbench.learn.Subjects;
+import glomers.workbench.learn.watch.Hints;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScheduledFault;
+import glomers.workbench.scenario.ScheduledOperation;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.ArrayList;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import glomers.workbench.learn.Subjects;
-import glomers.workbench.learn.watch.Hints;
-import glomers.workbench.journal.Journal;
-import glomers.workbench.run.Outcome;
-import glomers.workbench.explain.LateValues;
-import glomers.workbench.scenario.Scenario;
-import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.ScheduledFault;
-import glomers.workbench.scenario.ScheduledOperation;
 
 /** A value that would arrive after the last reads is late. Any other missing value is lost. */
 class LateOrLostTest {
   private static final Scenario CUT =
-      Scenarios.written(2, List.of(ScheduledOperation.broadcast(0, "n0", 100)),
-          List.of(new ScheduledFault(0, Scenario.seconds(20), Scenarios.cutOff(1, 2)))).build();
+      Scenarios.written(
+              2,
+              List.of(ScheduledOperation.broadcast(0, "n0", 100)),
+              List.of(new ScheduledFault(0, Scenario.seconds(20), Scenarios.cutOff(1, 2))))
+          .build();
 
   @TempDir private Path directory;
 
@@ -48,7 +49,8 @@ class LateOrLostTest {
     "is busy, 250, it reaches n1 at 31.750 s.",
     "encodes, 250, every node shows it in a read at 90.000 s."
   })
-  void a_value_that_arrives_within_a_minute_is_late(String habit, long wait, String arrival) throws Exception {
+  void a_value_that_arrives_within_a_minute_is_late(String habit, long wait, String arrival)
+      throws Exception {
     Subject subject = subject(habit, wait);
     List<String> why = LateValues.find(subject.program(), subject.run(CUT, Journal.NONE)).get(100L);
     assertThat(why).first().asString().endsWith(arrival);
@@ -56,7 +58,13 @@ class LateOrLostTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"gives up, 250", "resends at a read, 250", "drops gossip, 250", "backs off, 91000", "is busy, 80000"})
+  @CsvSource({
+    "gives up, 250",
+    "resends at a read, 250",
+    "drops gossip, 250",
+    "backs off, 91000",
+    "is busy, 80000"
+  })
   void no_other_value_is_called_late(String habit, long wait) throws Exception {
     Subject subject = subject(habit, wait);
     assertThat(LateValues.find(subject.program(), subject.run(CUT, Journal.NONE))).isEmpty();
@@ -66,19 +74,23 @@ class LateOrLostTest {
   void a_late_value_fails_its_step_with_hints_on_waits() throws Exception {
     Ladder ladder = Ladder.to(Challenge.C3C);
     Step step = ladder.steps().get(ladder.steps().size() - 1);
-    StepResult result = new ScenarioCheck(1, seed -> CUT, List.of())
-        .run(subject("backs off", 250), ladder.judge(step), new CounterexampleFiles(directory));
+    StepResult result =
+        new ScenarioCheck(1, seed -> CUT, List.of())
+            .run(subject("backs off", 250), ladder.judge(step), new CounterexampleFiles(directory));
 
     assertThat(String.join("\n", ((StepResult.Failed) result).failure().counterexample()))
         .contains("Nobody sent it to n1 again before the last reads.", "It is only late");
-    assertThat(String.join("\n", Hints.of(new StepReport(step, result, 0), Optional.empty()).texts()))
-        .contains("Does a wait grow").doesNotContain("give up");
+    assertThat(
+            String.join("\n", Hints.of(new StepReport(step, result, 0), Optional.empty()).texts()))
+        .contains("Does a wait grow")
+        .doesNotContain("give up");
   }
 
   @Tag("slow")
   @Test
   void a_remark_says_that_a_value_is_late() throws Exception {
-    Remark remark = Remark.findBeyond(Challenge.C3C, subject("backs off", 5000), directory).orElseThrow();
+    Remark remark =
+        Remark.findBeyond(Challenge.C3C, subject("backs off", 5000), directory).orElseThrow();
     assertThat(remark.message()).contains("ten minutes", "It is only late");
   }
 
@@ -101,30 +113,36 @@ class LateOrLostTest {
     }
 
     @Override
-    public String name() { return "mine"; }
+    public String name() {
+      return "mine";
+    }
 
     @Override
     public void start(Node node, List<String> args) {
       this.node = node;
       node.on(Body.Topology.class, request -> node.reply(request, new TopologyOk()));
       node.on(Encoded.class, request -> values.add((long) request.body().text().length()));
-      node.on(Read.class, request -> {
-        node.reply(request, new ReadOk(List.copyOf(values)));
-        if (habit.equals("resends at a read")) {
-          values.forEach(value -> spread(value, firstWait));
-        }
-      });
-      node.on(Broadcast.class, request -> {
-        long value = request.body().message();
-        boolean isGossip = node.peers().contains(request.src());
-        if (!isGossip || !habit.equals("drops gossip")) {
-          values.add(value);
-        }
-        if (!isGossip) {
-          spread(value, firstWait);
-          node.reply(request, new BroadcastOk());
-        }
-      });
+      node.on(
+          Read.class,
+          request -> {
+            node.reply(request, new ReadOk(List.copyOf(values)));
+            if (habit.equals("resends at a read")) {
+              values.forEach(value -> spread(value, firstWait));
+            }
+          });
+      node.on(
+          Broadcast.class,
+          request -> {
+            long value = request.body().message();
+            boolean isGossip = node.peers().contains(request.src());
+            if (!isGossip || !habit.equals("drops gossip")) {
+              values.add(value);
+            }
+            if (!isGossip) {
+              spread(value, firstWait);
+              node.reply(request, new BroadcastOk());
+            }
+          });
       if (habit.equals("is busy")) {
         tick();
       }
@@ -135,7 +153,8 @@ class LateOrLostTest {
     }
 
     private void spread(long value, Duration wait) {
-      Body body = habit.equals("encodes") ? new Encoded("x".repeat((int) value)) : new Broadcast(value);
+      Body body =
+          habit.equals("encodes") ? new Encoded("x".repeat((int) value)) : new Broadcast(value);
       node.peers().forEach(peer -> node.send(peer, body));
       if (!habit.equals("gives up") && !habit.equals("resends at a read")) {
         node.runLater(wait, () -> spread(value, wait.multipliedBy(2)));

@@ -10,27 +10,16 @@ import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Body.TopologyOk;
-import java.time.Duration;
+import glomers.workbench.learn.Subjects;
+import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import glomers.workbench.learn.Subjects;
-import glomers.workbench.learn.watch.Hints;
-import glomers.workbench.journal.Journal;
-import glomers.workbench.run.Outcome;
-import glomers.workbench.explain.LateValues;
-import glomers.workbench.scenario.Scenario;
-import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.ScheduledFault;
-import glomers.workbench.scenario.ScheduledOperation;
 
 /** A program that counts replies instead of peers loses a value if one peer is slow. */
 class SlowPeerTest {
@@ -48,10 +37,12 @@ class SlowPeerTest {
   @Test
   void the_smallest_case_names_the_topology_that_it_needs() throws Exception {
     Subject subject = Subjects.simulated("mine", CountsReplies::new);
-    StepResult result = new ScenarioCheck(1, seed -> Scenarios.slowPeer(), List.of())
-        .run(subject, LADDER.judge(FAULTS), new CounterexampleFiles(directory));
+    StepResult result =
+        new ScenarioCheck(1, seed -> Scenarios.slowPeer(), List.of())
+            .run(subject, LADDER.judge(FAULTS), new CounterexampleFiles(directory));
     assertThat(((StepResult.Failed) result).failure().counterexample().get(0))
-        .startsWith("The smallest case").endsWith(", topology line");
+        .startsWith("The smallest case")
+        .endsWith(", topology line");
   }
 
   private static final class CountsReplies implements NodeProgram {
@@ -59,21 +50,27 @@ class SlowPeerTest {
     private List<String> neighbours = List.of();
 
     @Override
-    public String name() { return "mine"; }
+    public String name() {
+      return "mine";
+    }
 
     @Override
     public void start(Node node, List<String> args) {
-      node.on(Body.Topology.class, request -> {
-        neighbours = request.body().topology().get(node.id());
-        node.reply(request, new TopologyOk());
-      });
+      node.on(
+          Body.Topology.class,
+          request -> {
+            neighbours = request.body().topology().get(node.id());
+            node.reply(request, new TopologyOk());
+          });
       node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
-      node.on(Broadcast.class, request -> {
-        if (values.add(request.body().message())) {
-          spread(node, request.body(), new ArrayList<>());
-        }
-        node.reply(request, new BroadcastOk());
-      });
+      node.on(
+          Broadcast.class,
+          request -> {
+            if (values.add(request.body().message())) {
+              spread(node, request.body(), new ArrayList<>());
+            }
+            node.reply(request, new BroadcastOk());
+          });
     }
 
     private void spread(Node node, Broadcast body, List<String> replies) {
@@ -82,7 +79,8 @@ class SlowPeerTest {
       }
       for (String peer : neighbours) {
         if (!replies.contains(peer)) {
-          node.rpc(peer, body, BroadcastOk.class, Duration.ofSeconds(5)).thenRun(() -> replies.add(peer));
+          node.rpc(peer, body, BroadcastOk.class, Duration.ofSeconds(5))
+              .thenRun(() -> replies.add(peer));
         }
       }
       node.runLater(Duration.ofSeconds(1), () -> spread(node, body, replies));

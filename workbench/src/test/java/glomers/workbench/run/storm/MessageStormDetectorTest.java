@@ -58,8 +58,7 @@ class MessageStormDetectorTest {
       send("n1", "n0", 3);
     }
     assertThat(storm.orElseThrow())
-        .containsPattern(
-            "the link n0 -> n1 carried it at least \\d+ times in 0\\.1 s: ")
+        .containsPattern("the link n0 -> n1 carried it at least \\d+ times in 0\\.1 s: ")
         .contains("{\"type\":\"broadcast\",\"message\":3}");
   }
 
