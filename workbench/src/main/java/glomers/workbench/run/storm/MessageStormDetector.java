@@ -21,8 +21,8 @@ import java.util.function.ToIntFunction;
  * are all equal. A strict test without faults does not wait so long: 200 times within two seconds
  * of the first are enough, which is what a program does that repeats a message without a pause
  * until it is acknowledged. The second criterion: nodes send more than about 100,000 messages
- * within 1 ms, beyond what it takes to catch up after a fault. In virtual time without latency,
- * time would otherwise never advance. Confined to the event-loop thread.
+ * within 1 ms, beyond what it takes to {@linkplain BurstSample catch up} after a fault. In virtual
+ * time without latency, time would otherwise never advance. Confined to the event-loop thread.
  */
 public final class MessageStormDetector implements Watcher {
   private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -63,6 +63,7 @@ public final class MessageStormDetector implements Watcher {
   private long atOneMoment;
   private long values; // that clients have broadcast
   private boolean mayCatchUp;
+  private BurstSample sample; // null unless only catching up can excuse the current burst
   private Optional<String> storm = Optional.empty(); // the first, in words
 
   /**
@@ -91,6 +92,9 @@ public final class MessageStormDetector implements Watcher {
   @Override
   public void delivering(Packet packet, long now) {
     repeated.delivering(packet);
+    if (sample != null) {
+      sample.delivered(packet);
+    }
     if (mayCatchUp && NodeNames.isClient(packet.src()) && packet.type().equals("broadcast")) {
       values++;
     }
@@ -170,11 +174,20 @@ public final class MessageStormDetector implements Watcher {
       momentBegin = now;
       atOneMoment = 0;
     }
-    long mostAtOneMoment =
-        LEAST_AT_ONE_MOMENT + links * Math.max(MIN_PER_LINK, PER_LINK_AND_VALUE * values);
-    boolean isTooMuch = ++atOneMoment > mostAtOneMoment;
+    long usualLimit = LEAST_AT_ONE_MOMENT + links * MIN_PER_LINK;
+    if (++atOneMoment <= usualLimit) {
+      sample = null;
+      return false;
+    }
+    if (sample == null || sample.isComplete()) {
+      sample = new BurstSample();
+    }
+    sample.sent(packet, now);
+    boolean isTooMuch =
+        atOneMoment > LEAST_AT_ONE_MOMENT + links * PER_LINK_AND_VALUE * values
+            || (sample.isComplete() && sample.multiplies());
     if (isTooMuch) {
-      report(node, StormText.atOneMoment(mostAtOneMoment, MOMENT_NANOS, packet));
+      report(node, StormText.atOneMoment(atOneMoment - 1, MOMENT_NANOS, packet));
     }
     return isTooMuch;
   }

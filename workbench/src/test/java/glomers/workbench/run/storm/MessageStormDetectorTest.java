@@ -398,6 +398,25 @@ class MessageStormDetectorTest {
     assertThat(storm.orElseThrow()).startsWith("nodes sent more than " + limit + " messages");
   }
 
+  /** After 100,000 different messages, each of 1,000 more is sent 50 times. */
+  @ParameterizedTest
+  @CsvSource({"4, true", "1, false"})
+  void a_late_burst_is_a_storm_if_the_same_messages_multiply(int fanOut, boolean isStorm) {
+    watch.allowCatchingUp();
+    for (int i = 0; i < 1000; i++) {
+      watch.delivering(Packet.of(Message.request("c1", "n0", i, new Body.Broadcast(i))), now);
+    }
+    for (int i = 0; i < 150_000; i++) {
+      long value = i < 100_000 ? i : -i / 50;
+      Packet packet = Packet.of(Message.send("n0", "n1", new Body.Broadcast(value)));
+      sent(packet);
+      if (i % fanOut == 0) {
+        watch.delivering(packet, now);
+      }
+    }
+    assertThat(storm.isPresent()).isEqualTo(isStorm);
+  }
+
   /** Each paused node finds 60,000 requests, and answers them all at once. */
   @Tag("slow")
   @Test
