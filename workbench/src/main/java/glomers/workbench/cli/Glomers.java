@@ -1,6 +1,8 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.guard.StandardStreams;
+import glomers.workbench.loop.HeapWatch;
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.text.Printable;
 import java.io.OutputStream;
@@ -79,6 +81,7 @@ public final class Glomers implements Runnable {
     PrintStream out = System.out; // a simulation puts another in its place
     PrintWriter err = new PrintWriter(System.err, true);
     Thread.setDefaultUncaughtExceptionHandler((thread, e) -> end(explain(e, err), stop));
+    Daemon.start("heap", HeapWatch::watch);
     int status = runToTheEnd(args, stop, err);
     end(isCutOff(out) ? explain(CUT_OFF, err) : status, stop);
   }
@@ -231,8 +234,8 @@ public final class Glomers implements Runnable {
           "glomers: out of memory: this needs more than the "
               + (Runtime.getRuntime().maxMemory() >> 20)
               + " MB that the workbench can use.\n"
-              + "Fewer nodes, a lower --rate or a shorter --time-limit need less. To allow more,"
-              + " set GLOMERS_HEAP, for example to 2g.");
+              + "Fewer nodes, a lower --rate or a shorter --time-limit need less. "
+              + HeapWatch.advice());
       return INTERNAL_ERROR;
     }
     InternalErrors.report(e, Path.of(System.getProperty("java.io.tmpdir"))).forEach(err::println);

@@ -11,6 +11,7 @@ import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.guard.Statics;
 import glomers.workbench.guard.TrialStart;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import java.time.Duration;
@@ -180,7 +181,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
     listener.add(
         id,
         FindingKind.OUT_OF_MEMORY,
-        "all nodes share the workbench's memory, which GLOMERS_HEAP sets");
+        "all nodes share the workbench's memory. " + HeapWatch.advice());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.text.Printable;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandle;
@@ -186,10 +187,12 @@ public final class ProgramGuard {
   private <T> Optional<T> await(Future<T> end) throws InterruptedException {
     StallDetector detector =
         new StallDetector(TimeUnit.MILLISECONDS.toNanos(MOST_LOOKS * LOOK_MILLIS), MOST_LOOKS);
+    int alarms = HeapWatch.alarms();
     while (!detector.isStalled() || isDebugged()) {
       try {
         return Optional.of(end.get(LOOK_MILLIS, TimeUnit.MILLISECONDS));
       } catch (TimeoutException e) {
+        HeapWatch.throwIfFullSince(alarms);
         detector.look((long) CALLS.getAcquire(this), thread);
       } catch (ExecutionException e) {
         throw unchecked(e.getCause());

@@ -13,6 +13,7 @@ import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.learn.steps.ThreadFindings;
+import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -140,7 +142,7 @@ public final class Climb {
       return trial.of(step);
     } catch (UncheckedIOException e) { // not the program's
       throw new IOException(e.getMessage(), e);
-    } catch (IllegalStateException | OutOfMemoryError e) {
+    } catch (IllegalStateException | CompletionException | OutOfMemoryError e) {
       if (e instanceof IllegalStateException && Thread.interrupted()) {
         throw new InterruptedException("the steps were given up");
       }
@@ -158,8 +160,8 @@ public final class Climb {
   /** A program can fill the heap with its messages, so that the workbench's own code fails. */
   private static StepResult outOfMemory(Step step, Subject subject) {
     String got =
-        "it needed more than the %d MB of memory that the workbench has"
-            .formatted(Runtime.getRuntime().maxMemory() >> 20);
+        "it needed more than the %d MB of memory that the workbench has. %s"
+            .formatted(Runtime.getRuntime().maxMemory() >> 20, HeapWatch.advice());
     Scenario scenario = ScenarioBuilder.of(step.challenge()).build();
     return new StepResult.Failed(
         StepFailure.withoutPage(FindingKind.OUT_OF_MEMORY, got, subject, scenario, List.of()));

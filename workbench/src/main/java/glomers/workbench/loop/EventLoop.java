@@ -138,11 +138,13 @@ public final class EventLoop {
   /** Runs until {@link #stop}. A virtual loop also ends when no action is scheduled. */
   public void run() throws InterruptedException {
     int turn = 0;
+    int alarms = HeapWatch.alarms();
     while (!stopped) {
       boolean ran = runNext();
       turn++;
       if (!stopped && (!ran || turn == MAX_TURN)) {
         turn = 0;
+        HeapWatch.throwIfFullSince(alarms);
         if (!atEndOfTurn.isEmpty()) {
           endTurn();
         } else if (!ran && !waitForMore()) {

@@ -54,6 +54,7 @@ class DeterminismRulesTest {
   private static final List<String> EXCEPTIONS =
       List.of(
           "loop.EventLoop", // has a real clock, too
+          "loop.HeapWatch", // ends a run that has filled the heap, from another thread
           "guard.ProgramGuard", // these three end a program's endless loop from another thread
           "guard.StallDetector",
           "guard.Overrun",

@@ -1,0 +1,98 @@
+package glomers.workbench.loop;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Notices that the heap is full. The JVM throws no {@link OutOfMemoryError} as long as each
+ * collection frees a little, so a run could crawl on for hours. Only what survives collections
+ * counts, so a busy machine raises no alarm. The static methods are thread-safe.
+ */
+public final class HeapWatch {
+  private static final double FULL = 0.95;
+  private static final long POLL_MILLIS = 100;
+  private static final int COLLECTIONS_PER_ALARM = 3;
+  private static final int MAX_IGNORED_ALARMS = 3;
+  private static final AtomicInteger ALARMS = new AtomicInteger();
+
+  private long lastCollection;
+  private int fullInARow;
+
+  HeapWatch() {}
+
+  /**
+   * Raises an alarm whenever the heap stays full. Only the workbench's own JVM runs this.
+   *
+   * @throws OutOfMemoryError if several alarms have freed nothing, because the code that fills the
+   *     heap never calls {@link #throwIfFullSince}
+   */
+  public static void watch() throws InterruptedException {
+    HeapWatch watch = new HeapWatch();
+    while (watch.fullInARow <= MAX_IGNORED_ALARMS * COLLECTIONS_PER_ALARM) {
+      Thread.sleep(POLL_MILLIS);
+      try {
+        watch.poll();
+      } catch (OutOfMemoryError e) { // not even the poll fits
+        ALARMS.incrementAndGet();
+      }
+    }
+    throw new OutOfMemoryError("the heap is full");
+  }
+
+  /** Returns the number of alarms so far. */
+  public static int alarms() {
+    return ALARMS.get();
+  }
+
+  /** Throws an {@link OutOfMemoryError} if there was an alarm since {@link #alarms} was called. */
+  public static void throwIfFullSince(int alarms) {
+    if (alarms != ALARMS.get()) {
+      throw new OutOfMemoryError("the heap is full");
+    }
+  }
+
+  /** Returns a sentence that tells the user how to allow about four times as much memory. */
+  public static String advice() {
+    long gigabytes = (Runtime.getRuntime().maxMemory() >> 28) + 1;
+    return "To allow more, set GLOMERS_HEAP, for example to " + gigabytes + "g.";
+  }
+
+  private void poll() {
+    Runtime runtime = Runtime.getRuntime();
+    double capacity = (double) runtime.maxMemory();
+    // The management beans take time and memory to load, so they wait until half the heap is used.
+    if (runtime.totalMemory() - runtime.freeMemory() < capacity / 2) {
+      fullInARow = 0;
+    } else if (isAlarming(collections(), survivingBytes() / capacity)) {
+      ALARMS.incrementAndGet();
+    }
+  }
+
+  /** Records the share of the heap that survived a collection. Returns whether an alarm is due. */
+  boolean isAlarming(long collection, double surviving) {
+    if (collection == lastCollection) {
+      return false;
+    }
+    lastCollection = collection;
+    fullInARow = surviving < FULL ? 0 : fullInARow + 1;
+    return fullInARow > 0 && fullInARow % COLLECTIONS_PER_ALARM == 0;
+  }
+
+  private static long collections() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+        .sum();
+  }
+
+  private static long survivingBytes() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .map(MemoryPoolMXBean::getCollectionUsage)
+        .filter(Objects::nonNull)
+        .mapToLong(MemoryUsage::getUsed)
+        .sum();
+  }
+}

@@ -1,0 +1,73 @@
+package glomers.workbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A heap in which each collection frees a little, so that the JVM itself throws no error. */
+@Tag("slow")
+class FullHeapTest {
+  /** Fills a percentage of the heap, and then makes garbage. */
+  private static final String PROGRAM =
+      """
+      import glomers.common.node.*;
+      import glomers.common.protocol.Body.*;
+      import java.util.*;
+      public final class Mine implements NodeProgram {
+        private final List<byte[]> kept = new ArrayList<>(10_000);
+        private final List<Long> values = new Vector<>();
+        private volatile byte[] garbage;
+        public String name() { return "mine"; }
+        public void start(Node node, List<String> args) {
+          node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
+          node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
+          node.on(Broadcast.class, request -> {
+            values.add(request.body().message());
+            if (values.size() == 60) {
+              Runtime jvm = Runtime.getRuntime();
+              System.gc();
+              long room = jvm.maxMemory() * %d / 100 - jvm.totalMemory() + jvm.freeMemory();
+              while (kept.size() < room >> 16) kept.add(new byte[1 << 16]);
+              for (int i = 0; i < 10_000; i++) garbage = new byte[50_000];
+              kept.clear();
+            }
+            node.reply(request, new BroadcastOk());
+          });
+        }
+      }
+      """;
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_simulation_ends_and_names_a_larger_heap() throws Exception {
+    CommandLineRun run = run(97, "simulate mine --challenge 3a");
+    assertThat(run.err()).contains("out of memory", "set GLOMERS_HEAP, for example to 1g.");
+    assertThat(run.status()).isEqualTo(Glomers.INTERNAL_ERROR);
+  }
+
+  @Test
+  void a_run_that_fits_is_not_stopped() throws Exception {
+    assertThat(run(80, "simulate mine --challenge 3a").status()).isZero();
+  }
+
+  @Test
+  void in_learn_only_the_step_fails() throws Exception {
+    CommandLineRun run = run(97, "learn mine --challenge 3a --once --skip concurrent");
+    assertThat(run.out()).contains("fails   solves challenge 3a", "GLOMERS_HEAP");
+    assertThat(run.status()).isEqualTo(1);
+  }
+
+  private CommandLineRun run(int percentKept, String command) throws Exception {
+    Path project = Files.createDirectory(directory.resolve("mine"));
+    Files.writeString(project.resolve("Mine.java"), PROGRAM.formatted(percentKept));
+    List<String> options = List.of("-Xmx200m", "-XX:+UseSerialGC", "-XX:ActiveProcessorCount=1");
+    return CommandLineRun.ofProcess(directory, Map.of(), options, command.split(" ", -1));
+  }
+}
