@@ -48,6 +48,7 @@ public record Scenario(
   /** The longest mean latency: a minute. */
   public static final long MAX_LATENCY_MILLIS = 60_000;
 
+  private static final int MAX_CLIENTS = 10_000;
   private static final double MIN_RATE = 0.001;
   private static final double MAX_RATE = 1_000_000;
 
@@ -76,7 +77,9 @@ public record Scenario(
     require(
         rate >= MIN_RATE && rate <= MAX_RATE,
         "--rate must be 0.001 to 1000000 operations a second");
-    require(concurrency >= 1 && concurrency <= 10_000, "--concurrency must be 1 to 10000");
+    require(
+        concurrency >= 1 && concurrency <= MAX_CLIENTS,
+        "--concurrency must be 1 to " + MAX_CLIENTS);
     require(
         latency.meanNanos() >= 0 && latency.meanNanos() <= millis(MAX_LATENCY_MILLIS),
         "--latency must be 0 to " + MAX_LATENCY_MILLIS + " ms");
