@@ -96,9 +96,7 @@ final class AnalyzeCommand implements Callable<Integer> {
    * @param status Maelstrom's exit status
    */
   void summarize(String test, int status) throws UserException, IOException {
-    String strictly =
-        RepeatCommand.launcher() + " analyze --strict " + RepeatCommand.quoted(lastingName());
-    AnalyzedRun run = show(test, strictly);
+    AnalyzedRun run = show(test, repeatCommand(true));
     boolean crashed =
         status == Glomers.INTERNAL_ERROR
             && run.findings().stream().anyMatch(finding -> finding.is(FindingKind.UNFINISHED));
@@ -120,6 +118,7 @@ final class AnalyzeCommand implements Callable<Integer> {
     long finalReads = readHistory(history);
     try {
       Analyzer analyzer = new Analyzer(file, history, finalReads);
+      analyzer.warning().map(Lines::wrapped).ifPresent(store::say);
       Optional<Path> storedPage = analyzer.storedPage();
       boolean writes = store.wantsPage() && storedPage.isEmpty() && !history.isEmpty();
       Optional<Store> directory =
@@ -145,13 +144,17 @@ final class AnalyzeCommand implements Callable<Integer> {
   }
 
   private Map<String, Object> results(AnalyzedRun run) throws IOException {
-    String again = RepeatCommand.launcher() + " analyze " + RepeatCommand.quoted(lastingName());
     Map<String, Object> results =
-        Results.of(run.checked(), run.findings(), run.explanations(), again);
+        Results.of(run.checked(), run.findings(), run.explanations(), repeatCommand(strict));
     results.put("valid?", run.verdict().toJson());
     run.missing().ifPresent(count -> results.put(Results.MISSING_COUNT, count));
     run.recording().ifPresent(it -> Results.addNetwork(it.outcome(), results));
     return results;
+  }
+
+  private String repeatCommand(boolean isStrict) throws IOException {
+    String verb = isStrict ? " analyze --strict " : " analyze ";
+    return RepeatCommand.launcher() + verb + RepeatCommand.quoted(lastingName());
   }
 
   /** The path that was given, but without links such as store/latest, which move. */
@@ -169,7 +172,8 @@ final class AnalyzeCommand implements Callable<Integer> {
     directory.writeResults(results);
     if (run.recording().isPresent()) {
       Recording recording = run.recording().get();
-      String title = "under Maelstrom: " + lastingName();
+      // The title follows the verdict, and a strict verdict is not Maelstrom's.
+      String title = (strict ? "with --strict: " : "under Maelstrom: ") + lastingName();
       Pictures.write(recording, Optional.empty(), title, directory.picture());
       Map<String, Object> data = RunPage.data(title, recording, results, List.of());
       luck(run).ifPresent(text -> data.put("remark", text));

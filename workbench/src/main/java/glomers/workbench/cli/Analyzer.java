@@ -57,6 +57,22 @@ final class Analyzer {
   }
 
   /**
+   * Returns a warning if a run of the workbench has no usable results. The history of an invalid
+   * run can be valid.
+   */
+  Optional<String> warning() {
+    Path results = source.resolveSibling("results.json");
+    boolean exists = Files.exists(results);
+    boolean isInStore = exists || Files.exists(source.resolveSibling("messages.jsonl"));
+    if (isMaelstromRun() || stored.isPresent() || !isInStore) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "warning: %s is %s, so only the history was judged. The run may have had another verdict."
+            .formatted(results, exists ? "unusable" : "missing"));
+  }
+
+  /**
    * Computes the run's findings, verdict and explanations.
    *
    * @param strict whether a finding that blames the program makes the run invalid

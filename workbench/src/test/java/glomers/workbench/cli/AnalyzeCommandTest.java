@@ -52,6 +52,23 @@ class AnalyzeCommandTest {
   }
 
   @Test
+  void a_run_of_ours_without_usable_results_begins_with_a_warning() throws Exception {
+    Files.writeString(directory.resolve("history.jsonl"), GOOD);
+    String[] command = {"analyze", "history.jsonl", "--no-report"};
+    assertThat(CommandLineRun.of(directory, command).out()).doesNotContain("warning");
+    Files.writeString(directory.resolve("messages.jsonl"), "");
+    assertThat(CommandLineRun.of(directory, command).out())
+        .startsWith("warning: results.json is missing,");
+    Files.writeString(directory.resolve("results.json"), "{\"valid?\": fal");
+    String warning = "warning: results.json is unusable, so only the history was judged.";
+    assertThat(CommandLineRun.of(directory, command).out()).startsWith(warning);
+    CommandLineRun json = CommandLineRun.of(directory, "analyze", "history.jsonl", "--json");
+    assertThat(json.out()).startsWith("{");
+    assertThat(json.err()).startsWith(warning);
+    assertThat(analyze(GOOD).out()).doesNotContain("warning");
+  }
+
+  @Test
   void a_lost_value_is_named_and_exits_with_1() throws Exception {
     CommandLineRun run = analyze(GOOD + LOST);
     assertThat(run.out())
@@ -141,7 +158,7 @@ class AnalyzeCommandTest {
     assertThat(CommandLineRun.of(directory, "analyze", "history.jsonl").out())
         .contains(
             "value 3 lost?\n                Nobody sent it to n1.\n  report        report.html\n")
-        .doesNotContain("forgotten-value", "no-messages");
+        .doesNotContain("forgotten-value", "no-messages", "warning");
     assertThat(directory.resolve("store")).doesNotExist();
     Files.writeString(directory.resolve("history.jsonl"), GOOD);
     assertThat(CommandLineRun.of(directory, "analyze", ".").out()).doesNotContain("Nobody");

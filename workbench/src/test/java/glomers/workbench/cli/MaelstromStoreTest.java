@@ -89,6 +89,16 @@ class MaelstromStoreTest {
         .contains("not-everywhere the node of process 1 lacked values", "the node of process 3");
   }
 
+  @Test
+  void the_page_of_a_strict_verdict_names_the_flag_instead_of_maelstrom() throws Exception {
+    store("first-peer-only", run());
+    String out = CommandLineRun.of(directory, "analyze", "--strict", "run").out();
+    String page = out.replaceFirst("(?s).*(store/analyzed/\\S+).*", "$1");
+    assertThat(Files.readString(directory.resolve(page)))
+        .contains("with --strict: ", " analyze --strict ")
+        .doesNotContain("under Maelstrom: ");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
