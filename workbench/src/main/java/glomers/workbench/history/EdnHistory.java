@@ -2,6 +2,7 @@ package glomers.workbench.history;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class EdnHistory {
   private final OperationParser parser;
 
   EdnHistory(Reader reader, OperationParser parser) {
-    this.text = new CountedText(Parsers.newParseable(new HexNumberFilter(reader)));
+    this.text = new CountedText(Parsers.newParseable(new ClojureFilter(reader)));
     this.parser = parser;
   }
 
@@ -80,7 +81,8 @@ public final class EdnHistory {
   public static Optional<byte[]> asJson(String text) {
     try {
       Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
-      Object value = plain(parser.nextValue(Parsers.newParseable(text)), 1);
+      Parseable filtered = Parsers.newParseable(new ClojureFilter(new StringReader(text)));
+      Object value = plain(parser.nextValue(filtered), 1);
       return Optional.of(JsonMapper.shared().writeValueAsBytes(value));
     } catch (EdnException | JacksonException | NumberFormatException | StackOverflowError e) {
       return Optional.empty();

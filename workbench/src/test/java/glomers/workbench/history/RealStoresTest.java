@@ -74,7 +74,7 @@ class RealStoresTest {
     return (Map<String, Object>)
         plain(
             Parsers.newParser(Parsers.defaultConfiguration())
-                .nextValue(Parsers.newParseable(new HexNumberFilter(new BufferedReader(text)))));
+                .nextValue(Parsers.newParseable(new ClojureFilter(new BufferedReader(text)))));
   }
 
   /** Without tags, and without {@code :final? true}, which only the real one writes. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -232,6 +233,17 @@ class StoredHistoryTest {
     assertThat(history.get(4).reading().values()).containsExactly(5L);
     assertThat(history.get(5).error()).contains("net-timeout");
     assertThat(history.get(5).type()).isEqualTo(Type.FAIL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "-1", "1.5", "0x1f", "n1:", "a/b/c", "a@b", "größe", ""})
+  void a_keyword_that_only_clojure_allows_keeps_its_name(String key) throws Exception {
+    String body = "{:" + key + " \" :0\"}";
+    String operation = "{:type :info, :f :read, :time 1, :process 0, :error " + body + "}";
+    assertThat(read(write("history.edn", operation)).get(0).error()).contains(Map.of(key, " :0"));
+    assertThat(EdnHistory.asJson(body).orElseThrow())
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("{\"" + key + "\":\" :0\"}");
   }
 
   @ParameterizedTest
