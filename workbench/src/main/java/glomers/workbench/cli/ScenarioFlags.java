@@ -57,6 +57,7 @@ final class ScenarioFlags {
       options(Settings.ALL.subList(Settings.ALL.indexOf(Settings.NODES) + 1, Settings.ALL.size()));
 
   private long chosenSeed = new SecureRandom().nextInt(1_000_000);
+  private boolean hasWarned; // a command may build several scenarios
 
   /** The options of some settings. */
   static CommandSpec options(List<Setting<?>> settings) {
@@ -121,12 +122,24 @@ final class ScenarioFlags {
     names.addAll(single);
     if (!names.isEmpty()) {
       scenario.nodes(names);
+      warnIfCount(names);
     }
     apply(Settings.NODE_COUNT, scenario); // overrides the names
     try {
       return scenario.build();
     } catch (IllegalArgumentException e) {
       throw bad(e.getMessage());
+    }
+  }
+
+  /** Warns if the only name is a number, because many wrong programs pass with one node. */
+  private void warnIfCount(List<String> names) {
+    boolean isCount = names.size() == 1 && names.get(0).matches("[1-9][0-9]*");
+    if (isCount && value(Settings.NODE_COUNT).isEmpty() && !hasWarned) {
+      hasWarned = true;
+      System.err.println(
+          "warning: this runs one node, named %s. Did you mean --node-count %<s?"
+              .formatted(names.get(0)));
     }
   }
 

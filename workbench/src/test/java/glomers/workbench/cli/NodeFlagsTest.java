@@ -32,6 +32,18 @@ class NodeFlagsTest {
   }
 
   @Test
+  void a_number_as_the_only_name_gets_one_warning() throws Exception {
+    String warning = "warning: this runs one node, named 5. Did you mean --node-count 5?\n";
+    CommandLineRun run = simulate("--nodes", "5");
+    assertThat(run.err()).isEqualTo(warning);
+    assertThat(run.out()).startsWith("relay: 1 node, ");
+    assertThat(simulate("-n", "5").err()).isEqualTo(warning);
+    assertThat(simulate("--nodes", "5,6").err()).isEmpty();
+    assertThat(simulate("--nodes", "n5").err()).isEmpty();
+    assertThat(simulate("--nodes", "5", "--node-count", "2").err()).isEmpty();
+  }
+
+  @Test
   void they_may_be_given_one_by_one_or_in_a_file_and_a_number_overrides_them() throws Exception {
     Files.writeString(directory.resolve("names"), "x\n\n y \n");
     simulate("-n", "a", "--node", "b", "--nodes", "z", "--nodes-file", "names");
