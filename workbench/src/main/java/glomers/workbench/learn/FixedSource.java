@@ -189,7 +189,8 @@ public final class FixedSource implements Source {
 
   /**
    * The program's project, the script that starts what is built, and the recorded sources with
-   * their projects. If there are none, the project in which the build runs.
+   * their projects. Also the project in which the build runs, if there are no such files, or if the
+   * binary was built elsewhere.
    */
   private List<Path> sources(Optional<BuiltFile> built) throws IOException {
     if (executable().isEmpty()) {
@@ -203,9 +204,17 @@ public final class FixedSource implements Source {
         new LinkedHashSet<>(isWritten && !files.contains(own) ? List.of(own) : List.of());
     all.addAll(files);
     all.addAll(ProgramSources.withProjects(recorded()));
-    return all.isEmpty() && build.isPresent()
-        ? ProgramSources.ofProject(build.get().directory())
-        : List.copyOf(all);
+    if (build.isPresent() && (all.isEmpty() || wasBuiltElsewhere())) {
+      all.addAll(ProgramSources.ofProject(build.get().directory()));
+    }
+    return List.copyOf(all);
+  }
+
+  /** Whether the binary has recorded sources, but none in the directory where the build runs. */
+  private boolean wasBuiltElsewhere() {
+    Path directory = build.orElseThrow().directory().toAbsolutePath();
+    return !recorded().isEmpty()
+        && recorded().stream().noneMatch(file -> file.startsWith(directory));
   }
 
   private Optional<Path> executable() {

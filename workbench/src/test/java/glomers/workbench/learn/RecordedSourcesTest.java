@@ -106,6 +106,15 @@ class RecordedSourcesTest {
   }
 
   @Test
+  void the_current_project_is_watched_if_the_binary_was_installed_from_another() throws Exception {
+    Path copiedModule = files.file("copy/go.mod", 1, "");
+    Path copiedMain = files.file("copy/main.go", 3, "");
+    FixedSource source = built(goBinary("go/bin/node", main), "false", top.resolve("copy"));
+    source.attempt();
+    assertThat(source.watched()).containsExactlyInAnyOrder(copiedModule, copiedMain, module, main);
+  }
+
+  @Test
   void only_a_file_that_the_binary_uses_keeps_it_from_being_tested() throws Exception {
     files.file("two/Cargo.toml", 1, "");
     Path used = files.file("two/src/bin/node.rs", 1, "");
