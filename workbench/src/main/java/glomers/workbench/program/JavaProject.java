@@ -171,12 +171,12 @@ public record JavaProject(Path directory) {
   }
 
   /**
-   * Returns all files below {@code src}, sorted. Links are followed. Broken links, loops and
+   * Returns all files below a subdirectory, sorted. Links are followed. Broken links, loops and
    * unreadable directories are listed, too, so that nothing is overlooked.
    */
-  List<Path> belowSrc() {
-    Path src = directory.resolve("src");
-    return Files.isDirectory(src) ? leaves(src).sorted().toList() : List.of();
+  List<Path> below(String subdirectory) {
+    Path root = directory.resolve(subdirectory);
+    return Files.isDirectory(root) ? leaves(root).sorted().toList() : List.of();
   }
 
   private static Stream<Path> leaves(Path path) {

@@ -108,6 +108,13 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
     }
   }
 
+  /** Whether a path, relative to {@code lib}, belongs to any version of the library. */
+  static boolean owns(Path file) {
+    return file.startsWith("glomers")
+        || file.toString().equals("hotspot.options")
+        || RUNTIME_JARS.containsKey(file.toString());
+  }
+
   private Path repository(Path directory, String module) {
     return directory.resolve("glomers").resolve(module).resolve(version);
   }

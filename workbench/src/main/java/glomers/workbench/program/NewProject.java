@@ -35,6 +35,9 @@ public final class NewProject {
   /** What Git and macOS put into a directory that looks empty. */
   private static final String IGNORED_ENTRIES = "\\.git|\\.DS_Store|\\.localized|\\._.*";
 
+  /** Also matches the hidden swap, undo and lock files of editors. */
+  private static final String SKIPPED_FILES = IGNORED_ENTRIES + "|\\.(#.*|.*[.-]sw[a-p]|.*~)";
+
   private final Challenge challenge;
   private final Path directory;
   private final Path workbook;
@@ -66,7 +69,7 @@ public final class NewProject {
 
   /**
    * Makes the project with a copy of another project's program. If that project has its own
-   * library, its POM and all of its {@code src} are copied, too.
+   * library, its POM and the user's files in {@code src} and {@code lib} are copied, too.
    *
    * @return the files, relative to the directory
    * @throws ProgramException as for {@link #make}, or if the other program can't be compiled and
@@ -88,27 +91,33 @@ public final class NewProject {
   }
 
   /**
-   * Returns a notice that lists the files below a project's {@code src} that {@link #makeFrom} does
-   * not copy; empty if there are none. Hidden files are not listed.
+   * Returns a notice that lists the user's files in {@code src} and {@code lib} that {@link
+   * #makeFrom} does not copy; empty if there are none. Hidden files are not listed.
    */
   public static Optional<String> leftBehind(JavaProject other) throws ProgramException {
     List<Path> copied = other.hasLibrary() ? copiedFiles(other) : other.files();
-    return other.belowSrc().stream()
+    return usersFiles(other)
         .filter(file -> !copied.contains(file) && !JavaProject.isHidden(file))
         .map(file -> "\n  " + other.directory().relativize(file))
         .reduce(String::concat)
         .map(names -> "not copied from " + other.directory() + ":" + names);
   }
 
-  private static List<Path> copiedFiles(JavaProject original) {
-    return original.belowSrc().stream()
-        .filter(Files::isRegularFile)
-        .filter(Files::isReadable)
-        .toList();
+  /** Returns the files in {@code src}, and those that the user added to {@code lib}. */
+  private static Stream<Path> usersFiles(JavaProject project) {
+    Path lib = project.directory().resolve(LIBRARY);
+    Stream<Path> added =
+        project.below("lib").stream().filter(file -> !Library.owns(lib.relativize(file)));
+    return Stream.concat(project.below("src").stream(), added)
+        .filter(file -> !file.getFileName().toString().matches(SKIPPED_FILES));
   }
 
-  /** Copies all of {@code src}, and returns the files, relative to the directory. */
-  private List<Path> copySrc(JavaProject original) throws IOException {
+  private static List<Path> copiedFiles(JavaProject original) {
+    return usersFiles(original).filter(Files::isRegularFile).filter(Files::isReadable).toList();
+  }
+
+  /** Copies the user's files, and returns them, relative to the directory. */
+  private List<Path> copyUsersFiles(JavaProject original) throws IOException {
     List<Path> names =
         copiedFiles(original).stream().map(original.directory()::relativize).toList();
     for (Path name : names) {
@@ -175,7 +184,7 @@ public final class NewProject {
       Files.setPosixFilePermissions(
           directory.resolve("node"), PosixFilePermissions.fromString("rwxr-xr-x"));
       library.write(directory.resolve(LIBRARY));
-      List<Path> copied = original.isPresent() ? copySrc(original.get()) : List.of();
+      List<Path> copied = original.isPresent() ? copyUsersFiles(original.get()) : List.of();
       return Stream.of(copied, files.keySet(), List.of(LIBRARY))
           .flatMap(Collection::stream)
           .distinct()

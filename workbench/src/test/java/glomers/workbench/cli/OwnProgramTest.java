@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -259,9 +260,36 @@ class OwnProgramTest {
     for (String name : List.of("test/java/MineTest.java", "main/resources/a.txt", ".DS_Store")) {
       old.file("src/" + name, 1, "");
     }
+    old.file("lib/mine.jar", 1, "");
     assertThat(glomers("new", "3b", "next", "--from", "old").out())
         .contains(
-            "not copied from old:\n  src/main/resources/a.txt\n  src/test/java/MineTest.java\nnext: ");
+            "not copied from old:\n  src/main/resources/a.txt\n  src/test/java/MineTest.java\n"
+                + "  lib/mine.jar\nnext: ");
+  }
+
+  @Tag("slow")
+  @Test
+  void new_copies_the_users_jars_but_neither_the_old_library_nor_swap_files() throws Exception {
+    glomers("new", "3a", "old");
+    List<String> kept = List.of("lib/mine.jar", "lib/org/a/1/a-1.pom", "src/main/resources/.env");
+    List<String> skipped =
+        List.of(
+            "src/.A.java.swp",
+            "src/.A.java.un~",
+            "src/.#A.java",
+            "src/._A.java",
+            "lib/.DS_Store",
+            "lib/glomers/common/0/common-0.jar");
+    List<String> renewed = List.of("lib/common.jar", "lib/hotspot.options");
+    ProjectFiles old = new ProjectFiles(directory.resolve("old"));
+    for (String name : Stream.of(kept, skipped, renewed).flatMap(List::stream).toList()) {
+      old.file(name, 1, "");
+    }
+    assertThat(glomers("new", "3b", "next", "--from", "old").out()).doesNotContain("not copied");
+    Path next = directory.resolve("next");
+    kept.forEach(name -> assertThat(next.resolve(name)).exists());
+    skipped.forEach(name -> assertThat(next.resolve(name)).doesNotExist());
+    renewed.forEach(name -> assertThat(next.resolve(name)).isNotEmptyFile());
   }
 
   private void assertError(String message, String... words) throws Exception {
