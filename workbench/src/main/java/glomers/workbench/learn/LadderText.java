@@ -234,12 +234,11 @@ public final class LadderText {
     return ansi.enabled() ? Style.on(styles) + text + Style.reset.on() : text;
   }
 
-  /** Where the page of a step's failure is. */
-  public static String pageOf(StepReport failing) {
+  /** Says where the page of a step's counterexample is; empty if there is none. */
+  public static Optional<String> pageOf(StepReport failing) {
     return Optional.of(failing.result())
         .filter(StepResult.Failed.class::isInstance)
         .flatMap(result -> ((StepResult.Failed) result).failure().page())
-        .map(file -> "The counterexample is on this page: " + file.toAbsolutePath().toUri())
-        .orElse("This failure has no page.");
+        .map(file -> "The counterexample is on this page: " + file.toAbsolutePath().toUri());
   }
 }

@@ -220,7 +220,7 @@ public final class Loop {
         Lines.wrapped(
             "The result of each attempt is on this page: "
                 + climb.page().toAbsolutePath().toUri()));
-    failing().map(LadderText::pageOf).map(Lines::wrapped).ifPresent(out::println);
+    failing().flatMap(LadderText::pageOf).map(Lines::wrapped).ifPresent(out::println);
   }
 
   private void ask() {

@@ -146,6 +146,19 @@ class LoopTest {
   }
 
   @Test
+  void a_failure_without_a_counterexample_has_only_the_page_of_all_attempts() throws Exception {
+    save("has no handler for topology");
+    CompletableFuture<Loop.End> end = run(loop(Optional.empty()));
+    screen.until(KEYS);
+    keys.addAll(List.of('p', 'h'));
+    assertThat(screen.until("hint 1 of "))
+        .contains("The result of each attempt is")
+        .doesNotContain("no page", "counterexample");
+    keys.add('q');
+    end.get(1, TimeUnit.MINUTES);
+  }
+
+  @Test
   void hints_come_one_at_a_time_and_are_remembered() throws Exception {
     CompletableFuture<Loop.End> before = run(loop(Optional.empty()));
     screen.until(KEYS);
@@ -205,7 +218,7 @@ class LoopTest {
     keys.add('p');
     assertThat(screen.until("The result of each attempt is")).contains("Not shown.\n");
     keys.add('d');
-    assertThat(screen.until("Show it? y/n")).as("nothing failed").doesNotContain("no page");
+    assertThat(screen.until("Show it? y/n")).as("nothing failed").doesNotContain("counterexample");
     keys.add('q');
     assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
   }
