@@ -1,5 +1,5 @@
 # Starts a part as a node. Each part's script "node" sources this file, so $0 is that script. It uses the java of JAVA_HOME, or of the
-# PATH. The script starts no other process before java, because each would cost a millisecond.
+# PATH. The script normally starts no other process before java, because each would cost a millisecond.
 case $0 in
   /*) part=${0%/*} ;;
   */*) part=$PWD/${0%/*} ;;
@@ -42,6 +42,8 @@ if ! command -v "$java" >/dev/null; then
 fi
 # Without a locale, Java can't open paths with letters that are not English.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
+# The same holds for a locale that is not installed. The command locale warns of that, and runs only for such paths.
+case $part$java in *[!\ -~]*) [ -z "$(locale 2>&1 >/dev/null)" ] || export LC_ALL=C.UTF-8 ;; esac
 # STDOUT is the wire, so the JVM's own messages go to STDERR. The node starts from an archive of its classes; a JVM ignores an archive of
 # another JVM. With a class path instead of -jar, the JVM doesn't even open the jar. A small young generation saves memory, but makes
 # large reads slower.

@@ -100,12 +100,21 @@ if [ -n "$(stale)" ]; then
   { mkdir -p "$home/target" && [ -w "$home/target" ]; } 2>/dev/null || die "$home/target can't be written."
   # One build at a time. The lock names its owner's process, and is stale if that no longer runs. Shared folders may not allow links.
   waits=0
-  until (set -C && echo $$ >"$lock") 2>/dev/null; do
-    [ $((++waits)) != 5 ] || echo "glomers: waiting for another build, which holds $lock" >&2
-    owner=$(cat "$lock" 2>/dev/null) && [ -n "$owner" ] && ! kill -0 "$owner" 2>/dev/null && rm -f "$lock"
+  ownerless=0
+  until error=$( (set -C && true >"$lock") 2>&1); do
+    owner=$(cat "$lock" 2>/dev/null)
+    if [ -n "$owner" ] && kill -0 "$owner" 2>/dev/null; then
+      ownerless=0
+      [ $((++waits)) != 5 ] || echo "glomers: waiting for another build, which holds $lock" >&2
+    else
+      [ $((++ownerless)) -le 15 ] || die "can't write $lock: ${error##*: }."
+      # A new lock is empty until its owner has written to it, so an empty lock expires only after two seconds.
+      if [ -n "$owner" ] || [ "$ownerless" = 10 ]; then rm -f "$lock" 2>/dev/null; fi
+    fi
     sleep 0.2
   done
   trap 'rm -f "$lock"' EXIT
+  error=$( (echo $$ >"$lock") 2>&1) || die "can't write $lock: ${error##*: }."
   why=$(stale)
   [ -z "$why" ] || build "$why"
   rm -f "$lock"

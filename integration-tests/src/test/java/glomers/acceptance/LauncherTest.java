@@ -129,6 +129,67 @@ class LauncherTest {
   }
 
   @Test
+  void an_empty_lock_expires() throws Exception {
+    Files.createFile(Files.createDirectory(home.resolve("target")).resolve("build.pid"));
+    skipSleeps();
+    assertThat(launch().output()).contains("\n-cp\n").doesNotContain("another build");
+  }
+
+  @Test
+  void a_lock_that_cannot_be_written_is_reported_and_removed() throws Exception {
+    skipSleeps();
+    Run run = start("bash", "-c", "trap '' XFSZ; ulimit -f 0; exec bash glomers");
+    assertThat(run.output()).startsWith("glomers: can't write " + home + "/target/build.pid: ");
+    assertThat(run.status()).isEqualTo(255);
+    assertThat(home.resolve("target/build.pid")).doesNotExist();
+  }
+
+  @Test
+  void a_lock_that_cannot_be_created_is_reported() throws Exception {
+    Files.createDirectories(home.resolve("target/build.pid"));
+    skipSleeps();
+    assertThat(launch().output()).startsWith("glomers: can't write ");
+  }
+
+  @Test
+  void a_heap_that_java_rejects_is_named() throws Exception {
+    script("jdk/bin/java", "case $* in *-Xmx1m*) exit 1 ;; esac\n");
+    Run run = start("env", "GLOMERS_HEAP=1m", "bash", "glomers");
+    assertThat(run.output()).contains("Java can't start with GLOMERS_HEAP=1m");
+    assertThat(run.status()).isEqualTo(255);
+    assertThat(start("env", "GLOMERS_HEAP=1g", "bash", "glomers").status()).isZero();
+  }
+
+  @Test
+  void a_locale_is_replaced_only_if_it_is_not_installed() throws Exception {
+    script("jdk/bin/java", "echo \"[$LC_ALL]\"\n");
+    String[] command = {"env", "LC_ALL=", "LC_CTYPE=", "LANG=xx_XX.UTF-8", "bash", "glomers"};
+    script("bin/locale", "echo LANG=$LANG\n");
+    assertThat(start(command).output()).endsWith("[]\n");
+    script("bin/locale", "echo Cannot set LC_ALL >&2\n");
+    assertThat(start(command).output()).endsWith("[C.UTF-8]\n");
+  }
+
+  @Test
+  void the_node_scripts_also_replace_a_locale_that_is_not_installed() throws Exception {
+    script("jdk/bin/java", "echo $LC_ALL\n");
+    script("bin/locale", "echo Cannot set LC_ALL >&2\n");
+    String runBoth =
+        """
+        mkdir $'Jos\\303\\251' && cd Jos* || exit
+        mkdir -p {common,part-3a}/target target/classes src/main/java
+        touch common/target/common.jar part-3a/target/part-3a.jar 'target/classes/{{class}}.class'
+        cp "$0/common/node.sh" common
+        cp "$0/part-3a/node" part-3a
+        cp "$0/workbench/src/main/resources/glomers/workbench/program/node" .
+        for node in part-3a/node node; do env LC_ALL= LC_CTYPE= LANG=xx_XX.UTF-8 sh $node; done
+        """;
+    assertThat(start("bash", "-c", runBoth, Part.HOME.toString()).output().lines())
+        .filteredOn("C.UTF-8"::equals)
+        .hasSize(2);
+  }
+
+  @Test
   void the_launcher_runs_in_a_clone_that_git_for_windows_made() throws Exception {
     assumeTrue(start("sh", "-c", "command -v git").status() == 0, "needs git");
     Files.copy(Part.HOME.resolve(".gitattributes"), home.resolve(".gitattributes"));
@@ -374,6 +435,13 @@ class LauncherTest {
     assertThat(home.resolve("arguments"))
         .content()
         .endsWith(" -am -pl workbench,part-3a,part-3b,part-3c\n");
+  }
+
+  /** Makes each sleep return at once, and ends a launcher that would wait for ever. */
+  private void skipSleeps() throws IOException {
+    script(
+        "bin/sleep",
+        "i=0; while [ -d slept$i ]; do i=$((i+1)); done; mkdir slept$i; [ $i -lt 50 ] || kill $PPID\n");
   }
 
   private Run launch(String... words) throws IOException, InterruptedException {
