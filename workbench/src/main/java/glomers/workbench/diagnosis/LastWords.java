@@ -36,10 +36,13 @@ public final class LastWords {
     String quote =
         ShortLog.of(stderr.lines())
             .quote((lines, i) -> Languages.matches(Line.ERROR, lines.get(i)));
+    // The quotation omits routine lines, so it may be empty even if the log is not.
+    String unquoted =
+        stderr.lines().stream().allMatch(String::isBlank) ? "It wrote nothing on STDERR." : "";
     return Phrases.sentences(
         relativePathHint(stderr, language),
         stderr.first(Line.NO_HANDLER).map(LastWords::missingHandlerHint).orElse(""),
-        quote.isEmpty() ? "It wrote nothing on STDERR." : "From its STDERR:\n  " + quote);
+        quote.isEmpty() ? unquoted : "From its STDERR:\n  " + quote);
   }
 
   private static String missingShebangHint(Path program, Language language) {

@@ -91,7 +91,7 @@ public final class MaelstromStore {
     String text = crash.text() + ". ";
     return Optional.of(Stderr.end(nodeLog(crash.node())))
         .filter(stderr -> !stderr.lines().isEmpty())
-        .map(stderr -> text + LastWords.of(stderr, Optional.empty()))
+        .map(stderr -> (text + LastWords.of(stderr, Optional.empty())).stripTrailing())
         .map(
             description ->
                 new Finding(FindingKind.NODE_DIED, Optional.of(crash.node()), description));

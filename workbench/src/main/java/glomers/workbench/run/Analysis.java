@@ -59,7 +59,7 @@ public record Analysis(Scenario scenario, Findings findings) {
             + " whether such a late reply still counts for it",
         packet.dest(),
         packet.src(),
-        packet.type(),
+        nameOf(packet),
         packet.msgId().getAsLong(),
         late.nanos() / 1e9,
         packet.src());
@@ -68,7 +68,11 @@ public record Analysis(Scenario scenario, Findings findings) {
   private static String unanswered(Packet packet) {
     return "%s did not answer %s's %s (msg_id %d), which %s sends again and again"
         .formatted(
-            packet.dest(), packet.src(), packet.type(), packet.msgId().getAsLong(), packet.src());
+            packet.dest(), packet.src(), nameOf(packet), packet.msgId().getAsLong(), packet.src());
+  }
+
+  private static String nameOf(Packet packet) {
+    return packet.type().isBlank() ? "message" : packet.type();
   }
 
   private void reportRetransmissions(double rate, Retransmissions.Pair pair) {

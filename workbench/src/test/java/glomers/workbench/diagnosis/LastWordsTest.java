@@ -232,6 +232,11 @@ class LastWordsTest {
   }
 
   @Test
+  void a_log_of_routine_lines_is_not_said_to_be_empty() throws IOException {
+    assertThat(describe(Files.writeString(directory.resolve("log"), "Received {}\n"))).isEmpty();
+  }
+
+  @Test
   void an_empty_log_is_said_to_be_empty() throws IOException {
     Path log = Files.createFile(directory.resolve("log"));
     assertThat(describe(log)).isEqualTo("It wrote nothing on STDERR.");

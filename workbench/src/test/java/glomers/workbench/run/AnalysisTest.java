@@ -1,0 +1,28 @@
+package glomers.workbench.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.finding.Findings;
+import glomers.workbench.message.Packet;
+import glomers.workbench.run.storm.Retransmissions;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.ScenarioBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class AnalysisTest {
+  @Test
+  void an_unanswered_request_without_a_type_is_called_a_message() throws Exception {
+    String line = "{\"src\":\"n0\",\"dest\":\"n1\",\"body\":{\"msg_id\":9}}";
+    Packet packet = Packet.parse(line.getBytes(StandardCharsets.UTF_8));
+    Retransmissions.Pair pair =
+        new Retransmissions.Pair(List.of(packet, packet), Optional.of(packet), Optional.empty());
+    Findings findings = new Findings();
+    new Analysis(ScenarioBuilder.of(Challenge.C3C).build(), findings)
+        .reportRetransmissions(
+            new Recovery.Quiescence(false, false, 0, 10, Optional.of(pair)), node -> false);
+    assertThat(findings.list().get(0).message()).contains("n0's message (msg_id 9)");
+  }
+}
