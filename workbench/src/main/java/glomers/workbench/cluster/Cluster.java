@@ -74,6 +74,14 @@ public interface Cluster {
   }
 
   /**
+   * Returns a finding if a node's process has died. The listener hears of a death only after the
+   * node's last output, and the test may be over by then. Called after {@link #stop}.
+   */
+  default Optional<Finding> death() {
+    return Optional.empty();
+  }
+
+  /**
    * Examines why nodes are silent, which ends the test: from now on, the listener hears nothing of
    * the nodes. Only processes can be examined.
    *

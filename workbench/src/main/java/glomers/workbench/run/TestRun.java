@@ -5,6 +5,7 @@ import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.Stats;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.cluster.LoggedException;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.history.History;
@@ -162,7 +163,11 @@ public final class TestRun {
     } finally {
       cluster.stop();
     }
-    if (completed) {
+    Optional<Finding> death = completed ? cluster.death() : Optional.empty();
+    if (death.isPresent()) {
+      completed = false;
+      watchers.abort(death.get());
+    } else if (completed) {
       cluster.leftRunning().ifPresent(findings::add);
     }
     return outcome();

@@ -1,19 +1,24 @@
 package glomers.workbench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import glomers.common.node.Node;
 import glomers.common.protocol.Body;
 import glomers.workbench.cluster.Cluster;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.message.Packet;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AbortedRunTest {
@@ -38,6 +43,40 @@ class AbortedRunTest {
             .run();
     assertThat(outcome.findings()).hasSize(2);
     assertThat(outcome.reason().orElseThrow().message()).isEqualTo("n0 died");
+  }
+
+  @Test
+  void a_death_that_is_reported_only_after_the_last_read_still_aborts_the_run() throws Exception {
+    Finding death = new Finding(FindingKind.NODE_DIED, Optional.of("n0"), "n0 died");
+    EventLoop loop = EventLoop.virtual();
+    Cluster cluster =
+        new FakeCluster(
+            listener ->
+                Map.of(
+                    "n0",
+                    (id, request) -> {
+                      loop.after(0, () -> listener.sent("n0", replyTo(request), loop.now()));
+                      return true;
+                    }),
+            Map.of(),
+            Optional.of(death));
+    TestRun run =
+        new TestRun(
+            ScenarioBuilder.of(Challenge.C3A).build(),
+            loop,
+            cluster,
+            Timeouts.MAELSTROM,
+            operation -> {},
+            Journal.NONE);
+    assertThat(run.run().reason()).contains(death);
+  }
+
+  private static Packet replyTo(Packet request) {
+    String line =
+        "{'src':'n0','dest':'%s','body':{'type':'%s_ok','in_reply_to':%d}}"
+            .formatted(request.src(), request.type(), request.msgId().getAsLong());
+    return assertDoesNotThrow(
+        () -> Packet.parse(line.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
   }
 
   @Test

@@ -2,9 +2,11 @@ package glomers.workbench.run;
 
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.cluster.Silence;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,8 +18,16 @@ import java.util.function.Predicate;
  * @param silences what an examination finds, by node
  */
 record FakeCluster(
-    Function<Cluster.Listener, Map<String, Network.Endpoint>> nodes, Map<String, Silence> silences)
+    Function<Cluster.Listener, Map<String, Network.Endpoint>> nodes,
+    Map<String, Silence> silences,
+    Optional<Finding> death)
     implements Cluster {
+  FakeCluster(
+      Function<Cluster.Listener, Map<String, Network.Endpoint>> nodes,
+      Map<String, Silence> silences) {
+    this(nodes, silences, Optional.empty());
+  }
+
   @Override
   public Map<String, Network.Endpoint> start(Listener listener) {
     return nodes.apply(listener);

@@ -2,6 +2,7 @@ package glomers.workbench.cluster.process;
 
 import glomers.workbench.diagnosis.LastWords;
 import glomers.workbench.diagnosis.Stderr;
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.machine.ProcessTree;
 import glomers.workbench.text.Directories;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A process with pipes for STDIN and STDOUT, and a log of its STDERR. Signals are also sent to its
@@ -32,14 +32,16 @@ public final class ChildProcess {
   private final Process process;
   private final Path log;
   private final StderrLog stderr;
+  private final Descendants descendants;
   private volatile boolean killed;
-  private volatile List<ProcessHandle> left = List.of(); // its descendants when it was killed alone
 
-  private ChildProcess(Path program, Process process, Path log, StderrLog stderr) {
+  private ChildProcess(
+      Path program, Process process, Path log, StderrLog stderr, Watchdog watchdog) {
     this.program = program;
     this.process = process;
     this.log = log;
     this.stderr = stderr;
+    this.descendants = Descendants.track(process.toHandle(), watchdog);
   }
 
   /**
@@ -49,7 +51,8 @@ public final class ChildProcess {
    * @param restarts how many processes of the same node have ended; they leave it their log, and
    *     their directory
    */
-  static ChildProcess start(List<String> command, Path log, int restarts) throws IOException {
+  static ChildProcess start(List<String> command, Path log, int restarts, Watchdog watchdog)
+      throws IOException {
     if (restarts == 0) {
       Directories.delete(disk(log));
       Files.createDirectory(disk(log));
@@ -67,7 +70,7 @@ public final class ChildProcess {
     try {
       Process process = builder.start();
       StderrLog stderr = StderrLog.start(process.getErrorStream(), out);
-      return new ChildProcess(Path.of(command.get(0)), process, log, stderr);
+      return new ChildProcess(Path.of(command.get(0)), process, log, stderr, watchdog);
     } catch (IOException e) {
       out.close();
       throw e;
@@ -93,18 +96,39 @@ public final class ChildProcess {
     return process.toHandle();
   }
 
-  /** Kills the process with SIGKILL. */
+  /** Kills the process and its descendants with SIGKILL. Its output so far can still be read. */
   public void kill() {
     killed = true;
-    Stream.concat(left.stream(), process.descendants()).forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
+    descendants.killWithRoot();
+    Daemon.start("stdin-close", this::closeStdin);
+  }
+
+  /** Closes its STDIN. Blocks while another thread is writing to a full pipe. */
+  void closeStdin() {
+    try {
+      stdin().close();
+    } catch (IOException e) {
+      // The process has closed its end of the pipe.
+    }
+  }
+
+  /** Remembers its current descendants, so that they can be killed even if it exits at once. */
+  public void rememberDescendants() {
+    descendants.refresh();
+  }
+
+  /** Kills the descendants of a process that has exited by itself. */
+  void killOrphans() {
+    descendants.killWithRoot();
   }
 
   /** Kills the process and none of those that it started, as Maelstrom does. */
   void killAlone() {
     killed = true;
-    left = process.descendants().toList();
-    process.destroyForcibly();
+    descendants.refresh();
+    handle().destroyForcibly();
+    // Process.destroyForcibly also closes the pipes, so it waits for any blocked write to STDIN.
+    Daemon.start("pipes-close", process::destroyForcibly);
   }
 
   /**
@@ -112,7 +136,7 @@ public final class ChildProcess {
    * tells.
    */
   List<String> left() {
-    return left.stream()
+    return descendants.list().stream()
         .filter(ProcessTree::isRunning)
         .flatMap(process -> process.info().commandLine().stream())
         .toList();
@@ -166,8 +190,14 @@ public final class ChildProcess {
 
   /** Waits for the process to end, and for the rest of its log. Describes how it ended. */
   public String awaitStatus() throws InterruptedException {
-    int status = process.waitFor();
+    String status = awaitExit();
     awaitLog(LOG_END_NANOS);
+    return status;
+  }
+
+  /** Waits for the process to exit, but not for its pipes to close. Describes how it ended. */
+  String awaitExit() throws InterruptedException {
+    int status = process.waitFor();
     int signal = status - BY_SIGNAL; // a program may also end itself with such a status
     return "exit status "
         + status

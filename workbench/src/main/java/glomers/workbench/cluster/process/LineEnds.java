@@ -12,6 +12,7 @@ import java.io.InputStream;
 final class LineEnds extends FilterInputStream {
   private boolean afterConvertedCr;
   private boolean beginsLine = true;
+  private boolean ended;
 
   LineEnds(InputStream in) {
     super(in);
@@ -26,8 +27,14 @@ final class LineEnds extends FilterInputStream {
   @Override
   public int read(byte[] bytes, int offset, int length) throws IOException {
     int count = super.read(bytes, offset, length);
+    ended = count < 0;
     int kept = convertInPlace(bytes, offset, count);
     return count > 0 && kept == 0 ? read(bytes, offset, length) : Math.min(count, kept);
+  }
+
+  /** Whether a read has reached the end of the stream. */
+  boolean hasEnded() {
+    return ended;
   }
 
   /** Converts line endings in place, and returns the number of bytes that remain. */

@@ -102,7 +102,7 @@ final class NodeInput {
         lastTaken = System.nanoTime();
       }
     } catch (IOException e) {
-      failed = true; // the reader of its STDOUT notices whether the node died
+      failed = true; // ProcessNode notices whether the node died
     }
     synchronized (this) {
       beingWritten = 0;

@@ -7,7 +7,6 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Optional;
@@ -36,6 +35,8 @@ final class NodeOutput {
   private final EventLoop loop;
   private final Limits limits;
   private final String id;
+  private final ChildProcess process;
+  private final LineEnds stdout;
   private final LineReader lines;
   private final MalformedLines malformed;
   private final Arrivals arrivals;
@@ -45,12 +46,14 @@ final class NodeOutput {
   private final Queue<String> dump = new ConcurrentLinkedQueue<>();
 
   NodeOutput(
-      String id, InputStream stdout, EventLoop loop, Cluster.Listener listener, Limits limits) {
+      String id, ChildProcess process, EventLoop loop, Cluster.Listener listener, Limits limits) {
     this.id = id;
     this.loop = loop;
     this.listener = listener;
     this.limits = limits;
-    lines = new LineReader(new LineEnds(stdout), limits.lineBytes());
+    this.process = process;
+    stdout = new LineEnds(process.stdout());
+    lines = new LineReader(stdout, limits.lineBytes());
     malformed = new MalformedLines(id);
     arrivals = new Arrivals(loop, (packet, time) -> listener.sent(id, packet, time));
   }
@@ -81,7 +84,10 @@ final class NodeOutput {
   void readUntilEnd() throws InterruptedException {
     try {
       Optional<byte[]> line = lines.next();
-      while (line.isPresent()) {
+      // Helpers usually start before the first message, and the node may die soon after it.
+      process.rememberDescendants();
+      // A line that the end of the stream completes has no newline: our kill may have cut it short.
+      while (line.isPresent() && !(stdout.hasEnded() && process.wasKilled())) {
         lastLineNanos = System.nanoTime();
         receive(lineCount.incrementAndGet(), line.get());
         if (!lines.ready()) {
@@ -140,7 +146,10 @@ final class NodeOutput {
                 NEXT_LINE_WAIT_NANOS, () -> listener.add(id, FindingKind.MALFORMED_LINE, text)));
   }
 
-  /** Reports a failure if the output ended with an empty line. */
+  /**
+   * Reports a failure if the output ended with an empty line. Call it after the reader thread has
+   * ended.
+   */
   void reportEmptyLine() throws InterruptedException {
     Optional<String> empty = malformed.emptyLine();
     if (empty.isPresent()) {
@@ -149,7 +158,7 @@ final class NodeOutput {
   }
 
   /** Posts a finding about this node to the event loop. */
-  void fail(FindingKind kind, String message) throws InterruptedException {
+  private void fail(FindingKind kind, String message) throws InterruptedException {
     arrivals.handOver(); // post pending messages first, so that they arrive before the finding
     loop.post(() -> listener.add(id, kind, message));
   }

@@ -181,6 +181,13 @@ public final class ProcessCluster implements Cluster {
   }
 
   @Override
+  public Optional<Finding> death() {
+    return nodeIds.stream()
+        .flatMap(id -> byId(id).flatMap(ProcessNode::death).stream())
+        .findFirst();
+  }
+
+  @Override
   public List<LoggedException> exceptions() {
     return nodeIds.stream().flatMap(id -> log(id).exceptions(id).stream()).toList();
   }

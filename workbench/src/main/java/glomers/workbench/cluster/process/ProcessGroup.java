@@ -53,7 +53,7 @@ public final class ProcessGroup implements AutoCloseable {
       if (closed) {
         return Optional.empty();
       }
-      ChildProcess child = ChildProcess.start(command, log, restarts);
+      ChildProcess child = ChildProcess.start(command, log, restarts, watchdog);
       children.add(child);
       watchdog.watch(child.handle().pid());
       return Optional.of(child);

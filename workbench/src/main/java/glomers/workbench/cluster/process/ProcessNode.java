@@ -11,7 +11,6 @@ import glomers.workbench.machine.Daemon;
 import glomers.workbench.machine.ProcessTree;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * One node that runs as a process. Messages pass through its STDIN and STDOUT; its STDERR goes to a
- * file. Confined to the event-loop thread, but for {@link #readUntilEnd}, on a thread of its own.
+ * file. Confined to the event-loop thread, but for {@link #awaitExit}, on a thread of its own.
  */
 final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
   /** How long a node may take, after a pause, to read the input that has queued up. */
@@ -30,6 +29,9 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
   private static final long CLOSE_MILLIS = 500;
 
   private static final long END_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** How long a dead node's helpers, such as {@code tee}, may take to forward its last output. */
+  private static final long HELPERS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final int MOST_NAMED = 3;
 
@@ -45,6 +47,8 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
   private boolean paused; // in a pause, and for CATCH_UP_NANOS after it, a node need not read
   private long resumedAt = -CATCH_UP_NANOS;
   private volatile boolean outputEnded;
+  private volatile boolean dumpRequested; // some runtimes exit after a thread dump
+  private volatile Optional<String> unexpectedExit = Optional.empty();
 
   ProcessNode(
       String id,
@@ -57,21 +61,26 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
     this.process = process;
     this.loop = loop;
     this.listener = listener;
-    this.stdout = new NodeOutput(id, process.stdout(), loop, listener, limits);
+    this.stdout = new NodeOutput(id, process, loop, listener, limits);
     this.stdin = new NodeInput(process.stdin(), limits.inputBytes());
     this.writers = writers;
   }
 
-  /** Starts to read the output of the process. */
+  /** Starts to read the output of the process, and to wait for its exit. */
   ProcessNode start() {
-    reader = Daemon.start(id + "-stdout", this::readUntilEnd);
+    reader = Daemon.start(id + "-stdout", stdout::readUntilEnd);
+    Daemon.start(id + "-exit", this::awaitExit);
     return this;
   }
 
   @Override
   public boolean deliver(long messageId, Packet packet) {
     boolean taken = writers.offer(stdin, packet.line(messageId));
-    if (!taken && !stdin.failed() && !isExpectedToEnd() && !isCatchingUp()) {
+    if (!taken
+        && !stdin.failed()
+        && !isExpectedToEnd()
+        && !isCatchingUp()
+        && unexpectedExit.isEmpty()) {
       String waiting = Limits.text(stdin.waiting()) + " wait there";
       String text = id + " reads its STDIN too slowly, or not at all: " + waiting;
       listener.add(id, FindingKind.STDIN_NOT_READ, text);
@@ -80,7 +89,7 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
   }
 
   private boolean isExpectedToEnd() {
-    return inputEnded || process.wasKilled();
+    return inputEnded || dumpRequested || process.wasKilled();
   }
 
   private boolean isCatchingUp() {
@@ -116,6 +125,7 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
 
   @Override
   public void expectThreads() {
+    dumpRequested = true;
     stdout.expectThreads();
   }
 
@@ -137,12 +147,8 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
   }
 
   private void closeInput() throws InterruptedException {
-    try {
-      stdin.awaitWritten(CLOSE_MILLIS);
-      process.stdin().close();
-    } catch (IOException e) {
-      // The node has closed its input.
-    }
+    stdin.awaitWritten(CLOSE_MILLIS);
+    process.closeStdin();
   }
 
   /** Kills the process and none of those that it started, as Maelstrom does. */
@@ -151,7 +157,8 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
   }
 
   /**
-   * Waits until nobody has its STDOUT or STDERR open. To be called after {@link #killAlone}.
+   * Waits until nobody has its STDOUT or STDERR open. To be called after the process has exited or
+   * was killed.
    *
    * @param deadline until when, in the time of {@link System#nanoTime}
    * @return a finding about who keeps them open, if that takes too long
@@ -193,13 +200,32 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
     return Phrases.sentences(hint, process.lastWords());
   }
 
-  private void readUntilEnd() throws InterruptedException {
-    stdout.readUntilEnd();
-    String status = process.awaitStatus();
-    loop.post(() -> outputEnded = true); // after all messages that it wrote
+  /** Returns a finding if the process has exited without the workbench causing it. */
+  Optional<Finding> death() {
+    return unexpectedExit
+        .map(status -> Phrases.sentences(id + " died: " + status + ".", lastWords()))
+        .map(text -> new Finding(FindingKind.NODE_DIED, Optional.of(id), text));
+  }
+
+  /**
+   * Waits for the process to exit, and reports a death after the node's last messages. The end of
+   * STDOUT can't serve as the signal, because a helper process may hold the pipe open.
+   */
+  private void awaitExit() throws InterruptedException {
+    String status = process.awaitExit();
     if (!isExpectedToEnd()) {
-      stdout.reportEmptyLine();
-      stdout.fail(FindingKind.NODE_DIED, id + " died: " + status + ". " + lastWords());
+      unexpectedExit = Optional.of(status);
+      awaitPipes(System.nanoTime() + HELPERS_NANOS);
+      process.killOrphans();
+    }
+    awaitPipes(System.nanoTime() + END_NANOS);
+    loop.post(() -> outputEnded = true); // after all messages that it wrote
+    Optional<Finding> death = death();
+    if (death.isPresent()) {
+      if (!reader.isAlive()) {
+        stdout.reportEmptyLine();
+      }
+      loop.post(() -> listener.add(id, FindingKind.NODE_DIED, death.get().message()));
     }
   }
 }

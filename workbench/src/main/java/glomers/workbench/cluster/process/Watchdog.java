@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * A small shell process that kills the nodes if this JVM dies without a chance to do so itself, for
- * example by SIGKILL. It notices this because its STDIN reaches the end. Not thread-safe.
+ * example by SIGKILL. It notices this because its STDIN reaches the end. Thread-safe.
  */
 public final class Watchdog {
   private static final String SCRIPT =
@@ -58,7 +58,7 @@ public final class Watchdog {
     send("dismissed");
   }
 
-  private void send(String line) {
+  private synchronized void send(String line) {
     try {
       pipe.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
       pipe.flush();

@@ -2,12 +2,15 @@ package glomers.workbench.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.machine.Ended;
 import glomers.workbench.machine.Proc;
 import glomers.workbench.machine.ProcessTree;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +48,20 @@ class ProcessGroupTest {
     Ended.await(program);
     assertThat(one.handle().isAlive()).isFalse();
     assertThat(another.handle().isAlive()).isTrue();
+  }
+
+  @Test
+  void a_blocked_write_to_stdin_does_not_block_a_kill() throws Exception {
+    ChildProcess wrapper = start("(read -r line; echo; exec sleep 60); exit");
+    NodeInput input = new NodeInput(wrapper.stdin(), 1 << 20);
+    input.offer(new byte[0]);
+    input.offer(new byte[1 << 20]);
+    Daemon.start("writer", input::write);
+    wrapper.stdout().read(); // returns when the write has begun
+    ProcessHandle program = programOf(wrapper.handle());
+    assertTimeoutPreemptively(Duration.ofSeconds(20), wrapper::killAlone);
+    group.close();
+    Ended.await(program);
   }
 
   @Test

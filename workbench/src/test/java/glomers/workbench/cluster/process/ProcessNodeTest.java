@@ -7,12 +7,16 @@ import glomers.common.protocol.Message;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.machine.Ended;
 import glomers.workbench.message.Packet;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,8 +34,14 @@ class ProcessNodeTest {
 
   private final EventLoop loop = EventLoop.realTime();
   private final List<String> failures = new ArrayList<>();
+  private final ProcessGroup group = new ProcessGroup();
   private ChildProcess process;
   private int sent;
+
+  @AfterEach
+  void end_the_processes() {
+    group.close();
+  }
 
   @Test
   void a_line_over_the_limit_is_reported_whatever_its_length() throws Exception {
@@ -177,6 +187,41 @@ class ProcessNodeTest {
     assertThat(failures).isEmpty();
   }
 
+  @Test
+  void a_line_that_our_kill_cuts_short_is_dropped() throws Exception {
+    ProcessNode node = start("printf '%s\\n{' '" + MESSAGE + "'; exec sleep 600");
+    loop.after(
+        0,
+        () ->
+            stopWhen(
+                () -> {
+                  if (sent == 1) {
+                    process.kill();
+                  }
+                  return node.outputEnded();
+                }));
+    loop.run();
+    assertThat(failures).isEmpty();
+  }
+
+  @Test
+  void an_unfinished_line_of_a_node_that_exits_is_reported() throws Exception {
+    run("printf '{'", 1);
+    assertThat(failures.get(0)).startsWith("malformed-line");
+  }
+
+  /** The helper starts after the first message, so only the periodic scan can find it. */
+  @Tag("slow")
+  @Test
+  void a_node_is_dead_even_if_its_helper_holds_stdout_and_the_helper_is_killed() throws Exception {
+    String send = "echo '" + MESSAGE + "'; sleep 1; ";
+    run(send + "sleep 60 & echo $! >&2; " + send + "exit 3", 1);
+    assertThat(failures).singleElement().asString().startsWith("node-died: n0 died: exit status 3");
+    assertThat(sent).isEqualTo(2);
+    String helper = Files.readString(directory.resolve("n0.log")).strip();
+    ProcessHandle.of(Long.parseLong(helper)).ifPresent(Ended::await);
+  }
+
   private static Packet broadcast(int value) {
     return Packet.of(Message.request("c1", "n0", value, new Body.Broadcast(value)));
   }
@@ -211,7 +256,7 @@ class ProcessNodeTest {
             failures.add(kind + ": " + message);
           }
         };
-    process = ChildProcess.start(List.of("sh", "-c", script), directory.resolve("n0.log"), 0);
+    process = group.start(List.of("sh", "-c", script), directory.resolve("n0.log")).orElseThrow();
     return new ProcessNode("n0", process, loop, listener, SMALL, new InputWriters(loop)).start();
   }
 }
