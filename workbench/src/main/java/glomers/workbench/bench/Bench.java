@@ -55,7 +55,7 @@ public final class Bench {
     List<SystemUnderTest> distinct = withDistinctLabels(systems);
     try (NodeLauncher launcher = new NodeLauncher(config.timeoutSeconds())) {
       Bench bench = new Bench(distinct, config, progress, launcher);
-      bench.measure();
+      launcher.run(bench::measure);
       return new BenchResult(distinct, config, platform, bench.measurements);
     }
   }

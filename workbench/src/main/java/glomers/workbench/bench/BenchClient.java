@@ -5,6 +5,7 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.MalformedMessageException;
 import glomers.common.protocol.Message;
 import glomers.workbench.cluster.process.ChildProcess;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.message.Packet;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.scenario.NodeNames;
@@ -29,6 +30,9 @@ final class BenchClient implements AutoCloseable {
 
   /** Time that a process may take to end after it closes STDOUT. */
   private static final long END_MILLIS = 1000;
+
+  /** How long a read may still block after a kill, which may have missed a helper process. */
+  private static final long PIPE_SECONDS = 3;
 
   private final NodeLauncher launcher;
   private final SystemUnderTest system;
@@ -139,7 +143,8 @@ final class BenchClient implements AutoCloseable {
               .formatted(launcher.timeoutSeconds(), due, quoted(skipped.get())));
     }
     if (silent || line.isEmpty()) {
-      throw failure(whyNoLine(due, quoted(line.orElse(new byte[0]))) + " " + process.lastWords());
+      throw failure(
+          Phrases.sentences(whyNoLine(due, quoted(line.orElse(new byte[0]))), process.lastWords()));
     }
     return line.get();
   }
@@ -189,6 +194,10 @@ final class BenchClient implements AutoCloseable {
   /** The node's processor time so far; NaN if the system does not report it. */
   double cpuNanos() {
     return process.tree().cpuNanos().orElse(Double.NaN);
+  }
+
+  void rememberDescendants() {
+    process.rememberDescendants();
   }
 
   /** Kills the node. */
@@ -243,14 +252,20 @@ final class BenchClient implements AutoCloseable {
   /** A read of a pipe has no timeout, so a node that writes nothing in time is killed. */
   private void killIfSilent() {
     try {
-      for (int seconds = 0; seconds < launcher.timeoutSeconds(); seconds++) {
+      for (int seconds = 0;
+          seconds < launcher.timeoutSeconds() && !process.awaitEnd(0);
+          seconds++) {
         long before = reads.get();
         TimeUnit.SECONDS.sleep(1);
         boolean waited = before % 2 == 1 && reads.get() == before;
         seconds = waited ? seconds : -1;
       }
-      silent = true;
-      launcher.end(process);
+      silent = !process.awaitEnd(0);
+      launcher.end(process); // even after a death, because its helpers may hold its STDOUT open
+      do {
+        TimeUnit.SECONDS.sleep(PIPE_SECONDS);
+      } while (reads.get() % 2 == 0);
+      launcher.abandon(failure(Phrases.sentences(whyNoLine("a reply", ""), process.lastWords())));
     } catch (InterruptedException e) {
       // Closed: no line is expected any more.
     }

@@ -3,6 +3,7 @@ package glomers.workbench.bench;
 import glomers.common.protocol.Body;
 import glomers.workbench.cluster.process.ChildProcess;
 import glomers.workbench.cluster.process.ProcessGroup;
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.ProgramFile;
 import glomers.workbench.text.Directories;
@@ -12,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 
 /** Starts the nodes of a bench, and kills them when it is closed. Not thread-safe. */
 final class NodeLauncher implements AutoCloseable {
@@ -19,6 +22,7 @@ final class NodeLauncher implements AutoCloseable {
   private final int timeoutSeconds;
   private final Path directory;
   private int started;
+  private volatile CompletableFuture<?> running = new CompletableFuture<>();
 
   /**
    * @param timeoutSeconds timeout of a reply, in seconds
@@ -30,6 +34,49 @@ final class NodeLauncher implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("no temporary directory can be made", e);
     }
+  }
+
+  /** Code that starts nodes and measures them. */
+  interface Task {
+    void run() throws BenchException, InterruptedException;
+  }
+
+  /**
+   * Runs a task on another thread, and waits until it ends or is abandoned. A read from a pipe
+   * can't be interrupted, so the caller's thread must not do it.
+   */
+  void run(Task task) throws BenchException, InterruptedException {
+    CompletableFuture<?> result = new CompletableFuture<>();
+    running = result;
+    Thread thread =
+        Daemon.start(
+            "bench",
+            () -> {
+              try {
+                task.run();
+                result.complete(null);
+              } catch (Throwable e) {
+                result.completeExceptionally(e);
+              }
+            });
+    try {
+      result.get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof BenchException failure) {
+        throw failure;
+      }
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException bug ? bug : new IllegalStateException(e);
+    } finally {
+      thread.interrupt();
+    }
+  }
+
+  /** Makes {@link #run} throw without waiting for its task. May be called from any thread. */
+  void abandon(BenchException failure) {
+    running.completeExceptionally(failure);
   }
 
   /** Starts a node, and sends it {@code init}. */
@@ -57,6 +104,7 @@ final class NodeLauncher implements AutoCloseable {
     BenchClient node = start(system, "n0", List.of("n0"));
     try {
       node.awaitInitOk();
+      node.rememberDescendants();
       node.rpc(new Body.Topology(Map.of("n0", List.of())), "topology_ok");
       return node;
     } catch (BenchException e) {

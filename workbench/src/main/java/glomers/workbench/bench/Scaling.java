@@ -49,7 +49,7 @@ public record Scaling(List<ScalingTable<?>> tables, boolean quick) {
               all::processesByValues);
       for (Table table : due) {
         progress.begin("table", tables.size(), due.size());
-        tables.add(table.measure());
+        launcher.run(() -> tables.add(table.measure()));
       }
     }
     return new Scaling(tables, config.quick());

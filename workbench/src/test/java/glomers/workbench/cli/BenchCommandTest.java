@@ -76,6 +76,21 @@ class BenchCommandTest {
     assertThat(run.status()).isEqualTo(1);
   }
 
+  @Tag("slow")
+  @Test
+  void a_program_has_died_even_if_its_helper_holds_stdout() throws Exception {
+    CommandLineRun.script(home.resolve("dying"), "sleep 40 & sleep 1; exit 3\n");
+    assertThat(bench("--bin", "dying", "--quick").err()).contains("died when init_ok was expected");
+  }
+
+  @Tag("slow")
+  @Test
+  void the_bench_does_not_wait_for_an_orphan_that_holds_stdout() throws Exception {
+    String orphan = "for i in $(seq 30); do kill -0 $PPID || exit; sleep 1; done 2>&-; echo late";
+    CommandLineRun.script(home.resolve("dying"), "( (" + orphan + ") & ); sleep 1; exit 3\n");
+    assertThat(bench("--bin", "dying", "--quick").err()).contains("died when");
+  }
+
   private CommandLineRun bench(String... args) throws Exception {
     List<String> words = new ArrayList<>(List.of("bench"));
     words.addAll(List.of(args));
