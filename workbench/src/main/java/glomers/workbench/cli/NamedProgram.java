@@ -97,7 +97,7 @@ sealed interface NamedProgram {
     @Override
     public SystemUnderTest load(List<String> args, Use use) throws UserException {
       return program.isExercise()
-          ? OwnProgram.ofExercise(this, args, use)
+          ? OwnProgram.of(this, args, use)
           : Programs.checkedPart(program.baseName(), args(args), use).withLabel(program.label());
     }
   }

@@ -6,14 +6,13 @@ import glomers.workbench.program.RepeatCommand;
 final class NotSimulatedException extends UserException {
   private static final long serialVersionUID = 1L;
 
-  private final String reason;
-
-  NotSimulatedException(String reason, String command) {
-    super(reason + "\n" + RepeatCommand.REAL_ADVICE + command, Glomers.BAD_ARGUMENTS);
-    this.reason = reason;
+  NotSimulatedException(String message) {
+    super(message, Glomers.BAD_ARGUMENTS);
   }
 
+  /** Returns the same refusal, but suggests another command. */
   NotSimulatedException withCommand(String command) {
-    return new NotSimulatedException(reason, command);
+    String reason = getMessage().substring(0, getMessage().lastIndexOf(RepeatCommand.REAL_ADVICE));
+    return new NotSimulatedException(reason + RepeatCommand.REAL_ADVICE + command);
   }
 }

@@ -1,30 +1,28 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.cli.NamedProgram.Ours;
 import glomers.workbench.cli.NamedProgram.Use;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.learn.steps.ThreadFindings;
-import glomers.workbench.program.Compilation;
-import glomers.workbench.program.Compilation.Compiled;
-import glomers.workbench.program.Compilation.Failed;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.ProgramProcess;
-import glomers.workbench.program.SourceProblem;
+import glomers.workbench.program.RefusedSourceException;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.SystemUnderTest.FromSource;
 import glomers.workbench.races.Race;
 import glomers.workbench.races.Races;
 import glomers.workbench.races.Sharing;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** A Java program that is compiled from its source: the user's own, or an exercise's solution. */
 final class OwnProgram {
-  private static final int PROBLEMS_SHOWN = 20;
 
   private OwnProgram() {}
 
@@ -33,31 +31,42 @@ final class OwnProgram {
    *
    * @throws UserException if it can't be compiled, loaded or, where wanted, simulated
    */
-  static SystemUnderTest of(NamedProgram named, List<String> args, Use use) throws UserException {
+  static LoadedProgram load(NamedProgram named, Use use) throws UserException {
+    Optional<String> real = Optional.of(named.testCommand()).filter(any -> use == Use.SIMULATION);
     try {
-      return load(compile(named, use), args, use == Use.SIMULATION);
+      return ProgramCompiler.ofThisJdk().load(JavaProject.of(named.path()), named.name(), real);
     } catch (ProgramException e) {
-      throw named.refusal(e.getMessage());
+      UserException refusal = named.refusal(e.getMessage());
+      boolean compiles = e instanceof RefusedSourceException refused && refused.compiles();
+      throw compiles ? new NotSimulatedException(refusal.getMessage()) : refusal;
     }
   }
 
-  /** The same for an exercise's solution. Nothing is written beside its source. */
-  static SystemUnderTest ofExercise(NamedProgram named, List<String> args, Use use)
-      throws UserException {
+  /**
+   * Loads a program, and makes it ready to run. Nothing is written beside an exercise's solution.
+   */
+  static SystemUnderTest of(NamedProgram named, List<String> args, Use use) throws UserException {
+    LoadedProgram program = load(named, use);
+    JavaProject project = program.compiled().project();
+    Optional<String> ours = Optional.of(named.name()).filter(any -> named instanceof Ours);
+    List<String> process = List.of();
     try {
-      LoadedProgram program = LoadedProgram.load(compile(named, use));
-      List<String> process =
-          use == Use.SIMULATION
-              ? List.of()
-              : ProgramProcess.temporaryCommand(program, use == Use.MAELSTROM);
-      SystemUnderTest.FromSource origin =
-          new SystemUnderTest.FromSource(named.path(), process, program, Optional.of(named.name()));
-      SystemUnderTest system = SystemUnderTest.fromSource(named.name(), origin, args);
-      Programs.checkArgs(system);
-      return system;
+      if (use != Use.SIMULATION) {
+        process =
+            ours.isPresent()
+                ? ProgramProcess.temporaryCommand(program, use == Use.MAELSTROM)
+                : ProgramProcess.command(program.compiled(), program);
+      }
     } catch (ProgramException e) {
       throw named.refusal(e.getMessage());
     }
+    Path directory = project.directory().toAbsolutePath().normalize();
+    FromSource origin = new FromSource(directory, process, program, ours);
+    SystemUnderTest system = SystemUnderTest.fromSource(ours.orElse(project.name()), origin, args);
+    if (use == Use.SIMULATION || ours.isPresent()) {
+      Programs.checkArgs(system);
+    }
+    return system;
   }
 
   /**
@@ -83,10 +92,10 @@ final class OwnProgram {
    */
   static ThreadReport races(NamedProgram named, List<String> given) throws UserException {
     List<String> args = named.args(given);
+    LoadedProgram program = OwnProgram.load(named, Use.SIMULATION);
+    Programs.checkArgs(SystemUnderTest.simulated(program.compiled().project(), program, args));
     try {
-      Compiled compiled = compile(named, Use.SIMULATION);
-      load(compiled, args, true);
-      ThreadFindings threads = new ThreadFindings(compiled, args);
+      ThreadFindings threads = new ThreadFindings(program.compiled(), args);
       Races.Report races = threads.races();
       Optional<Interleaving> broken =
           Arrays.stream(Sharing.values())
@@ -97,44 +106,5 @@ final class OwnProgram {
     } catch (ProgramException e) {
       throw named.refusal(e.getMessage());
     }
-  }
-
-  private static Compiled compile(NamedProgram named, Use use)
-      throws ProgramException, UserException {
-    Compilation compilation = ProgramCompiler.ofThisJdk().compile(JavaProject.of(named.path()));
-    if (compilation instanceof Failed failed) {
-      throw new ProgramException(named.name() + " does not compile:\n" + list(failed.errors()));
-    }
-    Compiled compiled = (Compiled) compilation;
-    if (use == Use.SIMULATION && !compiled.notSimulated().isEmpty()) {
-      String reason = named.name() + " can't be simulated:\n" + list(compiled.notSimulated());
-      throw new NotSimulatedException(named.refusal(reason).getMessage(), named.testCommand());
-    }
-    return compiled;
-  }
-
-  private static SystemUnderTest load(Compiled compiled, List<String> args, boolean simulated)
-      throws UserException, ProgramException {
-    LoadedProgram program = LoadedProgram.load(compiled);
-    SystemUnderTest.FromSource origin =
-        new SystemUnderTest.FromSource(
-            compiled.project().directory().toAbsolutePath().normalize(),
-            simulated ? List.of() : ProgramProcess.command(compiled, program),
-            program);
-    SystemUnderTest system = SystemUnderTest.fromSource(compiled.project().name(), origin, args);
-    if (simulated) {
-      Programs.checkArgs(system);
-    }
-    return system;
-  }
-
-  private static String list(List<SourceProblem> problems) {
-    String shown =
-        problems.stream()
-            .limit(PROBLEMS_SHOWN)
-            .map(SourceProblem::text)
-            .collect(Collectors.joining("\n"));
-    int left = problems.size() - PROBLEMS_SHOWN;
-    return left > 0 ? shown + "\nand " + left + " more" : shown;
   }
 }

@@ -7,13 +7,11 @@ import glomers.workbench.explain.Recording;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
-import glomers.workbench.program.Compilation;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
-import glomers.workbench.program.SourceProblem;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.SmallestFailure;
 import glomers.workbench.report.VerdictText;
@@ -28,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs simulations from the tests of a learner's project. Unlike {@link Simulation}, this class
@@ -74,23 +73,9 @@ public final class ProjectSimulation {
 
   /** Compiles and loads a project's program for one run. None of its code runs yet. */
   static LoadedProgram load(JavaProject project) throws ProgramException {
-    Compilation compilation = ProgramCompiler.ofThisJdk().compile(project);
-    List<SourceProblem> problems =
-        compilation instanceof Compilation.Failed failed
-            ? failed.errors()
-            : ((Compilation.Compiled) compilation).notSimulated();
-    if (!problems.isEmpty()) {
-      String text = project.name() + " can't be simulated:\n" + problems.get(0).text();
-      if (compilation instanceof Compilation.Compiled) {
-        String word = RepeatCommand.word(project.directory());
-        text +=
-            "\n"
-                + RepeatCommand.REAL_ADVICE
-                + RepeatCommand.ofRealClimb(word, List.of(), List.of());
-      }
-      throw new ProgramException(text);
-    }
-    LoadedProgram program = LoadedProgram.load((Compilation.Compiled) compilation);
+    String word = RepeatCommand.word(project.directory());
+    Optional<String> real = Optional.of(RepeatCommand.ofRealClimb(word, List.of(), List.of()));
+    LoadedProgram program = ProgramCompiler.ofThisJdk().load(project, project.name(), real);
     // Use fresh copies of the program's classes instead of pooled ones, except under a debugger:
     // jdb's breakpoints work only in the first loaded copy of a class.
     if (!ProgramGuard.isDebugged()) {

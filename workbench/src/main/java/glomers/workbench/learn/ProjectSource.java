@@ -3,7 +3,6 @@ package glomers.workbench.learn;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.learn.steps.ThreadFindings;
-import glomers.workbench.program.Compilation;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.EditedPart;
 import glomers.workbench.program.JavaProject;
@@ -12,14 +11,13 @@ import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.ProgramProcess;
+import glomers.workbench.program.RefusedSourceException;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SourceFile;
-import glomers.workbench.program.SourceProblem;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +26,7 @@ import java.util.Optional;
  * Not thread-safe.
  */
 public final class ProjectSource implements Source {
-  private static final int MOST_PROBLEMS = 5;
+
   private static final String REPLAY_TEST = "replay_the_last_failure";
 
   private final JavaProject project;
@@ -90,40 +88,26 @@ public final class ProjectSource implements Source {
   @Override
   public Attempt attempt() {
     try {
-      Compilation compilation = compiler.compileAgain(project);
-      if (compilation instanceof Compilation.Failed failed) {
-        return new Attempt.Broken(
-            Status.DOES_NOT_COMPILE, lines(name() + " does not compile:", failed.errors()));
-      }
-      Compiled compiled = (Compiled) compilation;
       if (processLogs.isPresent()) {
+        SystemUnderTest system = asProcesses(compiler.load(project, name(), Optional.empty()));
+        Path logs = processLogs.get();
         return new Attempt.Ready(
             new ProgramSubject(
-                asProcesses(compiled),
-                Optional.empty(),
-                Optional.empty(),
-                processLogs.get(),
-                Timeouts.MAELSTROM,
-                climbFlags));
+                system, Optional.empty(), Optional.empty(), logs, Timeouts.MAELSTROM, climbFlags));
       }
-      return compiled.notSimulated().isEmpty()
-          ? new Attempt.Ready(subject(compiled))
-          : refusal(compiled);
+      String word = part.orElse(RepeatCommand.word(project.directory()));
+      String real = RepeatCommand.ofRealClimb(word, climbFlags, args);
+      return new Attempt.Ready(subject(compiler.load(project, name(), Optional.of(real))));
+    } catch (RefusedSourceException e) {
+      return new Attempt.Broken(
+          e.compiles() ? Status.REFUSED : Status.DOES_NOT_COMPILE, e.briefLines());
     } catch (ProgramException e) {
       return new Attempt.Broken(Status.REFUSED, List.of(e.getMessage()));
     }
   }
 
-  private Attempt refusal(Compiled compiled) {
-    List<String> lines = lines(name() + " can't be simulated:", compiled.notSimulated());
-    String word = part.orElse(RepeatCommand.word(project.directory()));
-    lines.add(RepeatCommand.REAL_ADVICE + RepeatCommand.ofRealClimb(word, climbFlags, args));
-    return new Attempt.Broken(Status.REFUSED, lines);
-  }
-
   /** Writes the classes to where processes find them: for an exercise, a temporary directory. */
-  private SystemUnderTest asProcesses(Compiled compiled) throws ProgramException {
-    LoadedProgram program = LoadedProgram.load(compiled);
+  private SystemUnderTest asProcesses(LoadedProgram program) throws ProgramException {
     if (part.flatMap(OurProgram::named).filter(ours -> !ours.isExercise()).isPresent()) {
       EditedPart.of(project.directory());
       return SystemUnderTest.part(name(), part(program), args);
@@ -131,15 +115,14 @@ public final class ProjectSource implements Source {
     List<String> command =
         part.isPresent()
             ? ProgramProcess.temporaryCommand(program, false)
-            : ProgramProcess.command(compiled, program);
+            : ProgramProcess.command(program.compiled(), program);
     return SystemUnderTest.fromSource(
         name(), new SystemUnderTest.FromSource(project.directory(), command, program, part), args);
   }
 
   /** What concerns threads is looked for while the first steps run. */
-  private Subject subject(Compiled compiled) throws ProgramException {
-    LoadedProgram program = LoadedProgram.load(compiled);
-    Optional<ThreadFindings> threads = Optional.of(new ThreadFindings(compiled, args));
+  private Subject subject(LoadedProgram program) throws ProgramException {
+    Optional<ThreadFindings> threads = Optional.of(new ThreadFindings(program.compiled(), args));
     SystemUnderTest system =
         part.map(name -> SystemUnderTest.part(name, part(program), args))
             .orElseGet(() -> SystemUnderTest.simulated(project, program, args));
@@ -204,17 +187,5 @@ public final class ProjectSource implements Source {
     } catch (ProgramException e) {
       return List.of(); // a file comes back with the next save
     }
-  }
-
-  private static List<String> lines(String title, List<SourceProblem> problems) {
-    List<String> lines = new ArrayList<>(List.of(title));
-    problems.stream()
-        .limit(MOST_PROBLEMS)
-        .forEach(problem -> problem.text().lines().map(line -> "  " + line).forEach(lines::add));
-    int left = problems.size() - MOST_PROBLEMS;
-    if (left > 0) {
-      lines.add("  and " + left + " more");
-    }
-    return lines;
   }
 }

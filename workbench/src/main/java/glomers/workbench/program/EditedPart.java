@@ -1,7 +1,6 @@
 package glomers.workbench.program;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.text.FileError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,15 +42,10 @@ public final class EditedPart {
     if (texts(project).equals(texts(JavaProject.of(built)))) {
       return Optional.empty();
     }
-    Compilation compilation = ProgramCompiler.ofThisJdk().compile(project);
-    if (compilation instanceof Compilation.Failed failed) {
-      throw new ProgramException(
-          directory.getFileName() + " does not compile:\n" + failed.errors().get(0).text());
-    }
-    Compiled compiled = (Compiled) compilation;
-    compiled.write(classes);
+    LoadedProgram program = ProgramCompiler.load(project, directory.getFileName().toString());
+    program.compiled().write(classes);
     copySource(project, classes);
-    return Optional.of(LoadedProgram.load(compiled));
+    return Optional.of(program);
   }
 
   /** Returns the relative path and the contents of each source file, in one flat list. */

@@ -76,12 +76,7 @@ public final class NewProject {
    *     run as a process
    */
   public List<Path> makeFrom(JavaProject other) throws ProgramException {
-    Compilation compilation = ProgramCompiler.ofThisJdk().compile(other);
-    if (compilation instanceof Compilation.Failed failed) {
-      throw new ProgramException(
-          other.directory() + " does not compile:\n" + failed.errors().get(0).text());
-    }
-    LoadedProgram program = LoadedProgram.load((Compilation.Compiled) compilation);
+    LoadedProgram program = ProgramCompiler.load(other, other.directory().toString());
     ProgramProcess.requireMain(program);
     Map<Path, String> sources = new LinkedHashMap<>();
     for (SourceFile source : other.read()) {

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -117,13 +118,36 @@ public final class ProgramCompiler {
   }
 
   /**
-   * Compiles a program, even if no file has changed.
-   *
-   * @throws ProgramException if the source can't be read
+   * Like {@link #load(JavaProject, String, Optional)}, with a new compiler, and without checking
+   * that the program can be simulated.
    */
-  public Compilation compileAgain(JavaProject project) throws ProgramException {
+  public static LoadedProgram load(JavaProject project, String name) throws ProgramException {
+    return ofThisJdk().load(project, name, Optional.empty());
+  }
+
+  /**
+   * Compiles and loads a program, even if no file has changed. None of its code runs yet.
+   *
+   * @param name the program's name in error messages
+   * @param realCommand if present, a program that can't be simulated is refused, with the advice to
+   *     run this command instead
+   * @throws RefusedSourceException if the source does not compile, or is refused
+   * @throws ProgramException if the source can't be read, or has no usable program
+   */
+  public LoadedProgram load(JavaProject project, String name, Optional<String> realCommand)
+      throws ProgramException {
     lastSources = List.of();
-    return compile(project);
+    Compilation compilation = compile(project);
+    if (compilation instanceof Compilation.Failed failed) {
+      throw new RefusedSourceException(name + " does not compile:", failed.errors(), "");
+    }
+    Compilation.Compiled compiled = (Compilation.Compiled) compilation;
+    List<SourceProblem> problems = compiled.notSimulated();
+    if (realCommand.isPresent() && !problems.isEmpty()) {
+      String advice = "\n" + RepeatCommand.REAL_ADVICE + realCommand.get();
+      throw new RefusedSourceException(name + " can't be simulated:", problems, advice);
+    }
+    return LoadedProgram.load(compiled);
   }
 
   private Compilation compile(JavaProject project, List<SourceFile> sources) {

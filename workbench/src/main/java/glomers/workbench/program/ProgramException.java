@@ -1,7 +1,7 @@
 package glomers.workbench.program;
 
 /** A program that can't be used as it is. The message says why, for its author. */
-public final class ProgramException extends Exception {
+public sealed class ProgramException extends Exception permits RefusedSourceException {
   private static final long serialVersionUID = 1L;
 
   public ProgramException(String message) {

@@ -152,7 +152,7 @@ class RaceCheckTest {
             .replace("CopyOnWriteArrayList", "ArrayList")
             .replace("if (!values.contains(request.body().message()))", "synchronized (values)");
     Files.writeString(directory.resolve("Mine.java"), storm);
-    Compilation compilation = ProgramCompiler.ofThisJdk().compileAgain(JavaProject.of(directory));
+    Compilation compilation = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
     assertThat(
             Races.find(RewrittenProgram.of((Compilation.Compiled) compilation, List.of())).races())
         .singleElement()

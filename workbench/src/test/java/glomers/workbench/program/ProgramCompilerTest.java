@@ -6,6 +6,7 @@ import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.Compilation.Failed;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,7 +83,7 @@ class ProgramCompilerTest {
     Compilation interrupted = compiler.compile(project);
     assertThat(Thread.interrupted()).isTrue();
     assertThat(interrupted).isInstanceOf(Compiled.class);
-    assertThat(compiler.compileAgain(project)).isInstanceOf(Compiled.class);
+    assertThat(compiler.load(project, "mine", Optional.empty()).compiled().classes()).isNotEmpty();
   }
 
   @Test

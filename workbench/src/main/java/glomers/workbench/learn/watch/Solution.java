@@ -3,10 +3,7 @@ package glomers.workbench.learn.watch;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import glomers.common.node.NodeProgram;
-import glomers.workbench.program.Compilation;
-import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.text.TextFile;
@@ -34,11 +31,7 @@ public record Solution(Path file) {
   /** Compiles it; empty if a reader has edited it, and it does not compile. */
   Optional<Supplier<NodeProgram>> program() {
     try {
-      Compilation compilation =
-          ProgramCompiler.ofThisJdk().compile(JavaProject.of(file.getParent()));
-      return compilation instanceof Compiled compiled
-          ? Optional.of(LoadedProgram.load(compiled))
-          : Optional.empty();
+      return Optional.of(ProgramCompiler.load(JavaProject.of(file.getParent()), "our solution"));
     } catch (ProgramException e) {
       return Optional.empty();
     }
