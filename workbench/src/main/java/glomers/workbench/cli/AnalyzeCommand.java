@@ -125,7 +125,8 @@ final class AnalyzeCommand implements Callable<Integer> {
           Optional.ofNullable(writes ? Store.create(store.store(), "analyzed") : null);
       AnalyzedRun run =
           analyzer.analyze(
-              strict, () -> directory.map(Store::messages).orElseGet(Comparison::temporaryFile));
+              strict,
+              () -> directory.map(Store::messages).orElseGet(ComparisonRuns::temporaryFile));
       Map<String, Object> results = results(run);
       if (directory.isPresent()) {
         write(directory.get(), run, results);

@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.cli.Comparison.Entry;
+import glomers.workbench.cli.ComparisonRuns.Entry;
 import glomers.workbench.cli.NamedProgram.Executable;
 import glomers.workbench.cli.NamedProgram.Ours;
 import glomers.workbench.cli.NamedProgram.Use;
@@ -144,14 +144,15 @@ final class CompareCommand implements Callable<Integer> {
   /** Compares the programs with one seed, and returns the exit status. */
   private int compare(Lineup lineup, List<Entry> entries)
       throws IOException, UserException, InterruptedException {
-    List<ComparedRun> runs = new Comparison(entries, isReal()).run(flags, store, glomers.stop());
+    List<ComparedRun> runs =
+        new ComparisonRuns(entries, isReal()).run(flags, store, glomers.stop());
     List<Row> rows = runs.stream().map(ComparedRun::row).toList();
     List<Lesson> lessons = new ArrayList<>();
     for (ComparedProgram program : lineup.all()) {
       List<Row> its = summary("", entries, rows, entry -> entry.program().equals(program)).rows();
       lessons.add(new Lesson(program, its));
     }
-    Summary summary =
+    ExitStatus summary =
         summary(lineup, entries, rows).without(lessons.stream().flatMap(Lesson::excused).toList());
     boolean stopped = rows.size() < entries.size() || glomers.stop().isRequested();
     Optional<Path> page = Optional.empty();
@@ -169,7 +170,7 @@ final class CompareCommand implements Callable<Integer> {
   private void show(
       List<ComparedRun> runs,
       String lesson,
-      Summary summary,
+      ExitStatus summary,
       Optional<Path> page,
       boolean stopped) {
     if (store.json()) {
@@ -300,7 +301,7 @@ final class CompareCommand implements Callable<Integer> {
    * The rows that decide the exit status: those of the user's own programs, or of the named ones,
    * or of each part in its own challenge, or all.
    */
-  private Summary summary(Lineup lineup, List<Entry> entries, List<Row> rows) {
+  private ExitStatus summary(Lineup lineup, List<Entry> entries, List<Row> rows) {
     List<ComparedProgram> judged = lineup.judged();
     if (!judged.isEmpty()) {
       return summary(
@@ -321,7 +322,7 @@ final class CompareCommand implements Callable<Integer> {
     return isOne ? flag.map("the program of "::concat).orElse("your program") : "your programs";
   }
 
-  private static Summary summary(
+  private static ExitStatus summary(
       String about, List<Entry> entries, List<Row> rows, Predicate<Entry> decides) {
     List<Row> deciding = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
@@ -329,6 +330,6 @@ final class CompareCommand implements Callable<Integer> {
         deciding.add(rows.get(i));
       }
     }
-    return new Summary(about, deciding);
+    return new ExitStatus(about, deciding);
   }
 }

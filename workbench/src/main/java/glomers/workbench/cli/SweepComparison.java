@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  */
 final class SweepComparison {
   private final Lineup lineup;
-  private final LongFunction<List<Comparison.Entry>> entries;
+  private final LongFunction<List<ComparisonRuns.Entry>> entries;
   private final ScenarioFlags flags;
   private final StoreFlags store;
   private final Map<ComparedProgram, Supplier<NodeProgram>> nodes = new LinkedHashMap<>();
@@ -53,7 +53,7 @@ final class SweepComparison {
   SweepComparison(
       Lineup lineup,
       List<ComparedProgram> counted,
-      LongFunction<List<Comparison.Entry>> entries,
+      LongFunction<List<ComparisonRuns.Entry>> entries,
       ScenarioFlags flags,
       StoreFlags store) {
     this.lineup = lineup;
@@ -74,7 +74,7 @@ final class SweepComparison {
    */
   int run(SeedRange seeds, String command, StopSignal stop)
       throws IOException, UserException, InterruptedException {
-    Comparison.Entry first = entries.apply(seeds.first()).get(0);
+    ComparisonRuns.Entry first = entries.apply(seeds.first()).get(0);
     String title = ComparisonTable.title(first.settings(), first.scenario());
     SweepRunner runner = new SweepRunner(seeds, store, stop);
     boolean stopped = runner.run("compare", title, this::simulate, this::collect);
@@ -87,7 +87,8 @@ final class SweepComparison {
               .or(() -> firstSeed(Verdict.UNKNOWN))
               .or(() -> hung.map(run -> run.result.seed()))
               .orElse(seeds.first());
-      List<ComparedRun> runs = new Comparison(entries.apply(seed), false).run(flags, store, stop);
+      List<ComparedRun> runs =
+          new ComparisonRuns(entries.apply(seed), false).run(flags, store, stop);
       Path page = Store.createComparison(store.store());
       ComparisonPage.write(
           page,
@@ -103,7 +104,7 @@ final class SweepComparison {
 
   private List<Measured> simulate(long seed) {
     List<Measured> runs = new ArrayList<>();
-    for (Comparison.Entry entry : entries.apply(seed)) {
+    for (ComparisonRuns.Entry entry : entries.apply(seed)) {
       Outcome outcome =
           Simulation.run(entry.scenario(), nodes.get(entry.program()), entry.system().args());
       runs.add(

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  *
  * @param real whether programs run as processes
  */
-record Comparison(List<Entry> entries, boolean real) {
+record ComparisonRuns(List<Entry> entries, boolean real) {
 
   /**
    * One cell: a program in a scenario.

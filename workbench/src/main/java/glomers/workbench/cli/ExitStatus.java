@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
  * @param about what the verdict is about, in words
  * @param rows the rows that decide the verdict
  */
-record Summary(String about, List<Row> rows) {
-  Summary {
+record ExitStatus(String about, List<Row> rows) {
+  ExitStatus {
     rows = List.copyOf(rows);
   }
 
-  Summary without(List<Row> excused) {
-    return new Summary(about, rows.stream().filter(row -> !excused.contains(row)).toList());
+  ExitStatus without(List<Row> excused) {
+    return new ExitStatus(about, rows.stream().filter(row -> !excused.contains(row)).toList());
   }
 
   Verdict verdict() {
