@@ -1,10 +1,10 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.scenario.Setting;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -40,10 +40,13 @@ final class ArgumentErrors {
 
   private ArgumentErrors() {}
 
-  /** One line that names the error, and a suggestion. */
-  static String message(ParameterException e) {
+  /**
+   * One line that names the error, and a suggestion. {@code all} builds a parser with every
+   * command.
+   */
+  static String message(ParameterException e, Supplier<CommandLine> all) {
     if (e instanceof UnmatchedArgumentException unmatched) {
-      return unmatched(unmatched);
+      return unmatched(unmatched, all);
     }
     if (e instanceof MissingParameterException missing && !missing.getMissing().isEmpty()) {
       ArgSpec arg = missing.getMissing().get(0);
@@ -69,11 +72,11 @@ final class ArgumentErrors {
         : TAKES.getOrDefault(arg.paramLabel(), arg.paramLabel());
   }
 
-  private static String unmatched(UnmatchedArgumentException e) {
+  private static String unmatched(UnmatchedArgumentException e, Supplier<CommandLine> all) {
     CommandLine command = e.getCommandLine();
     String word = e.getUnmatched().get(0);
     if (e.isUnknownOption()) {
-      return unknownFlag(command, word);
+      return unknownFlag(command, word, all);
     }
     if (command.getSubcommands().isEmpty()) {
       return "unexpected argument: '" + word + "'";
@@ -90,20 +93,19 @@ final class ArgumentErrors {
     return "there is no command '" + word + "'" + advice;
   }
 
-  private static String unknownFlag(CommandLine command, String word) {
+  private static String unknownFlag(CommandLine command, String word, Supplier<CommandLine> all) {
     String flag = word.contains("=") ? word.substring(0, word.indexOf('=')) : word;
     String message = command.getCommandName() + " has no flag " + flag;
     Optional<String> meant = NearestWord.of(flag, shown(command));
     if (meant.isPresent()) {
       return message + ". Did you mean " + meant.get() + "?";
     }
-    List<String> others = others(flag);
+    List<String> others = others(flag, all.get());
     return others.isEmpty() ? message : message + ": it is a flag of " + String.join(", ", others);
   }
 
   /** The commands that have a flag. */
-  private static List<String> others(String flag) {
-    CommandLine all = Glomers.commandLine(Path.of(""), List.of(), new StopSignal());
+  private static List<String> others(String flag, CommandLine all) {
     return all.getSubcommands().values().stream()
         .filter(other -> shown(other).contains(flag))
         .map(CommandLine::getCommandName)

@@ -82,8 +82,8 @@ final class BenchCommand implements Callable<Integer> {
   }
 
   private int grow() throws UserException, BenchException, InterruptedException {
-    if (!programs.named(glomers).isEmpty() || !glomers.nodeArgs().isEmpty()) {
-      throw glomers.bad("--growth measures our own solutions, and takes no programs");
+    if (!programs.named(glomers.directory()).isEmpty() || !glomers.nodeArgs().isEmpty()) {
+      throw new UsageException("--growth measures our own solutions, and takes no programs");
     }
     List<SystemUnderTest> systems = new ArrayList<>();
     for (OurProgram part : OurProgram.parts()) {
@@ -93,7 +93,7 @@ final class BenchCommand implements Callable<Integer> {
     }
     for (SystemUnderTest system : systems) {
       if (system.inProcess().isEmpty()) {
-        throw glomers.bad("our " + system.name() + " is not on the class path");
+        throw new UsageException("our " + system.name() + " is not on the class path");
       }
     }
     Scaling result;
@@ -114,9 +114,12 @@ final class BenchCommand implements Callable<Integer> {
 
   /** The programs of the command line, or else our parts. */
   private List<SystemUnderTest> systems() throws UserException {
-    List<NamedProgram> named = programs.named(glomers);
+    List<NamedProgram> named = programs.named(glomers.directory());
     if (named.isEmpty()) {
-      named = PartNames.NAMES.stream().map(it -> new ProgramWord(it, glomers).program()).toList();
+      named =
+          PartNames.NAMES.stream()
+              .map(it -> new ProgramWord(it, glomers.directory()).program())
+              .toList();
     }
     List<SystemUnderTest> systems = new ArrayList<>();
     for (NamedProgram program : named) {

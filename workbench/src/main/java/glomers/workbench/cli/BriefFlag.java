@@ -1,9 +1,5 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.finding.Finding;
-import glomers.workbench.report.VerdictText;
-import glomers.workbench.run.Outcome;
-import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The {@code --brief} flag, which shortens results so that programs are easy to compare. */
@@ -16,27 +12,14 @@ final class BriefFlag {
   private boolean brief;
 
   /** Reports a usage error if {@code --brief} was given, citing a conflict with {@code other}. */
-  void refuse(ScenarioFlags flags, String other) {
+  void refuse(String other) {
     if (brief) {
-      throw flags.bad("--brief would have no effect: " + other + " prints its own results");
+      throw new UsageException(
+          "--brief would have no effect: " + other + " prints its own results");
     }
   }
 
-  /**
-   * Prints the results of a test.
-   *
-   * @param extraLines additional lines that appear only in the full output
-   */
-  void show(StoredRun run, String extraLines, StoreFlags store) {
-    Outcome outcome = run.recording().outcome();
-    if (!brief || outcome.stopped()) {
-      store.show(run, extraLines);
-      return;
-    }
-    Paint paint = Paint.stdout();
-    List<String> findingKinds = outcome.findings().stream().map(Finding::kind).toList();
-    String block = VerdictText.brief(outcome, run.explanations());
-    System.out.print(paint.block(block, outcome.verdict(), findingKinds));
-    System.out.println(paint.lastLine(outcome.verdict()));
+  boolean isGiven() {
+    return brief;
   }
 }

@@ -21,15 +21,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * The program that the {@code learn} command tests. Immutable.
  *
+ * @param here the directory in which relative paths begin
  * @param real whether to run a Java program as real processes instead of simulating it
- * @param store supplies the base directory for results; not used for a user's Java project
+ * @param store the base directory for results; not used for a user's Java project
  */
-record ClimbingProgram(Glomers glomers, NamedProgram named, boolean real, Supplier<Path> store) {
+record ClimbingProgram(
+    NamedProgram named, List<String> nodeArgs, Path here, boolean real, StoreDirectory store) {
   /** Returns the command-line arguments that specify the program and its build command. */
   List<String> words(Optional<String> build) {
     List<String> arguments = new ArrayList<>();
@@ -45,15 +46,10 @@ record ClimbingProgram(Glomers glomers, NamedProgram named, boolean real, Suppli
 
   /** Returns the directory that stores counterexamples and the learner's progress. */
   Path directory() {
+    String name = named instanceof Ours ? named.name() : uniqueExecutableName();
     return project()
         .map(root -> root.resolve("target").resolve("learn"))
-        .orElseGet(
-            () ->
-                store
-                    .get()
-                    .resolve(
-                        "learn-"
-                            + (named instanceof Ours ? named.name() : uniqueExecutableName())));
+        .orElseGet(() -> store.path().resolve("learn-" + name));
   }
 
   /**
@@ -62,9 +58,11 @@ record ClimbingProgram(Glomers glomers, NamedProgram named, boolean real, Suppli
    */
   private String uniqueExecutableName() {
     Path file = named.path().toAbsolutePath().normalize();
-    Path here = glomers.path("").toAbsolutePath().normalize();
+    Path current = here.toAbsolutePath().normalize();
     String suffix =
-        here.equals(file.getParent()) ? "" : "-" + Integer.toHexString(file.toString().hashCode());
+        current.equals(file.getParent())
+            ? ""
+            : "-" + Integer.toHexString(file.toString().hashCode());
     return file.getFileName() + suffix;
   }
 
@@ -85,11 +83,11 @@ record ClimbingProgram(Glomers glomers, NamedProgram named, boolean real, Suppli
       return javaSource(flags);
     }
     Optional<BuildCommand> buildCommand =
-        build.map(line -> new BuildCommand(line, glomers.path("").toAbsolutePath(), directory()));
+        build.map(line -> new BuildCommand(line, here.toAbsolutePath(), directory()));
     SystemUnderTest system =
         buildCommand.isPresent() // the build creates the executable, so it need not exist yet
-            ? Programs.built(named.path(), glomers.nodeArgs())
-            : named.load(glomers.nodeArgs(), Use.PROCESSES);
+            ? Programs.built(named.path(), nodeArgs)
+            : named.load(nodeArgs, Use.PROCESSES);
     return new FixedSource(
         new ProgramSubject(system, logs(), Timeouts.MAELSTROM, flags), buildCommand);
   }
@@ -99,14 +97,14 @@ record ClimbingProgram(Glomers glomers, NamedProgram named, boolean real, Suppli
   }
 
   private Source javaSource(List<String> flags) throws UserException, IOException {
-    List<String> args = named.args(glomers.nodeArgs());
+    List<String> args = named.args(nodeArgs);
     Optional<String> ours =
         named instanceof Ours it ? Optional.of(it.program().baseName()) : Optional.empty();
     if (ours.isPresent()) {
       Programs.checkArgs(SystemUnderTest.part(ours.get(), Path.of(""), args));
     }
     Optional<String> remark =
-        ours.filter(any -> Files.isDirectory(glomers.path(named.name())))
+        ours.filter(any -> Files.isDirectory(here.resolve(named.name())))
             .map("This tests our %1$s. For your directory of that name, write ./%1$s"::formatted);
     try {
       JavaProject project = JavaProject.of(named.path());

@@ -1,41 +1,19 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.cli.ComparisonRuns.Entry;
 import glomers.workbench.cli.NamedProgram.Executable;
 import glomers.workbench.cli.NamedProgram.Ours;
-import glomers.workbench.cli.NamedProgram.Use;
-import glomers.workbench.page.ComparedProgram;
-import glomers.workbench.page.ComparedRun;
-import glomers.workbench.page.ComparisonPage;
-import glomers.workbench.page.ComparisonPage.Heading;
-import glomers.workbench.page.Lineup;
 import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.RepeatCommand;
-import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.report.ComparisonTable;
-import glomers.workbench.report.ComparisonTable.Row;
-import glomers.workbench.report.Results;
-import glomers.workbench.report.Store;
-import glomers.workbench.report.VerdictText;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
 import glomers.workbench.scenario.Settings;
 import glomers.workbench.scenario.file.ScenarioFile;
-import glomers.workbench.text.Lines;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
-import java.util.function.LongFunction;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -96,165 +74,32 @@ final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    store.check(flags, Optional.empty());
-    given = programs.named(glomers);
+    store.check(Optional.empty());
+    given = programs.named(glomers.directory());
     seeds = sweep.seeds(flags);
-    if (seeds.isPresent() && isReal()) {
-      throw flags.bad(NO_PROCESSES);
+    if (seeds.isPresent() && (real || given.stream().anyMatch(Executable.class::isInstance))) {
+      throw new UsageException(NO_PROCESSES);
     }
     Map<String, Scenario> scenarios = scenarios();
-    boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
-    ProgramSelection selection = new ProgramSelection(given, hasCrashes);
-    Lineup lineup = lineup(selection, scenarios);
-    List<String> names =
-        selection.hasWords()
-            ? words()
-            : lineup.own().stream().flatMap(own -> own.system().words().stream()).toList();
+    List<String> args = glomers.nodeArgs();
+    if (!args.isEmpty() && given.stream().allMatch(Ours.class::isInstance)) {
+      throw new UsageException("the words after -- are for your own programs, and you named none");
+    }
+    boolean isOneScenario = file.isGiven() || flags.any();
+    Optional<Challenge> chosen = flags.value(Settings.CHALLENGE);
+    ScenarioArguments arguments = file.arguments(flags);
     try {
-      if (seeds.isPresent()) {
-        LongFunction<List<Entry>> entries =
-            seed -> entries(lineup, scenarios, it -> it.withSeed(seed), names);
-        return new SweepComparison(lineup, countedInSweep(lineup), entries, flags, store)
-            .run(seeds.get(), command(), glomers.stop());
-      }
-      return compare(lineup, entries(lineup, scenarios, it -> it, names));
-    } catch (IOException | UncheckedIOException e) {
-      throw new UserException(e);
-    }
-  }
-
-  /** Returns the run of each program in each scenario, after {@code seeded} has chosen its seed. */
-  private List<Entry> entries(
-      Lineup lineup,
-      Map<String, Scenario> scenarios,
-      UnaryOperator<Scenario> seeded,
-      List<String> names) {
-    List<Entry> entries = new ArrayList<>();
-    for (Map.Entry<String, Scenario> named : scenarios.entrySet()) {
-      Scenario scenario = seeded.apply(named.getValue());
-      for (ComparedProgram program : lineup.all()) {
-        entries.add(
-            new Entry(
-                named.getKey(), program, scenario, command(program.system(), scenario, names)));
-      }
-    }
-    return entries;
-  }
-
-  /** Compares the programs with one seed, and returns the exit status. */
-  private int compare(Lineup lineup, List<Entry> entries)
-      throws IOException, UserException, InterruptedException {
-    List<ComparedRun> runs =
-        new ComparisonRuns(entries, isReal()).run(flags, store, glomers.stop());
-    List<Row> rows = runs.stream().map(ComparedRun::row).toList();
-    List<Lesson> lessons = new ArrayList<>();
-    for (ComparedProgram program : lineup.all()) {
-      List<Row> its = summary("", entries, rows, entry -> entry.program().equals(program)).rows();
-      lessons.add(new Lesson(program, its));
-    }
-    ExitStatus summary =
-        summary(lineup, entries, rows).without(lessons.stream().flatMap(Lesson::excused).toList());
-    boolean stopped = rows.size() < entries.size() || glomers.stop().isRequested();
-    Optional<Path> page = Optional.empty();
-    if (store.wantsPage() && !stopped) {
-      List<String> notes = lessons.stream().flatMap(Lesson::notes).toList();
-      Heading heading = new Heading(summary.verdict(), summary.toString(), notes, command());
-      page = Optional.of(Store.createComparison(store.store()));
-      ComparisonPage.write(page.get(), heading, lineup, runs, Map.of());
-    }
-    show(runs, ComparisonTable.LEGEND + Lesson.text(lessons), summary, page, stopped);
-    store.open(page);
-    return VerdictText.exitStatus(summary.verdict());
-  }
-
-  private void show(
-      List<ComparedRun> runs,
-      String lesson,
-      ExitStatus summary,
-      Optional<Path> page,
-      boolean stopped) {
-    if (store.json()) {
-      System.out.println(Results.json(runs.stream().map(ComparedRun::json).toList()));
-    } else {
-      Paint paint = Paint.stdout();
-      System.out.print(
-          paint.table(ComparisonTable.of(runs.stream().map(ComparedRun::row).toList())) + lesson);
-      given.forEach(it -> it.staleness().map(Lines::wrapped).ifPresent(System.out::println));
-      System.out.println(summary);
-      if (!isReal()) {
-        System.out.println("One seed may be lucky: --seeds 100 compares the programs over many.");
-      }
-      page.ifPresent(file -> System.out.println("The page is " + file));
-      if (given.isEmpty()) {
-        String next = page.isPresent() ? "Next, open that page, and read" : "Next, read";
-        System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
-      }
-      System.out.println(stopped ? paint.stopped() : paint.lastLine(summary.verdict()));
-    }
-  }
-
-  private boolean isReal() {
-    return real || given.stream().anyMatch(Executable.class::isInstance);
-  }
-
-  private Lineup lineup(ProgramSelection selection, Map<String, Scenario> scenarios)
-      throws UserException {
-    if (!glomers.nodeArgs().isEmpty() && given.stream().allMatch(Ours.class::isInstance)) {
-      throw flags.bad("the words after -- are for your own programs, and you named none");
-    }
-    try {
-      return selection.lineup(
-          glomers.nodeArgs(),
-          isReal() ? Use.PROCESSES : Use.SIMULATION,
-          isOneScenario() ? Map.of() : scenarios,
-          flags.value(Settings.CHALLENGE));
+      return new Comparison(given, args, real, scenarios, isOneScenario, chosen, seeds, arguments)
+          .run(store.output(), glomers.stop());
     } catch (NotSimulatedException e) {
       throw seeds.isPresent() ? e : e.withCommand(glomers.commandWith("--real"));
     }
   }
 
-  /** The words and flags that name the programs. */
-  private List<String> words() {
-    return given.stream().flatMap(program -> program.words().stream()).toList();
-  }
-
-  /**
-   * The command that repeats a row. Only {@code compare} runs real processes with a scenario file.
-   */
-  private String command(SystemUnderTest system, Scenario scenario, List<String> names) {
-    if (file.isGiven() && seeds.isPresent()) {
-      return file.command("simulate", system, flags, scenario.seed());
-    }
-    if (file.isGiven()) {
-      return isReal()
-          ? file.comparison(names, glomers.nodeArgs(), flags)
-          : file.command("simulate", system, flags);
-    }
-    return RepeatCommand.of(isReal() ? "test" : "simulate", system, scenario);
-  }
-
-  /** The command that repeats the comparison. */
-  private String command() {
-    List<String> words = new ArrayList<>(List.of("compare"));
-    if (real) {
-      words.add("--real");
-    }
-    words.addAll(words());
-    words.addAll(file.words());
-    words.addAll(flags.words());
-    seeds.ifPresent(range -> words.addAll(List.of("--seeds", range.first() + ".." + range.last())));
-    return RepeatCommand.of(words, glomers.nodeArgs());
-  }
-
-  /** Whether the user gave one scenario, which replaces the challenges'. */
-  private boolean isOneScenario() {
-    return file.isGiven() || flags.any();
-  }
-
   /** The scenarios by name. */
   private Map<String, Scenario> scenarios() {
     Map<String, Scenario> scenarios = new LinkedHashMap<>();
-    Optional<ScenarioFile> read = file.read(flags);
+    Optional<ScenarioFile> read = file.read();
     if (read.isPresent()) {
       scenarios.put(file.name(), flags.over(read.get().scenario()));
     } else if (flags.any()) {
@@ -286,50 +131,5 @@ final class CompareCommand implements Callable<Integer> {
         .map(id -> id.flatMap(Challenge::of).orElseGet(Challenge::last))
         .max(Challenge::compareTo)
         .orElseGet(Challenge::last);
-  }
-
-  /** Returns the programs that decide the exit status of {@code --seeds}. There is at least one. */
-  private List<ComparedProgram> countedInSweep(Lineup lineup) {
-    List<ComparedProgram> judged = lineup.judged().isEmpty() ? lineup.all() : lineup.judged();
-    Function<ComparedProgram, Challenge> challenge =
-        it -> it.challenge().orElseGet(Challenge::last);
-    Challenge latest = judged.stream().map(challenge).max(Challenge::compareTo).orElseThrow();
-    return judged.stream().filter(it -> isOneScenario() || challenge.apply(it) == latest).toList();
-  }
-
-  /**
-   * The rows that decide the exit status: those of the user's own programs, or of the named ones,
-   * or of each part in its own challenge, or all.
-   */
-  private ExitStatus summary(Lineup lineup, List<Entry> entries, List<Row> rows) {
-    List<ComparedProgram> judged = lineup.judged();
-    if (!judged.isEmpty()) {
-      return summary(
-          about(judged), entries, rows, it -> judged.contains(it.program()) && it.counts());
-    }
-    return isOneScenario()
-        ? summary("all rows", entries, rows, entry -> true)
-        : summary("each part in its own challenge", entries, rows, Entry::isAtHome);
-  }
-
-  private String about(List<ComparedProgram> judged) {
-    boolean isOne = judged.size() == 1;
-    if (judged.get(0).isOurs()) {
-      String which = isOne ? judged.get(0).system().label() : "each program";
-      return isOneScenario() ? which : "what " + which + " is written for";
-    }
-    Optional<String> flag = given.stream().flatMap(it -> it.flag().stream()).findFirst();
-    return isOne ? flag.map("the program of "::concat).orElse("your program") : "your programs";
-  }
-
-  private static ExitStatus summary(
-      String about, List<Entry> entries, List<Row> rows, Predicate<Entry> decides) {
-    List<Row> deciding = new ArrayList<>();
-    for (int i = 0; i < rows.size(); i++) {
-      if (decides.test(entries.get(i))) {
-        deciding.add(rows.get(i));
-      }
-    }
-    return new ExitStatus(about, deciding);
   }
 }

@@ -13,20 +13,21 @@ import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ComparisonTable;
 import glomers.workbench.report.ComparisonTable.Row;
 import glomers.workbench.report.Results;
+import glomers.workbench.report.Speed;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
-import glomers.workbench.text.FileError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Runs of every program in every scenario, in virtual time or as real processes. Immutable.
@@ -58,22 +59,26 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
   }
 
   /** Runs all entries: simulations in parallel, real processes one test after another. */
-  List<ComparedRun> run(ScenarioFlags flags, StoreFlags store, StopSignal stop)
-      throws UserException, InterruptedException {
+  List<ComparedRun> run(Output output, StopSignal stop) throws UserException, InterruptedException {
     if (!real) {
-      return entries.parallelStream().map(entry -> simulate(entry, flags, store)).toList();
+      return entries.parallelStream().map(entry -> simulate(entry, output)).toList();
     }
-    store.say(estimate());
+    output.say(estimate());
     List<ComparedRun> runs = new ArrayList<>();
     for (Entry entry : entries) {
       if (!stop.isRequested()) {
         String command = RepeatCommand.of("test", entry.system(), entry.scenario);
-        ProcessTest test =
-            ProcessTest.run(entry.system(), entry.scenario, command, store, new LogFlags(), stop);
-        runs.add(compared(entry, test.stored().recording()));
+        ProcessTest test = new ProcessTest(entry.system(), output, LiveLogs.NONE, stop);
+        runs.add(compared(entry, test.run(entry.scenario, command, new Speed.Meter()).recording()));
       }
     }
     return runs;
+  }
+
+  /** Returns the rows of some entries. {@code rows} has one for each entry that ran, in order. */
+  List<Row> select(List<Row> rows, Predicate<Entry> wanted) {
+    IntStream indexes = IntStream.range(0, rows.size());
+    return indexes.filter(i -> wanted.test(entries.get(i))).mapToObj(rows::get).toList();
   }
 
   private String estimate() {
@@ -84,35 +89,21 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
             Phrases.count(Math.max(1, Math.round(seconds / 60.0)), "minute"));
   }
 
-  private static ComparedRun simulate(Entry entry, ScenarioFlags flags, StoreFlags store) {
-    Supplier<NodeProgram> node = Programs.inProcess(entry.system(), flags);
+  private static ComparedRun simulate(Entry entry, Output output) {
+    Supplier<NodeProgram> node = Programs.inProcess(entry.system());
     LoadedProgram.stopPooling(node); // one run gains little from it
     Recording.Run<RuntimeException> run =
         journal ->
             Simulation.run(entry.scenario, node, entry.system().args(), operation -> {}, journal);
     try {
-      if (!store.wantsPage()) {
+      if (!output.wantsPage()) {
         RetransmissionCounter messages = new RetransmissionCounter(Journal.NONE);
         return compared(entry, run.with(messages), messages, Optional.empty());
       }
-      return compared(entry, Recording.of(temporaryFile(), ComparedRun.MAX_MESSAGES, run));
+      Path file = StoreDirectory.temporaryFile();
+      return compared(entry, Recording.of(file, ComparedRun.MAX_MESSAGES, run));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  static Path temporaryFile() {
-    try {
-      Path file = Files.createTempFile("glomers-messages", ".jsonl");
-      file.toFile().deleteOnExit();
-      return file;
-    } catch (IOException e) {
-      String why = FileError.text(e);
-      throw new UncheckedIOException(
-          "can't make a temporary file for the messages: "
-              + why
-              + ". With --no-report, none is needed.",
-          e);
     }
   }
 

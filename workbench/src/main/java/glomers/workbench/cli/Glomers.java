@@ -15,13 +15,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
@@ -42,8 +42,6 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class Glomers implements Runnable {
-  static final int BAD_ARGUMENTS = 254;
-  static final int INTERNAL_ERROR = 255;
 
   private static final UserException CUT_OFF =
       new UserException(
@@ -155,15 +153,9 @@ public final class Glomers implements Runnable {
     return RepeatCommand.of(words, nodeArgs);
   }
 
-  /** A path that the command line names. */
-  Path path(String first, String... more) {
-    return directory.resolve(Path.of(first, more));
-  }
-
-  /** An error in the arguments of the command that runs. */
-  ParameterException bad(String message) {
-    CommandSpec running = command.commandLine().getParseResult().subcommand().commandSpec();
-    return new ParameterException(running.commandLine(), message);
+  /** The directory in which relative paths begin. */
+  Path directory() {
+    return directory;
   }
 
   /** The signal that ends a run early. */
@@ -174,8 +166,7 @@ public final class Glomers implements Runnable {
   @Override
   public void run() {
     List<String> commands = List.copyOf(command.subcommands().keySet());
-    throw new ParameterException(
-        command.commandLine(), "give a command: " + String.join(", ", commands));
+    throw new UsageException("give a command: " + String.join(", ", commands));
   }
 
   /** The command line with all commands. */
@@ -191,7 +182,7 @@ public final class Glomers implements Runnable {
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setExpandAtFiles(false);
     commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(Terminal.ansi()));
-    commandLine.setResourceBundle(new PartNames.Names());
+    commandLine.setResourceBundle(new HelpTables.Names());
     Values.register(commandLine, glomers.directory);
     commandLine.getCommandSpec().versionProvider(new Version());
     nameLauncher(commandLine);
@@ -200,8 +191,14 @@ public final class Glomers implements Runnable {
       HelpTables.show(command);
       nameLauncher(command);
     }
-    commandLine.setParameterExceptionHandler((e, words) -> explain(e));
-    commandLine.setExecutionExceptionHandler((e, command, result) -> explain(e, command.getErr()));
+    Supplier<CommandLine> all = () -> commandLine(Path.of(""), List.of(), new StopSignal());
+    commandLine.setParameterExceptionHandler(
+        (e, words) -> refuse(ArgumentErrors.message(e, all), e.getCommandLine()));
+    commandLine.setExecutionExceptionHandler(
+        (e, command, result) ->
+            e instanceof UsageException
+                ? refuse(e.getMessage(), command)
+                : explain(e, command.getErr()));
     return commandLine;
   }
 
@@ -217,11 +214,10 @@ public final class Glomers implements Runnable {
     command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> examples);
   }
 
-  private static int explain(ParameterException e) {
-    CommandLine command = e.getCommandLine();
-    command.getErr().println("glomers: " + printable(ArgumentErrors.message(e)));
+  private static int refuse(String message, CommandLine command) {
+    command.getErr().println("glomers: " + printable(message));
     command.getErr().println("See: " + RepeatCommand.launcher() + " " + helpFor(command));
-    return BAD_ARGUMENTS;
+    return UserException.BAD_ARGUMENTS;
   }
 
   private static int explain(Throwable e, PrintWriter err) {
@@ -236,10 +232,10 @@ public final class Glomers implements Runnable {
               + " MB that the workbench can use.\n"
               + "Fewer nodes, a lower --rate or a shorter --time-limit need less. "
               + HeapWatch.advice());
-      return INTERNAL_ERROR;
+      return UserException.INTERNAL_ERROR;
     }
     InternalErrors.report(e, Path.of(System.getProperty("java.io.tmpdir"))).forEach(err::println);
-    return INTERNAL_ERROR;
+    return UserException.INTERNAL_ERROR;
   }
 
   /** A message may quote a file or an argument. */

@@ -7,6 +7,7 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.ListResourceBundle;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -59,5 +60,17 @@ final class HelpTables {
   private static String settings(Challenge challenge) {
     String settings = ScenarioText.settings(ScenarioBuilder.of(challenge).build());
     return challenge.isOwn() ? settings + OWN : settings;
+  }
+
+  /** What stands for the names in the help. */
+  static final class Names extends ListResourceBundle {
+    @Override
+    protected Object[][] getContents() {
+      return new Object[][] {
+        {"last-part", Challenge.last().id()},
+        {"tasks", String.join("|", PartNames.TASKS)},
+        {"a-task", PartNames.ANY_TASK}
+      };
+    }
   }
 }

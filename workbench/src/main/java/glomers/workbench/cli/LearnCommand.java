@@ -144,7 +144,7 @@ final class LearnCommand implements Callable<Integer> {
           "List the steps of all challenges, or of your program's or --challenge's, and end.")
   private boolean steps;
 
-  private Path store; // once it is known
+  private StoreDirectory store; // once it is known
   private Optional<String> leftBehind = Optional.empty(); // what the key n did not copy
 
   @Override
@@ -199,11 +199,10 @@ final class LearnCommand implements Callable<Integer> {
     } catch (UserException | IOException | OutOfMemoryError e) {
       if (json) { // a script gets its object all the same
         Status status = e instanceof OutOfMemoryError ? Status.OUT_OF_MEMORY : Status.REFUSED;
-        Path name = program.map(glomers::path).or(() -> bin).orElseThrow().getFileName();
+        Path path = program.map(glomers.directory()::resolve).or(() -> bin).orElseThrow();
+        String name = String.valueOf(path.getFileName());
         System.out.println(
-            Results.json(
-                LadderJson.of(
-                    String.valueOf(name), ladder(), status, String.valueOf(e.getMessage()))));
+            Results.json(LadderJson.of(name, ladder(), status, String.valueOf(e.getMessage()))));
       }
       throw e;
     }
@@ -211,18 +210,18 @@ final class LearnCommand implements Callable<Integer> {
 
   private void check() {
     if (program.isPresent() == bin.isPresent()) {
-      throw glomers.bad(
+      throw new UsageException(
           bin.isEmpty() ? ProgramWord.NONE : "name one program: by a word, or with --bin FILE");
     }
     if (build.isPresent() && !isExecutable()) {
-      throw glomers.bad(
+      throw new UsageException(
           "--build needs the executable file that it makes: a directory with Java source is compiled without it");
     }
     if (repeat < 1) {
-      throw glomers.bad("--repeat must be 1 or more, but is " + repeat);
+      throw new UsageException("--repeat must be 1 or more, but is " + repeat);
     }
     if (!once && (json || repeat > 1)) {
-      throw glomers.bad((json ? "--json" : "--repeat") + " needs --once");
+      throw new UsageException((json ? "--json" : "--repeat") + " needs --once");
     }
   }
 
@@ -238,8 +237,7 @@ final class LearnCommand implements Callable<Integer> {
             climbing().project().flatMap(own -> Programs.solution(top())).map(Solution::new),
             json ? new PrintStream(OutputStream.nullOutputStream()) : System.out);
     if (open) {
-      WebBrowser.open(climb.beginPage())
-          .ifPresent(problem -> System.err.println("glomers: " + problem));
+      WebBrowser.open(climb.beginPage());
     }
     return climb;
   }
@@ -248,7 +246,7 @@ final class LearnCommand implements Callable<Integer> {
     try {
       return (real || isExecutable() ? Ladder.ofProcesses(top()) : Ladder.to(top())).skipping(skip);
     } catch (IllegalArgumentException e) {
-      throw glomers.bad(e.getMessage());
+      throw new UsageException(e.getMessage());
     }
   }
 
@@ -296,7 +294,7 @@ final class LearnCommand implements Callable<Integer> {
 
   private Optional<NamedProgram> named() {
     return program
-        .flatMap(word -> new ProgramWord(word, glomers).findToEdit(build.isPresent()))
+        .flatMap(word -> new ProgramWord(word, glomers.directory()).findToEdit(build.isPresent()))
         .or(() -> bin.map(file -> Executable.ofFlag(file, Optional.empty())));
   }
 
@@ -309,20 +307,12 @@ final class LearnCommand implements Callable<Integer> {
         named()
             .orElseThrow(
                 () -> UserException.badArgument(ProgramWord.unknown(program.orElseThrow())));
-    return new ClimbingProgram(glomers, named, real, this::store);
-  }
-
-  private Path store() {
-    store = store == null ? StoreFlags.orTemporary(glomers.path("store")) : store;
-    return store;
+    store = store == null ? new StoreDirectory(glomers.directory().resolve("store"), false) : store;
+    return new ClimbingProgram(named, glomers.nodeArgs(), glomers.directory(), real, store);
   }
 
   private Challenge top() {
     Optional<String> ofProgram = named().flatMap(NamedProgram::challenge);
-    return challenge(challenge.or(() -> ofProgram).orElse(Challenge.last().id()));
-  }
-
-  private Challenge challenge(String id) {
-    return Challenge.of(id).orElseThrow(() -> glomers.bad(ScenarioFlags.noChallenge(id)));
+    return ScenarioFlags.challenge(challenge.or(() -> ofProgram).orElse(Challenge.last().id()));
   }
 }

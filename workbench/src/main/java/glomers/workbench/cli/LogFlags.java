@@ -1,9 +1,5 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.cluster.process.LogFollower;
-import glomers.workbench.journal.Journal;
-import glomers.workbench.journal.NetLog;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -21,21 +17,6 @@ final class LogFlags {
       description = "Show each message on STDERR when it is received.")
   private boolean netRecv;
 
-  /** Whether any of them is given; then no progress line is shown. */
-  boolean any() {
-    return stderr || netSend || netRecv;
-  }
-
-  /** A journal that also shows the messages that the flags ask for. */
-  Journal journal(Journal journal) {
-    return netSend || netRecv ? new NetLog(journal, System.err, netSend, netRecv) : journal;
-  }
-
-  /** Shows the nodes' STDERR, if a flag asks for it, until the result is closed. */
-  Following follow(Path nodeLogs, List<String> nodeIds) {
-    return stderr ? LogFollower.start(nodeLogs, nodeIds, System.err)::close : () -> {};
-  }
-
   /** The given flags, as words. */
   List<String> words() {
     List<String> words = new ArrayList<>();
@@ -51,9 +32,7 @@ final class LogFlags {
     return words;
   }
 
-  /** An activity that goes on until it is closed. */
-  interface Following extends AutoCloseable {
-    @Override
-    void close();
+  LiveLogs logs() {
+    return new LiveLogs(stderr, netSend, netRecv);
   }
 }

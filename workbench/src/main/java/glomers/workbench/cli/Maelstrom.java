@@ -3,6 +3,7 @@ package glomers.workbench.cli;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
+import glomers.workbench.text.Printable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A real Maelstrom: its location, and its command line for a test of the workbench. */
+/** A real Maelstrom: finds it, runs a test of the workbench with it, and explains the result. */
 final class Maelstrom {
   /** The environment variable that names its executable, or the directory that contains it. */
   static final String VARIABLE = "MAELSTROM";
@@ -87,7 +88,7 @@ final class Maelstrom {
   }
 
   /** What tells the run behind a link from any other run; empty if there is none. */
-  static String identity(Path link) {
+  private static String identity(Path link) {
     try {
       return link.toRealPath() + " " + Files.getLastModifiedTime(link);
     } catch (IOException e) {
@@ -100,7 +101,7 @@ final class Maelstrom {
    *
    * @return its exit status
    */
-  static int run(List<String> command) throws UserException, InterruptedException {
+  private static int run(List<String> command) throws UserException, InterruptedException {
     try {
       Process process = new ProcessBuilder(command).inheritIO().start();
       Thread hook = new Thread(process::destroy, "end-maelstrom");
@@ -115,5 +116,40 @@ final class Maelstrom {
 
   private static boolean isExecutable(Path file) {
     return Files.isRegularFile(file) && Files.isExecutable(file);
+  }
+
+  /**
+   * Runs Maelstrom, explains the run that it stored, and returns its exit status. A release has its
+   * store in the working directory, and a checkout beside its executable.
+   *
+   * @param test the command that runs the same test in the workbench
+   */
+  static int runAndSummarize(List<String> words, String test)
+      throws UserException, InterruptedException {
+    Path here = Path.of("store", "latest");
+    List<Path> links = List.of(here, Path.of(words.get(0)).resolveSibling(here));
+    List<String> older = links.stream().map(Maelstrom::identity).toList();
+    int status = run(words);
+    links.stream()
+        .filter(link -> Files.exists(link) && !older.contains(identity(link)))
+        .findFirst()
+        .ifPresentOrElse(
+            link -> summarize(link, test, status),
+            () -> System.out.println("No summary: Maelstrom stored no new run in " + here));
+    return status;
+  }
+
+  private static void summarize(Path run, String test, int status) {
+    System.out.println("\nOur summary of " + run + ":");
+    try {
+      Output output = new Output(new StoreDirectory(Path.of("store"), false), false, true, false);
+      new Analysis(run, false, output).summarize(test, status);
+    } catch (UserException
+        | IOException
+        | RuntimeException
+        | OutOfMemoryError e) { // the status must survive
+      String why = Printable.text(String.valueOf(e.getMessage()), Integer.MAX_VALUE);
+      System.out.println("No summary: " + why);
+    }
   }
 }

@@ -5,16 +5,12 @@ import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
-import glomers.workbench.text.Printable;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,17 +62,17 @@ final class MaelstromCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    List<String> args = program.args(glomers.nodeArgs(), flags);
-    NamedProgram named = program.named(own, glomers, flags);
+    List<String> args = program.args(glomers.nodeArgs());
+    NamedProgram named = program.named(own, glomers.directory());
     Scenario scenario = flags.scenario(named);
     if (scenario.hasCrashes()) {
-      throw flags.bad(
+      throw new UsageException(
           "a real Maelstrom can't crash nodes. To run the program there, use --challenge 3c"
               + (flags.value(Settings.NEMESIS).isPresent() ? ", and leave out --nemesis" : ""));
     }
     Optional<String> problem = Maelstrom.problem(scenario);
     if (problem.isPresent()) {
-      throw flags.bad(problem.get());
+      throw new UsageException(problem.get());
     }
     own.warnIfNoFaults(scenario, flags);
     SystemUnderTest system = named.load(args, Use.MAELSTROM);
@@ -89,38 +85,8 @@ final class MaelstromCommand implements Callable<Integer> {
     List<String> words = Maelstrom.command(executable, system, scenario, flagsOfItsOwn());
     System.out.println(words.stream().map(RepeatCommand::quoted).collect(Collectors.joining(" ")));
     System.out.flush();
-    return dryRun ? 0 : runAndSummarize(words, RepeatCommand.of("test", system, scenario));
-  }
-
-  /** A release has its store in the working directory, and a checkout beside its executable. */
-  private int runAndSummarize(List<String> words, String test)
-      throws UserException, InterruptedException {
-    Path here = Path.of("store", "latest");
-    List<Path> links = List.of(here, Path.of(words.get(0)).resolveSibling(here));
-    List<String> older = links.stream().map(Maelstrom::identity).toList();
-    int status = Maelstrom.run(words);
-    links.stream()
-        .filter(link -> Files.exists(link) && !older.contains(Maelstrom.identity(link)))
-        .findFirst()
-        .ifPresentOrElse(
-            link -> summarize(link, test, status),
-            () -> System.out.println("No summary: Maelstrom stored no new run in " + here));
-    return status;
-  }
-
-  private void summarize(Path run, String test, int status) {
-    System.out.println("\nOur summary of " + run + ":");
-    try {
-      CommandLine line = Glomers.commandLine(Path.of(""), List.of(), glomers.stop());
-      line.parseArgs("analyze", run.toString());
-      line.getSubcommands().get("analyze").<AnalyzeCommand>getCommand().summarize(test, status);
-    } catch (UserException
-        | IOException
-        | RuntimeException
-        | OutOfMemoryError e) { // the status must survive
-      String why = Printable.text(String.valueOf(e.getMessage()), Integer.MAX_VALUE);
-      System.out.println("No summary: " + why);
-    }
+    String test = RepeatCommand.of("test", system, scenario);
+    return dryRun ? 0 : Maelstrom.runAndSummarize(words, test);
   }
 
   /** Notes on given flags that the command leaves out. */

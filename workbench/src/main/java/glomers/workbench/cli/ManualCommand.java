@@ -9,10 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code glomers manual}: locates a page of the manual. In an installed package, it opens the HTML
@@ -29,7 +26,6 @@ import picocli.CommandLine.Spec;
     footer = {"  ./glomers manual", "  ./glomers manual part-3a", "  ./glomers manual glossary"},
     mixinStandardHelpOptions = true)
 final class ManualCommand implements Callable<Integer> {
-  @Spec private CommandSpec command;
 
   @Parameters(
       arity = "0..1",
@@ -47,7 +43,7 @@ final class ManualCommand implements Callable<Integer> {
             : file(Programs.HOME.resolve("docs"), ".md", "README");
     System.out.println(file.toAbsolutePath().normalize());
     if (isPackage) {
-      WebBrowser.open(file).ifPresent(problem -> System.err.println("glomers: " + problem));
+      WebBrowser.open(file);
     }
     return 0;
   }
@@ -64,8 +60,7 @@ final class ManualCommand implements Callable<Integer> {
     List<String> exactMatches = names.stream().filter(requested::equalsIgnoreCase).toList();
     List<String> found = exactMatches.isEmpty() ? containing(requested, names) : exactMatches;
     if (page.isPresent() && found.size() != 1) {
-      throw new ParameterException(
-          command.commandLine(),
+      throw new UsageException(
           "the manual has no page '" + page.get() + "': its pages are " + String.join(", ", names));
     }
     return directory.resolve((page.isPresent() ? found.get(0) : contentsPage) + extension);

@@ -9,11 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code glomers new}: makes a project for a program of the user's own. */
 @Command(
@@ -29,7 +26,6 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     mixinStandardHelpOptions = true)
 final class NewCommand implements Callable<Integer> {
-  @Spec private CommandSpec command;
 
   @Parameters(
       index = "0",
@@ -70,15 +66,16 @@ final class NewCommand implements Callable<Integer> {
     try {
       if (update.isPresent()) {
         if (challenge.isPresent()) {
-          throw bad("--update makes no new project: it takes no other words");
+          throw new UsageException("--update makes no new project: it takes no other words");
         }
         String version = new NewProject("", update.get(), Programs.HOME).update();
         System.out.println(update.get() + ": the library is that of " + version);
         return 0;
       }
       make(
-          challenge.orElseThrow(() -> bad("say for which challenge: " + PartNames.ANY_TASK)),
-          directory.orElseThrow(() -> bad("name the new directory")));
+          challenge.orElseThrow(
+              () -> new UsageException("say for which challenge: " + PartNames.ANY_TASK)),
+          directory.orElseThrow(() -> new UsageException("name the new directory")));
       return 0;
     } catch (ProgramException e) {
       throw UserException.badArgument(e.getMessage());
@@ -87,7 +84,7 @@ final class NewCommand implements Callable<Integer> {
 
   private void make(String id, Path directory) throws ProgramException {
     if (!PartNames.TASKS.contains(id)) {
-      throw bad(PartNames.unknown(id, PartNames.TASKS));
+      throw new UsageException(PartNames.unknown(id, PartNames.TASKS));
     }
     NewProject project = new NewProject(id, directory, Programs.HOME);
     List<Path> files =
@@ -99,9 +96,5 @@ final class NewCommand implements Callable<Integer> {
     }
     System.out.println(
         "next: " + RepeatCommand.of(List.of("learn", RepeatCommand.word(directory)), List.of()));
-  }
-
-  private ParameterException bad(String message) {
-    return new ParameterException(command.commandLine(), message);
   }
 }

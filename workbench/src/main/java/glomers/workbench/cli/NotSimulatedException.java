@@ -7,7 +7,7 @@ final class NotSimulatedException extends UserException {
   private static final long serialVersionUID = 1L;
 
   NotSimulatedException(String message) {
-    super(message, Glomers.BAD_ARGUMENTS);
+    super(message, BAD_ARGUMENTS);
   }
 
   /** Returns the same refusal, but suggests another command. */

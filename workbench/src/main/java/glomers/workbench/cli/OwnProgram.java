@@ -1,10 +1,7 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.checker.Verdict;
 import glomers.workbench.cli.NamedProgram.Ours;
 import glomers.workbench.cli.NamedProgram.Use;
-import glomers.workbench.interleaving.Interleaving;
-import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
@@ -13,11 +10,7 @@ import glomers.workbench.program.ProgramProcess;
 import glomers.workbench.program.RefusedSourceException;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.SystemUnderTest.FromSource;
-import glomers.workbench.races.Race;
-import glomers.workbench.races.Races;
-import glomers.workbench.races.Sharing;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,44 +60,5 @@ final class OwnProgram {
       Programs.checkArgs(system);
     }
     return system;
-  }
-
-  /**
-   * What threads can break in a program. Immutable.
-   *
-   * @param interleaving an order of calls that breaks it
-   * @param remark why the check may have missed a mistake
-   */
-  record ThreadReport(
-      List<Race> races, Optional<Interleaving> interleaving, Optional<String> remark) {
-    Verdict verdict() {
-      if (!races.isEmpty() || interleaving.isPresent()) {
-        return Verdict.INVALID;
-      }
-      return remark.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
-    }
-  }
-
-  /**
-   * Compiles a program, and finds what threads can break in it.
-   *
-   * @throws UserException if it can't be compiled, loaded or simulated
-   */
-  static ThreadReport races(NamedProgram named, List<String> given) throws UserException {
-    List<String> args = named.args(given);
-    LoadedProgram program = OwnProgram.load(named, Use.SIMULATION);
-    Programs.checkArgs(SystemUnderTest.simulated(program.compiled().project(), program, args));
-    try {
-      ThreadFindings threads = new ThreadFindings(program.compiled(), args);
-      Races.Report races = threads.races();
-      Optional<Interleaving> broken =
-          Arrays.stream(Sharing.values())
-              .filter(any -> !races.isOverrun()) // each search would wait as long again
-              .flatMap(sharing -> threads.interleaving(sharing).stream())
-              .findFirst();
-      return new ThreadReport(races.races(), broken, threads.remark());
-    } catch (ProgramException e) {
-      throw named.refusal(e.getMessage());
-    }
   }
 }

@@ -30,8 +30,8 @@ final class OwnProgramFlag {
    *
    * @param challenge the word beside the flag
    */
-  Optional<NamedProgram> named(Optional<String> challenge, ScenarioFlags flags) {
-    directory.ifPresent(given -> flags.checkChallenge(challenge));
+  Optional<NamedProgram> named(Optional<String> challenge) {
+    directory.ifPresent(given -> challenge.ifPresent(ScenarioFlags::challenge));
     return directory.map(given -> NamedProgram.Project.ofFlag(given, challenge));
   }
 

@@ -3,7 +3,6 @@ package glomers.workbench.cli;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.scenario.Challenge;
 import java.util.List;
-import java.util.ListResourceBundle;
 import java.util.Locale;
 
 /** The names of this workbook's parts, for checks, messages and shells that complete words. */
@@ -20,18 +19,6 @@ final class PartNames {
   static final String ANY_TASK = Challenge.anyOf(Challenge.withTask().stream());
 
   private PartNames() {}
-
-  /** What stands for the names in the help. */
-  static final class Names extends ListResourceBundle {
-    @Override
-    protected Object[][] getContents() {
-      return new Object[][] {
-        {"last-part", Challenge.last().id()},
-        {"tasks", String.join("|", TASKS)},
-        {"a-task", ANY_TASK}
-      };
-    }
-  }
 
   /** How to run a challenge that has no part, for the end of an error. */
   static String challengeHint(String challenge) {

@@ -8,10 +8,14 @@ import glomers.workbench.history.HistoryWriter;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.Row;
 import glomers.workbench.report.Speed;
 import glomers.workbench.report.Store;
+import glomers.workbench.report.SweepSummary;
+import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Progress;
+import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.TestRun;
 import glomers.workbench.run.Timeouts;
 import glomers.workbench.run.WarmUp;
@@ -24,8 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A finished test of real processes. Immutable. */
-record ProcessTest(StoredRun stored, Speed speed) {
+/**
+ * Tests a program as real processes, and stores the results.
+ *
+ * @param stop ends a test early
+ */
+record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, StopSignal stop) {
   /**
    * Usual time that a test takes beyond its time limit, in seconds: for start, recovery and end.
    */
@@ -35,34 +43,52 @@ record ProcessTest(StoredRun stored, Speed speed) {
   private static final Duration GRACE = Duration.ofMillis(500);
 
   /**
+   * Runs {@code count} tests with one seed after another, prints them, and returns the exit status.
+   */
+  int repeat(
+      NamedProgram named, Scenario first, int count, ScenarioArguments arguments, boolean brief)
+      throws UserException, InterruptedException {
+    SweepSummary all = new SweepSummary();
+    for (int i = 0; i < count && !stop.isRequested(); i++) {
+      Scenario scenario = first.withSeed(first.seed() + i);
+      String command = arguments.withSeed(scenario.seed()).command("test", system, scenario);
+      Speed.Meter meter = new Speed.Meter();
+      StoredRun stored = run(scenario, command, meter);
+      Speed speed = meter.speed();
+      String more = speed.isHigh() ? new Row("speed", speed.toString()) + "\n" : "";
+      more += named.staleness().map(stale -> new Row("program", stale) + "\n").orElse("");
+      stored.print(output, brief, more);
+      output.open(stored.page());
+      all.add(SeedResult.of(stored.recording().outcome(), command));
+    }
+    if (count > 1 && !output.json()) {
+      System.out.print(all.block());
+      Paint paint = Paint.stdout();
+      System.out.println(stop.isRequested() ? paint.stopped() : paint.lastLine(all.verdict()));
+    }
+    return VerdictText.exitStatus(all.verdict());
+  }
+
+  /**
    * Runs a test.
    *
    * @param command repeats it
-   * @param stop ends it early
+   * @param meter measures its speed
    */
-  static ProcessTest run(
-      SystemUnderTest system,
-      Scenario scenario,
-      String command,
-      StoreFlags flags,
-      LogFlags logs,
-      StopSignal stop)
+  StoredRun run(Scenario scenario, String command, Speed.Meter meter)
       throws UserException, InterruptedException {
     EventLoop loop = EventLoop.realTime();
     StopSignal.Running running = stop.running(loop::stop);
     try {
-      Store store = Store.create(flags.store(), system.name());
-      flags.say(Lines.wrapped(StoredRun.title(system, scenario)));
-      Speed.Meter meter = new Speed.Meter();
+      Store store = Store.create(output.store().path(), system.name());
+      output.say(Lines.wrapped(StoredRun.title(system, scenario)));
       Recording recording =
           Recording.of(
-              store.messages(),
-              journal -> runNodes(system, scenario, loop, store, journal, meter, logs, stop));
+              store.messages(), journal -> runNodes(scenario, loop, store, journal, meter));
       discardIfNotStarted(scenario, recording.outcome(), store);
       Map<String, Object> measured = Map.of("speed", meter.speed().toMap());
-      return new ProcessTest(
-          StoredRun.write(system, recording, measured, command, store, flags, new PictureFlags()),
-          meter.speed());
+      return StoredRun.write(
+          system, recording, measured, command, store, output, PictureRequest.DEFAULT);
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e);
     } finally {
@@ -70,21 +96,17 @@ record ProcessTest(StoredRun stored, Speed speed) {
     }
   }
 
-  private static Outcome runNodes(
-      SystemUnderTest system,
-      Scenario scenario,
-      EventLoop loop,
-      Store store,
-      Journal journal,
-      Speed.Meter meter,
-      LogFlags logs,
-      StopSignal stop)
+  private Outcome runNodes(
+      Scenario scenario, EventLoop loop, Store store, Journal journal, Speed.Meter meter)
       throws IOException, InterruptedException {
     ProcessCluster cluster =
         new ProcessCluster(loop, system.command(), scenario.nodeIds(), store.nodeLogs());
-    LogFlags.Following following = logs.follow(store.nodeLogs(), scenario.nodeIds());
+    Runnable stopFollowing = logs.follow(store.nodeLogs(), scenario.nodeIds());
     try (HistoryWriter history = new HistoryWriter(store.history());
-        ProgressLine line = logs.any() ? ProgressLine.none() : progressLine(system, scenario)) {
+        ProgressLine line =
+            logs.any()
+                ? ProgressLine.none()
+                : ProgressLine.of(system.name(), " s", seconds(scenario))) {
       loop.at(1, WarmUp::run); // after the start of the nodes' processes, while they initialize
       TestRun test =
           new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, history, logs.journal(journal));
@@ -100,12 +122,8 @@ record ProcessTest(StoredRun stored, Speed speed) {
       }
       return outcome;
     } finally {
-      following.close();
+      stopFollowing.run();
     }
-  }
-
-  private static ProgressLine progressLine(SystemUnderTest system, Scenario scenario) {
-    return ProgressLine.of(system.name(), " s", seconds(scenario));
   }
 
   /** How long a test usually takes. */

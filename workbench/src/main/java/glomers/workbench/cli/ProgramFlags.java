@@ -32,24 +32,25 @@ final class ProgramFlags {
   }
 
   /** The node's arguments: the words besides the part, then those after {@code --}. */
-  List<String> args(List<String> afterDashes, ScenarioFlags flags) {
+  List<String> args(List<String> afterDashes) {
     List<String> args = new ArrayList<>(words);
     part().ifPresent(args::remove);
     if (bin.isEmpty() && !args.isEmpty()) {
-      throw flags.bad("unexpected argument: '" + args.get(0) + "'");
+      throw new UsageException("unexpected argument: '" + args.get(0) + "'");
     }
     args.addAll(afterDashes);
     return args;
   }
 
   /** The program of a flag, or else that of the word. */
-  NamedProgram named(OwnProgramFlag own, Glomers glomers, ScenarioFlags flags) {
+  NamedProgram named(OwnProgramFlag own, Path here) {
     if (own.isGiven() && bin.isPresent()) {
-      throw flags.bad("--bin and --program don't go together: each names the program to test");
+      throw new UsageException(
+          "--bin and --program don't go together: each names the program to test");
     }
-    return own.named(part(), flags)
+    return own.named(part())
         .or(() -> bin.map(file -> NamedProgram.Executable.ofFlag(file, part())))
-        .or(() -> part().map(word -> new ProgramWord(word, glomers).program()))
-        .orElseThrow(() -> flags.bad(ProgramWord.NONE));
+        .or(() -> part().map(word -> new ProgramWord(word, here).program()))
+        .orElseThrow(() -> new UsageException(ProgramWord.NONE));
   }
 }

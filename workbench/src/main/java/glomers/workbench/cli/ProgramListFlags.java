@@ -42,14 +42,14 @@ final class ProgramListFlags {
   private List<Path> directories = List.of();
 
   /** Returns the programs from both positional arguments and flags, in command-line order. */
-  List<NamedProgram> named(Glomers glomers) {
+  List<NamedProgram> named(Path here) {
     List<NamedProgram> named = new ArrayList<>();
     Iterator<String> word = words.iterator();
     Iterator<Path> bin = bins.iterator();
     Iterator<Path> directory = directories.iterator();
     for (ArgSpec arg : command.commandLine().getParseResult().matchedArgs()) {
       if (!(arg instanceof OptionSpec option)) {
-        named.add(new ProgramWord(word.next(), glomers).program());
+        named.add(new ProgramWord(word.next(), here).program());
       } else if (option.longestName().equals("--bin")) {
         named.add(Executable.ofFlag(bin.next(), Optional.empty()));
       } else if (option.longestName().equals("--program")) {

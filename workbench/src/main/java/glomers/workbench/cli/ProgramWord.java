@@ -11,13 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
-import picocli.CommandLine.ParameterException;
 
 /**
  * Resolves a command-line argument to a program. It tries the workbook's parts first, then existing
  * paths, and then the workbook's other programs. Immutable.
+ *
+ * @param directory the directory in which relative paths begin
  */
-record ProgramWord(String word, Glomers glomers) {
+record ProgramWord(String word, Path directory) {
   /** Describes the accepted kinds of program, for help and error messages. */
   static final String KINDS = "a directory with Java source, an executable file, or one of ours";
 
@@ -27,10 +28,10 @@ record ProgramWord(String word, Glomers glomers) {
   /**
    * Returns the program that the argument refers to.
    *
-   * @throws ParameterException if there is no such program
+   * @throws UsageException if there is no such program
    */
   NamedProgram program() {
-    return find().orElseThrow(() -> glomers.bad(unknown(word)));
+    return find().orElseThrow(() -> new UsageException(unknown(word)));
   }
 
   /** Looks up the program. A workbook directory such as {@code part-3b} resolves to that part. */
@@ -48,7 +49,7 @@ record ProgramWord(String word, Glomers glomers) {
    * @param isBuilt whether a build command creates the executable, so that it need not exist yet
    */
   Optional<NamedProgram> findToEdit(boolean isBuilt) {
-    Path path = DeprecatedPaths.resolve(glomers.path(word));
+    Path path = DeprecatedPaths.resolve(directory.resolve(word));
     if (PartNames.NAMES.contains(word) || !(isBuilt || Files.exists(path))) {
       return OurProgram.named(word).map(Ours::new);
     }

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import picocli.CommandLine.ParameterException;
 
 /** Makes parts and executable files ready to run. */
 final class Programs {
@@ -86,10 +85,10 @@ final class Programs {
   /**
    * Makes instances of a program that can run in this process.
    *
-   * @throws ParameterException if it is not on the class path
+   * @throws UsageException if it is not on the class path
    */
-  static Supplier<NodeProgram> inProcess(SystemUnderTest system, ScenarioFlags flags) {
-    return system.inProcess().orElseThrow(() -> flags.bad(notOnClassPath(system.name())));
+  static Supplier<NodeProgram> inProcess(SystemUnderTest system) {
+    return system.inProcess().orElseThrow(() -> new UsageException(notOnClassPath(system.name())));
   }
 
   /** Checks that a program that can run in this process accepts its arguments and starts. */

@@ -1,16 +1,10 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.program.RepeatCommand;
-import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.scenario.Settings;
 import glomers.workbench.scenario.file.MalformedScenarioException;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The flag for a scenario file. It also takes the text of one, as commands to repeat a run do. */
 final class ScenarioFileFlag {
@@ -43,13 +37,13 @@ final class ScenarioFileFlag {
   /**
    * Reads the file, if the flag is given.
    *
-   * @throws ParameterException if the file can't be read or is not valid
+   * @throws UsageException if the file can't be read or is not valid
    */
-  Optional<ScenarioFile> read(ScenarioFlags flags) {
+  Optional<ScenarioFile> read() {
     try {
       return source.isEmpty() ? Optional.empty() : Optional.of(source.get().read());
     } catch (MalformedScenarioException e) {
-      throw flags.bad(e.getMessage());
+      throw new UsageException(e.getMessage());
     }
   }
 
@@ -58,44 +52,13 @@ final class ScenarioFileFlag {
     return source.isPresent();
   }
 
-  /** The flag and the file, if it is given. */
-  List<String> words() {
-    return source.map(given -> List.of("--scenario", given.text)).orElse(List.of());
-  }
-
   /** The name of the file, without its directories, for a table. */
   String name() {
     return source.orElseThrow().file.map(Path::getFileName).map(Path::toString).orElse("given");
   }
 
-  /** The command that repeats a test with the file. */
-  String command(String verb, SystemUnderTest system, ScenarioFlags flags) {
-    return command(verb, system, flags.words());
-  }
-
-  /** The command that repeats a test with the file and a seed. */
-  String command(String verb, SystemUnderTest system, ScenarioFlags flags, long seed) {
-    List<String> words = new ArrayList<>(flags.words());
-    int given = words.indexOf(Settings.SEED.flag());
-    if (given >= 0) {
-      words.subList(given, given + 2).clear();
-    }
-    words.addAll(List.of(Settings.SEED.flag(), Long.toString(seed)));
-    return command(verb, system, words);
-  }
-
-  private String command(String verb, SystemUnderTest system, List<String> flags) {
-    List<String> words = new ArrayList<>(words());
-    words.addAll(flags);
-    return RepeatCommand.of(verb, system, words);
-  }
-
-  /** The command that repeats a comparison of real processes in the file's scenario. */
-  String comparison(List<String> programs, List<String> nodeArgs, ScenarioFlags flags) {
-    List<String> words = new ArrayList<>(List.of("compare", "--real"));
-    words.addAll(programs);
-    words.addAll(words());
-    words.addAll(flags.words());
-    return RepeatCommand.of(words, nodeArgs);
+  /** Returns this flag and the scenario's other flags, as the user gave them. */
+  ScenarioArguments arguments(ScenarioFlags flags) {
+    return new ScenarioArguments(source.map(Source::text), flags.words());
   }
 }

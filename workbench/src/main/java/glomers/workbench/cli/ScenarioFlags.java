@@ -19,7 +19,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The flags of a scenario: one for each of its {@link Settings}. */
@@ -87,7 +86,7 @@ final class ScenarioFlags {
    * The scenario of the flags.
    *
    * @param part the part under test; its challenge gives the settings without a flag
-   * @throws ParameterException if the flags make no valid scenario
+   * @throws UsageException if the flags make no valid scenario
    */
   Scenario scenario(Optional<String> part) {
     return scenario(part, chosenSeed);
@@ -97,7 +96,8 @@ final class ScenarioFlags {
   Scenario scenario(NamedProgram program) {
     Optional<String> unknown = program.challenge().filter(id -> Challenge.of(id).isEmpty());
     if (unknown.isPresent() && value(Settings.CHALLENGE).isEmpty()) {
-      throw bad(program.path().resolve("pom.xml") + ": " + noChallenge(unknown.get()));
+      throw new UsageException(
+          program.path().resolve("pom.xml") + ": " + noChallenge(unknown.get()));
     }
     return scenario(program.challenge());
   }
@@ -111,7 +111,7 @@ final class ScenarioFlags {
   /** Replaces the settings for which a flag is given. */
   private Scenario changed(ScenarioBuilder scenario) {
     if (!workload.equals(WORKLOAD)) {
-      throw bad(
+      throw new UsageException(
           "--workload must be broadcast, the only one that this workbench has, but is '"
               + workload
               + "'");
@@ -128,7 +128,7 @@ final class ScenarioFlags {
     try {
       return scenario.build();
     } catch (IllegalArgumentException e) {
-      throw bad(e.getMessage());
+      throw new UsageException(e.getMessage());
     }
   }
 
@@ -147,7 +147,8 @@ final class ScenarioFlags {
     try {
       return TextFile.read(file).lines().map(String::strip).filter(it -> !it.isEmpty()).toList();
     } catch (IOException e) {
-      throw bad("--nodes-file " + file + " can't be read: " + FileError.whyUnreadable(file, e));
+      throw new UsageException(
+          "--nodes-file " + file + " can't be read: " + FileError.whyUnreadable(file, e));
     }
   }
 
@@ -158,7 +159,7 @@ final class ScenarioFlags {
   /**
    * The value that a flag gives.
    *
-   * @throws ParameterException if it is not of its form
+   * @throws UsageException if it is not of its form
    */
   <T> Optional<T> value(Setting<T> setting) {
     Format<T> format = setting.format();
@@ -175,7 +176,8 @@ final class ScenarioFlags {
               .findFirst()
               .orElse(word.get());
       String meant = NearestWord.question(wrong, format.choices());
-      throw bad(ArgumentErrors.refusal(setting.flag(), format.takes(), wrong) + meant);
+      throw new UsageException(
+          ArgumentErrors.refusal(setting.flag(), format.takes(), wrong) + meant);
     }
     return value;
   }
@@ -188,11 +190,11 @@ final class ScenarioFlags {
   /**
    * The scenario of a file, with the settings replaced for which a flag is given.
    *
-   * @throws ParameterException if that makes no valid scenario, or if a flag would have no effect
+   * @throws UsageException if that makes no valid scenario, or if a flag would have no effect
    */
   Scenario over(Scenario file) {
     if (value(Settings.CHALLENGE).isPresent()) {
-      throw bad(
+      throw new UsageException(
           "--challenge and --scenario don't go together: the file says what the settings are, as in"
               + " \"challenge\": \"3d\"");
     }
@@ -201,7 +203,7 @@ final class ScenarioFlags {
     for (Setting<?> setting : Settings.ALL) {
       Optional<String> idle = setting.whyIdle(changed);
       if (idle.isPresent() && value(setting).isPresent()) {
-        throw bad(setting.flag() + " would have no effect: " + idle.get());
+        throw new UsageException(setting.flag() + " would have no effect: " + idle.get());
       }
     }
     return changed;
@@ -231,19 +233,13 @@ final class ScenarioFlags {
         && mixin.findOption(option.longestName()) != null;
   }
 
-  /** Checks that the part, whose settings another program gets, names a challenge. */
-  void checkChallenge(Optional<String> part) {
-    if (part.isPresent() && Challenge.of(part.get()).isEmpty()) {
-      throw bad(noChallenge(part.get()));
-    }
+  /** Returns the challenge that an argument names, or reports a usage error. */
+  static Challenge challenge(String id) {
+    return Challenge.of(id).orElseThrow(() -> new UsageException(noChallenge(id)));
   }
 
   /** The error about a word that names no challenge. */
-  static String noChallenge(String word) {
+  private static String noChallenge(String word) {
     return "there is no challenge '" + word + "': choose one of " + Challenge.names();
-  }
-
-  ParameterException bad(String message) {
-    return new ParameterException(command.commandLine(), message);
   }
 }

@@ -3,6 +3,7 @@ package glomers.workbench.cli;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Row;
+import glomers.workbench.report.Store;
 import glomers.workbench.report.SweepSummary;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.Simulation;
@@ -12,26 +13,25 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * {@code glomers simulate --seeds}: runs one scenario with many seeds, and reports which fail.
  *
- * @param command makes the command that repeats one run
+ * @param arguments the arguments for the command that repeats one run
  */
 record SeedSweep(
     Supplier<NodeProgram> node,
     SystemUnderTest system,
     Scenario scenario,
     SeedRange seeds,
-    Function<Scenario, String> command,
-    StoreFlags store) {
+    ScenarioArguments arguments,
+    Output output) {
 
   /** Runs all seeds, prints the results, and returns the exit status. */
   int run(StopSignal stop) throws IOException {
     SweepSummary summary = new SweepSummary();
-    SweepRunner runner = new SweepRunner(seeds, store, stop);
+    SweepRunner runner = new SweepRunner(seeds, output, stop);
     boolean stopped =
         runner.run(
             system.name(),
@@ -39,12 +39,12 @@ record SeedSweep(
             this::simulate,
             result -> {
               summary.add(result);
-              if (store.json()) {
+              if (output.json()) {
                 System.out.println(SweepSummary.json(result));
               }
               return List.of(result);
             });
-    if (!store.json()) {
+    if (!output.json()) {
       System.out.print(summary.block());
     }
     if (!stopped) {
@@ -56,27 +56,20 @@ record SeedSweep(
   /** Runs the first failing seed again, to store its records and the page that shows it. */
   private void showFirstFailure(SweepSummary summary, StopSignal stop) throws IOException {
     Optional<SeedResult> failure = summary.firstFailure();
-    if (failure.isPresent() && store.wantsPage()) {
+    if (failure.isPresent() && output.wantsPage()) {
+      SingleRun again = new SingleRun(system, node, output, stop);
+      Scenario seeded = scenario.withSeed(failure.get().seed());
+      Store store = again.createDirectory();
       Optional<Path> page =
-          StoredRun.simulate(
-                  system,
-                  node,
-                  scenario.withSeed(failure.get().seed()),
-                  failure.get().command(),
-                  StoredRun.directory(system, store),
-                  store,
-                  new PictureFlags(),
-                  false,
-                  stop)
-              .page();
-      page.ifPresent(
-          file -> store.say(new Row("report", file + " shows seed " + failure.get().seed())));
-      store.open(page);
+          again.simulate(seeded, failure.get().command(), store, SingleRun.Options.DEFAULT).page();
+      page.ifPresent(file -> output.say(new Row("report", file + " shows seed " + seeded.seed())));
+      output.open(page);
     }
   }
 
   private SeedResult simulate(long seed) {
     Scenario seeded = scenario.withSeed(seed);
-    return SeedResult.of(Simulation.run(seeded, node, system.args()), command.apply(seeded));
+    String command = arguments.withSeed(seed).command("simulate", system, seeded);
+    return SeedResult.of(Simulation.run(seeded, node, system.args()), command);
   }
 }

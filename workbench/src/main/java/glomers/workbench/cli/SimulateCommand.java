@@ -5,21 +5,14 @@ import glomers.workbench.cli.NamedProgram.Executable;
 import glomers.workbench.cli.NamedProgram.Ours;
 import glomers.workbench.cli.NamedProgram.Project;
 import glomers.workbench.cli.NamedProgram.Use;
-import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.OurProgram;
-import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.report.FailureNarrative;
-import glomers.workbench.report.Store;
-import glomers.workbench.report.VerdictText;
-import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
 import glomers.workbench.scenario.file.ScenarioFile;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -87,24 +80,27 @@ final class SimulateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Optional<NamedProgram> named = named();
-    if (races.wanted(flags)) {
-      return findRaces(
-          named.orElseThrow(() -> flags.bad(word.map(ProgramWord::unknown).orElse(NO_PROGRAM))));
+    Output output = store.output();
+    if (races.wanted()) {
+      NamedProgram program =
+          named.orElseThrow(
+              () -> new UsageException(word.map(ProgramWord::unknown).orElse(NO_PROGRAM)));
+      String name =
+          program instanceof Ours ? program.name() : new JavaProject(program.path()).name();
+      return ThreadReport.of(program, glomers.nodeArgs()).print(name, output);
     }
-    Optional<ScenarioFile> read = file.read(flags);
-    store.check(flags, Optional.empty());
-    if (store.json()) {
-      brief.refuse(flags, "--json");
+    Optional<ScenarioFile> read = file.read();
+    store.check(Optional.empty());
+    if (output.json()) {
+      brief.refuse("--json");
     }
     SystemUnderTest system = system(named, read);
-    Supplier<NodeProgram> node = Programs.inProcess(system, flags);
+    Supplier<NodeProgram> node = Programs.inProcess(system);
     system.warnings().forEach(warning -> System.err.println(Lines.wrapped("warning: " + warning)));
-    if (exhaustive.wanted(flags)) {
-      picture.refuse(flags, "--exhaustive");
-      brief.refuse(flags, "--exhaustive");
-      refuseLog("--exhaustive");
+    if (exhaustive.wanted()) {
       try {
-        return exhaustive.run(system, node, flags, store);
+        return new ExhaustiveRun(system, node, output)
+            .run(exhaustive.exploration(node, system.args(), flags));
       } catch (IOException e) {
         throw new UserException(e);
       }
@@ -116,79 +112,32 @@ final class SimulateCommand implements Callable<Integer> {
     if (read.isEmpty()) {
       own.warnIfNoFaults(scenario, flags);
     }
+    ScenarioArguments arguments = file.arguments(flags);
     Optional<SeedRange> seeds = sweep.seeds(flags);
     if (seeds.isPresent()) {
-      shrink.refuse(flags, "--seeds");
-      picture.refuse(flags, "--seeds");
-      brief.refuse(flags, "--seeds");
-      refuseLog("--seeds");
-      return new SeedSweep(
-              node,
-              system,
-              scenario,
-              seeds.get(),
-              seeded ->
-                  read.isPresent()
-                      ? file.command("simulate", system, flags, seeded.seed())
-                      : RepeatCommand.of("simulate", system, seeded),
-              store)
+      shrink.refuse("--seeds");
+      picture.refuse("--seeds");
+      brief.refuse("--seeds");
+      if (logStderr) {
+        throw new UsageException("--log-stderr is for one run, but --seeds makes many");
+      }
+      return new SeedSweep(node, system, scenario, seeds.get(), arguments, output)
           .run(glomers.stop());
     }
-    String command =
-        read.isPresent()
-            ? file.command("simulate", system, flags)
-            : RepeatCommand.of("simulate", system, scenario);
-    try {
-      Store directory = StoredRun.directory(system, store);
-      store.say(Lines.wrapped(StoredRun.title(system, scenario)));
-      StoredRun ran =
-          StoredRun.simulate(
-              system,
-              node,
-              scenario,
-              command,
-              directory,
-              store,
-              picture,
-              logStderr,
-              glomers.stop());
-      if (!store.json() && !shrink.isGiven()) {
-        FailureNarrative.ofWritten(ran.recording().outcome())
-            .forEach(line -> store.say(line.wrapped()));
-      }
-      brief.show(ran, "", store);
-      shrink.apply(
-          ran,
-          system,
-          (smaller, journal, loop) ->
-              Simulation.run(smaller, node, system.args(), call -> {}, journal, NodeLog.NONE, loop),
-          store);
-      store.open(ran.page());
-      return VerdictText.exitStatus(ran.recording().outcome().verdict());
-    } catch (IOException | UncheckedIOException e) {
-      throw new UserException(e);
-    }
-  }
-
-  private void refuseLog(String other) {
-    if (logStderr) {
-      throw flags.bad("--log-stderr is for one run, but " + other + " makes many");
-    }
-  }
-
-  private int findRaces(NamedProgram named) throws UserException {
-    refuseLog("--races");
-    String name = named instanceof Ours ? named.name() : new JavaProject(named.path()).name();
-    return RacesFlag.print(name, OwnProgram.races(named, glomers.nodeArgs()), store);
+    SingleRun.Options options =
+        new SingleRun.Options(picture.request(), logStderr, brief.isGiven(), shrink.isGiven());
+    return new SingleRun(system, node, output, glomers.stop())
+        .run(scenario, arguments.command("simulate", system, scenario), options);
   }
 
   /** The program that the command line names. */
   private Optional<NamedProgram> named() throws UserException {
     Optional<NamedProgram> named =
-        own.named(word, flags).or(() -> word.flatMap(it -> new ProgramWord(it, glomers).find()));
+        own.named(word)
+            .or(() -> word.flatMap(it -> new ProgramWord(it, glomers.directory()).find()));
     if (named.isPresent() && named.get() instanceof Executable file) {
       file.refuseJavaSource();
-      throw flags.bad(
+      throw new UsageException(
           "%s is a file, and only a directory with Java source can be simulated. An executable file needs real processes: %s"
               .formatted(file.name(), file.testCommand()));
     }
@@ -207,7 +156,7 @@ final class SimulateCommand implements Callable<Integer> {
             .map(NamedProgram::name)
             .or(() -> word)
             .or(() -> inFile)
-            .orElseThrow(() -> flags.bad(NO_PROGRAM));
+            .orElseThrow(() -> new UsageException(NO_PROGRAM));
     List<String> args =
         read.map(it -> it.argsFor(name, glomers.nodeArgs())).orElse(glomers.nodeArgs());
     Optional<OurProgram> ours = OurProgram.named(name);
@@ -218,7 +167,8 @@ final class SimulateCommand implements Callable<Integer> {
     // Any other name may be that of a service on the class path.
     SystemUnderTest service = Programs.checkedPart(name, args, Use.SIMULATION);
     if (word.isEmpty() && service.inProcess().isEmpty()) {
-      throw flags.bad("the scenario's program '" + name + "' is not one of ours, so " + NO_PROGRAM);
+      throw new UsageException(
+          "the scenario's program '" + name + "' is not one of ours, so " + NO_PROGRAM);
     }
     return service;
   }

@@ -1,28 +1,24 @@
 package glomers.workbench.cli;
 
-import glomers.common.io.LogLevel;
-import glomers.common.node.NodeProgram;
-import glomers.workbench.cluster.CopiedLog;
-import glomers.workbench.cluster.NodeLogFiles;
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.Recording;
-import glomers.workbench.history.HistoryWriter;
-import glomers.workbench.loop.EventLoop;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.page.RunPage;
-import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.NodeLogsText;
 import glomers.workbench.report.Results;
+import glomers.workbench.report.Row;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.report.Store;
+import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * A finished test whose records are in the store. Immutable.
@@ -39,62 +35,6 @@ record StoredRun(
     Store store,
     Optional<Path> page) {
 
-  /** Creates a directory for a simulation. */
-  static Store directory(SystemUnderTest system, StoreFlags flags) throws IOException {
-    return Store.create(flags.store(), "simulated-" + system.name());
-  }
-
-  /**
-   * Simulates a program, and writes all records.
-   *
-   * @param store a directory of {@link #directory(SystemUnderTest, StoreFlags)}
-   * @param command the command that repeats the run
-   * @param showsLog whether the nodes' logs are copied to STDERR
-   * @param stop ends it early
-   */
-  static StoredRun simulate(
-      SystemUnderTest system,
-      Supplier<NodeProgram> node,
-      Scenario scenario,
-      String command,
-      Store store,
-      StoreFlags flags,
-      PictureFlags picture,
-      boolean showsLog,
-      StopSignal stop)
-      throws IOException {
-    LoadedProgram.stopPooling(node); // one run gains little from it
-    EventLoop loop = EventLoop.virtual();
-    StopSignal.Running running = stop.running(loop::stop);
-    Recording recording;
-    try (HistoryWriter history = new HistoryWriter(store.history());
-        NodeLogFiles logs = new NodeLogFiles(store.nodeLogs(), LogLevel.isDebug())) {
-      CopiedLog copy = new CopiedLog(logs);
-      recording =
-          Recording.of(
-              store.messages(),
-              journal -> {
-                Outcome outcome =
-                    Simulation.run(
-                        scenario,
-                        node,
-                        system.args(),
-                        history,
-                        journal,
-                        showsLog ? copy : logs,
-                        loop);
-                copy.print(System.err);
-                return !outcome.completed() && stop.isRequested()
-                    ? outcome.asStopped(StopSignal.finding(loop.now(), "virtual time"))
-                    : outcome;
-              });
-    } finally {
-      running.over();
-    }
-    recording.findLateValues(system);
-    return write(system, recording, Map.of(), command, store, flags, picture);
-  }
-
   /**
    * Explains a run, and writes the results, the picture and the page next to the history and the
    * messages, which are in the store already.
@@ -107,8 +47,8 @@ record StoredRun(
       Map<String, Object> measured,
       String command,
       Store store,
-      StoreFlags flags,
-      PictureFlags picture)
+      Output output,
+      PictureRequest picture)
       throws IOException {
     Outcome outcome = recording.outcome();
     List<Explanation> explanations = recording.explanations();
@@ -116,7 +56,7 @@ record StoredRun(
     results.putAll(measured);
     store.writeResults(results);
     picture.draw(recording, store, title(system, outcome.scenario()));
-    Optional<Path> page = flags.wantsPage() ? Optional.of(store.report()) : Optional.empty();
+    Optional<Path> page = output.wantsPage() ? Optional.of(store.report()) : Optional.empty();
     StoredRun stored = new StoredRun(system, recording, explanations, results, store, page);
     stored.writePage();
     if (!outcome.stopped()) {
@@ -131,6 +71,33 @@ record StoredRun(
       String title = title(system, recording.outcome().scenario());
       RunPage.write(page.get(), RunPage.data(title, recording, results, List.of(links)));
     }
+  }
+
+  /**
+   * Prints the results, as text or as JSON.
+   *
+   * @param brief whether to shorten the text, unless the run was stopped
+   * @param more further lines of the full text
+   */
+  void print(Output output, boolean brief, String more) {
+    if (output.json()) {
+      System.out.println(Results.json(results));
+      return;
+    }
+    Outcome outcome = recording.outcome();
+    Verdict verdict = outcome.verdict();
+    Paint paint = Paint.stdout();
+    List<String> found = outcome.findings().stream().map(Finding::kind).toList();
+    if (brief && !outcome.stopped()) {
+      System.out.print(paint.block(VerdictText.brief(outcome, explanations), verdict, found));
+    } else {
+      System.out.print(paint.block(VerdictText.block(outcome, explanations), verdict, found));
+      System.out.print(more + NodeLogsText.line(store.directory().resolve("node-logs")));
+      System.out.println(Row.exact("stored in", store.directory()));
+      page.ifPresent(file -> System.out.println(Row.exact("report", file)));
+      System.out.println(Row.repeating((String) results.get("command")));
+    }
+    System.out.println(outcome.stopped() ? paint.stopped() : paint.lastLine(verdict));
   }
 
   /** A test in a line. */

@@ -2,10 +2,11 @@ package glomers.workbench.cli;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.finding.Phrases;
+import glomers.workbench.cli.ComparisonRuns.Entry;
 import glomers.workbench.page.ComparedProgram;
 import glomers.workbench.page.ComparedRun;
 import glomers.workbench.page.ComparisonPage;
+import glomers.workbench.page.ComparisonPage.Heading;
 import glomers.workbench.page.Lineup;
 import glomers.workbench.report.ComparisonTable;
 import glomers.workbench.report.ProgramSweep;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * {@code glomers compare --seeds}: runs each program with the same seeds, in one scenario.
@@ -34,9 +34,8 @@ import java.util.stream.Collectors;
  */
 final class SweepComparison {
   private final Lineup lineup;
-  private final LongFunction<List<ComparisonRuns.Entry>> entries;
-  private final ScenarioFlags flags;
-  private final StoreFlags store;
+  private final LongFunction<List<Entry>> entries;
+  private final Output output;
   private final Map<ComparedProgram, Supplier<NodeProgram>> nodes = new LinkedHashMap<>();
   private final Map<ComparedProgram, ProgramSweep> sweeps = new LinkedHashMap<>();
   private final List<ProgramSweep> counted;
@@ -47,24 +46,20 @@ final class SweepComparison {
   /**
    * Prepares the programs to be simulated.
    *
-   * @param counted the programs that decide the verdict
+   * @param isOneScenario whether the user chose the scenario
    * @param entries returns each program's run for a seed
    */
   SweepComparison(
-      Lineup lineup,
-      List<ComparedProgram> counted,
-      LongFunction<List<ComparisonRuns.Entry>> entries,
-      ScenarioFlags flags,
-      StoreFlags store) {
+      Lineup lineup, boolean isOneScenario, LongFunction<List<Entry>> entries, Output output) {
+
     this.lineup = lineup;
     this.entries = entries;
-    this.flags = flags;
-    this.store = store;
+    this.output = output;
     for (ComparedProgram program : lineup.all()) {
-      nodes.put(program, Programs.inProcess(program.system(), flags));
+      nodes.put(program, Programs.inProcess(program.system()));
       sweeps.put(program, new ProgramSweep(program.system().label()));
     }
-    this.counted = counted.stream().map(sweeps::get).toList();
+    counted = ExitStatus.countedInSweep(lineup, isOneScenario).stream().map(sweeps::get).toList();
   }
 
   /**
@@ -74,37 +69,35 @@ final class SweepComparison {
    */
   int run(SeedRange seeds, String command, StopSignal stop)
       throws IOException, UserException, InterruptedException {
-    ComparisonRuns.Entry first = entries.apply(seeds.first()).get(0);
+    Entry first = entries.apply(seeds.first()).get(0);
     String title = ComparisonTable.title(first.settings(), first.scenario());
-    SweepRunner runner = new SweepRunner(seeds, store, stop);
+    SweepRunner runner = new SweepRunner(seeds, output, stop);
     boolean stopped = runner.run("compare", title, this::simulate, this::collect);
-    if (!store.json()) {
-      System.out.println(SweepTable.of(List.copyOf(sweeps.values())) + Lines.wrapped(covered()));
+    Optional<String> hanging = hung.map(run -> run.program.system().label());
+    ExitStatus status = ExitStatus.ofSweep(counted, counted.size() == sweeps.size(), hanging);
+    if (!output.json()) {
+      System.out.println(
+          SweepTable.of(List.copyOf(sweeps.values())) + Lines.wrapped(status.text()));
     }
-    if (store.wantsPage() && !stopped) {
+    if (output.wantsPage() && !stopped) {
       long seed =
           firstSeed(Verdict.INVALID)
               .or(() -> firstSeed(Verdict.UNKNOWN))
               .or(() -> hung.map(run -> run.result.seed()))
               .orElse(seeds.first());
-      List<ComparedRun> runs =
-          new ComparisonRuns(entries.apply(seed), false).run(flags, store, stop);
-      Path page = Store.createComparison(store.store());
-      ComparisonPage.write(
-          page,
-          new ComparisonPage.Heading(verdict(), covered(), List.of(), command),
-          lineup,
-          runs,
-          sweeps);
-      store.say("The page is " + page);
-      store.open(Optional.of(page));
+      List<ComparedRun> runs = new ComparisonRuns(entries.apply(seed), false).run(output, stop);
+      Path page = Store.createComparison(output.store().path());
+      Heading heading = new Heading(status.verdict(), status.text(), List.of(), command);
+      ComparisonPage.write(page, heading, lineup, runs, sweeps);
+      output.say("The page is " + page);
+      output.open(Optional.of(page));
     }
-    return runner.conclude(verdict(), stopped);
+    return runner.conclude(status.verdict(), stopped);
   }
 
   private List<Measured> simulate(long seed) {
     List<Measured> runs = new ArrayList<>();
-    for (ComparisonRuns.Entry entry : entries.apply(seed)) {
+    for (Entry entry : entries.apply(seed)) {
       Outcome outcome =
           Simulation.run(entry.scenario(), nodes.get(entry.program()), entry.system().args());
       runs.add(
@@ -119,19 +112,11 @@ final class SweepComparison {
       ProgramSweep sweep = sweeps.get(run.program);
       sweep.add(run.result, run.figures);
       hung = run.result.isHandlerTimeout() ? Optional.of(run) : hung;
-      if (store.json()) {
+      if (output.json()) {
         System.out.println(sweep.json(run.result, run.figures));
       }
     }
     return runs.stream().map(Measured::result).toList();
-  }
-
-  /**
-   * A program that hangs ends the sweep even if it does not count, so the others have not passed.
-   */
-  private Verdict verdict() {
-    Verdict atBest = hung.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
-    return counted.stream().map(it -> it.summary().verdict()).reduce(atBest, Verdict::and);
   }
 
   /** Returns the first seed with which a counted program got this verdict. */
@@ -140,19 +125,5 @@ final class SweepComparison {
         .flatMap(it -> it.first(verdict).stream())
         .map(SeedResult::seed)
         .min(Long::compare);
-  }
-
-  /** Says which programs the verdict covers, and how many of their runs were valid. */
-  private String covered() {
-    long runs = counted.stream().mapToLong(it -> it.summary().runs()).sum();
-    long failures = counted.stream().mapToLong(it -> it.summary().failures()).sum();
-    String names =
-        counted.size() == sweeps.size()
-            ? "all programs"
-            : counted.stream().map(ProgramSweep::name).collect(Collectors.joining(", "));
-    String end =
-        hung.map(run -> "; stopped because " + run.program.system().label() + " hangs").orElse("");
-    return "The verdict covers %s: %s of %s valid%s"
-        .formatted(names, runs - failures, Phrases.count(runs, "run"), end);
   }
 }

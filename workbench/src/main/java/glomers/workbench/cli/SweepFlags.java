@@ -28,25 +28,25 @@ final class SweepFlags {
   /** The seeds to run, if a flag gives them. */
   Optional<SeedRange> seeds(ScenarioFlags flags) {
     if (shard.isPresent() && seeds.isEmpty()) {
-      throw flags.bad("--shard needs --seeds");
+      throw new UsageException("--shard needs --seeds");
     }
     if (seeds.isPresent() && flags.value(Settings.SEED).isPresent()) {
-      throw flags.bad("use --seed or --seeds, not both");
+      throw new UsageException("use --seed or --seeds, not both");
     }
     Optional<SeedRange> all =
-        seeds.map(text -> checked(flags, "--seeds ", () -> SeedRangeText.range(text)));
+        seeds.map(text -> checked("--seeds ", () -> SeedRangeText.range(text)));
     return all.map(
         whole ->
             shard
-                .map(text -> checked(flags, "--shard ", () -> SeedRangeText.shard(whole, text)))
+                .map(text -> checked("--shard ", () -> SeedRangeText.shard(whole, text)))
                 .orElse(whole));
   }
 
-  private static SeedRange checked(ScenarioFlags flags, String flag, Supplier<SeedRange> range) {
+  private static SeedRange checked(String flag, Supplier<SeedRange> range) {
     try {
       return range.get();
     } catch (IllegalArgumentException e) {
-      throw flags.bad(flag + e.getMessage());
+      throw new UsageException(flag + e.getMessage());
     }
   }
 }

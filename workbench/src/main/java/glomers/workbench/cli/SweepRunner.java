@@ -16,7 +16,7 @@ import java.util.function.LongFunction;
  * Runs the seeds of {@code --seeds} and shows the progress. It stops early at a signal, after a
  * handler that never ends, or if nobody reads the JSON lines.
  */
-record SweepRunner(SeedRange seeds, StoreFlags store, StopSignal stop) {
+record SweepRunner(SeedRange seeds, Output output, StopSignal stop) {
   /**
    * Runs each seed, on all processors.
    *
@@ -31,7 +31,7 @@ record SweepRunner(SeedRange seeds, StoreFlags store, StopSignal stop) {
       String name, String title, LongFunction<T> simulate, Function<T, List<SeedResult>> collect) {
     AtomicLong failures = new AtomicLong();
     StopSignal.Running running = stop.running(Thread.currentThread()::interrupt);
-    store.say(Lines.wrapped(title + ", seeds " + seeds.first() + " to " + seeds.last()));
+    output.say(Lines.wrapped(title + ", seeds " + seeds.first() + " to " + seeds.last()));
     try (ProgressLine line =
         ProgressLine.of(
             name, bar -> bar.setUnit(" seeds", 1).setInitialMax(seeds.size()).showSpeed())) {
@@ -46,14 +46,14 @@ record SweepRunner(SeedRange seeds, StoreFlags store, StopSignal stop) {
             line.show(seed - seeds.first() + 1, failures + " failed");
             boolean hangs = results.stream().anyMatch(SeedResult::isHandlerTimeout);
             if (hangs) {
-              store.say(new Row("stopped", "after seed " + seed + ", whose run does not end"));
+              output.say(new Row("stopped", "after seed " + seed + ", whose run does not end"));
             }
-            boolean isRead = !store.json() || !System.out.checkError(); // not after | head -1
+            boolean isRead = !output.json() || !System.out.checkError(); // not after | head -1
             return isRead && !hangs;
           });
       return false;
     } catch (InterruptedException e) {
-      store.say(
+      output.say(
           new Row("stopped", "by a signal: the lines below count only the runs that had ended"));
       return true;
     } finally {
@@ -66,7 +66,7 @@ record SweepRunner(SeedRange seeds, StoreFlags store, StopSignal stop) {
    * verdict.
    */
   int conclude(Verdict verdict, boolean stopped) {
-    if (!store.json()) {
+    if (!output.json()) {
       Paint paint = Paint.stdout();
       System.out.println(
           stopped && verdict == Verdict.VALID ? paint.stopped() : paint.lastLine(verdict));

@@ -1,12 +1,7 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.cli.NamedProgram.Use;
-import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.report.Row;
-import glomers.workbench.report.SweepSummary;
-import glomers.workbench.report.VerdictText;
-import glomers.workbench.run.SeedResult;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.util.List;
@@ -57,50 +52,27 @@ final class TestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    List<String> args = program.args(glomers.nodeArgs(), flags);
-    NamedProgram named = program.named(own, glomers, flags);
-    Optional<ScenarioFile> read = file.read(flags);
+    List<String> args = program.args(glomers.nodeArgs());
+    NamedProgram named = program.named(own, glomers.directory());
+    Optional<ScenarioFile> read = file.read();
     if (read.isPresent() && named instanceof NamedProgram.Ours) {
       args = read.get().argsFor(named.name(), args);
     }
     Scenario scenario =
         read.map(given -> flags.over(given.scenario())).orElseGet(() -> flags.scenario(named));
     if (count < 1 || count > MAX_COUNT) {
-      throw flags.bad("--test-count must be 1 to " + MAX_COUNT + ", but is " + count);
+      throw new UsageException("--test-count must be 1 to " + MAX_COUNT + ", but is " + count);
     }
-    if (store.json()) {
-      brief.refuse(flags, "--json");
+    Output output = store.output();
+    if (output.json()) {
+      brief.refuse("--json");
     }
-    store.check(flags, count > 1 ? Optional.of("--test-count") : Optional.empty());
+    store.check(count > 1 ? Optional.of("--test-count") : Optional.empty());
     if (!file.isGiven()) {
       own.warnIfNoFaults(scenario, flags);
     }
     SystemUnderTest system = named.load(args, Use.PROCESSES);
-    SweepSummary all = new SweepSummary();
-    for (int i = 0; i < count && !glomers.stop().isRequested(); i++) {
-      all.add(test(named, system, scenario.withSeed(scenario.seed() + i)));
-    }
-    if (count > 1 && !store.json()) {
-      System.out.print(all.block());
-      boolean stopped = glomers.stop().isRequested();
-      Paint paint = Paint.stdout();
-      System.out.println(stopped ? paint.stopped() : paint.lastLine(all.verdict()));
-    }
-    return VerdictText.exitStatus(all.verdict());
-  }
-
-  private SeedResult test(NamedProgram named, SystemUnderTest system, Scenario scenario)
-      throws UserException, InterruptedException {
-    String command =
-        file.isGiven()
-            ? file.command("test", system, flags, scenario.seed())
-            : RepeatCommand.of("test", system, scenario);
-    ProcessTest test = ProcessTest.run(system, scenario, command, store, logs, glomers.stop());
-    StoredRun stored = test.stored();
-    String speed = test.speed().isHigh() ? new Row("speed", test.speed().toString()) + "\n" : "";
-    String remark = named.staleness().map(stale -> new Row("program", stale) + "\n").orElse("");
-    brief.show(stored, speed + remark, store);
-    store.open(stored.page());
-    return SeedResult.of(stored.recording().outcome(), command);
+    return new ProcessTest(system, output, logs.logs(), glomers.stop())
+        .repeat(named, scenario, count, file.arguments(flags), brief.isGiven());
   }
 }

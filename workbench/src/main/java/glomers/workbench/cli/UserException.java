@@ -5,6 +5,8 @@ import java.io.IOException;
 
 /** An error that the user can correct. The user sees only its message. */
 sealed class UserException extends Exception permits NotSimulatedException {
+  static final int BAD_ARGUMENTS = 254;
+  static final int INTERNAL_ERROR = 255;
   private static final long serialVersionUID = 1L;
 
   private final int status;
@@ -16,7 +18,7 @@ sealed class UserException extends Exception permits NotSimulatedException {
 
   /** An error of the machine, such as a directory that can't be written. */
   UserException(String message) {
-    this(message, Glomers.INTERNAL_ERROR);
+    this(message, INTERNAL_ERROR);
   }
 
   /** An error of reading or writing; those of the workbench say in words what it is about. */
@@ -29,7 +31,7 @@ sealed class UserException extends Exception permits NotSimulatedException {
 
   /** A bad argument that parsing the command line could not find. */
   static UserException badArgument(String message) {
-    return new UserException(message, Glomers.BAD_ARGUMENTS);
+    return new UserException(message, BAD_ARGUMENTS);
   }
 
   /** The exit status. */

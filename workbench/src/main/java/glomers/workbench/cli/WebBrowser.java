@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Opens a file in the user's browser, with the command that the system has for it. */
 final class WebBrowser {
@@ -13,22 +12,17 @@ final class WebBrowser {
 
   private WebBrowser() {}
 
-  /**
-   * Opens a file. Does not wait for the browser.
-   *
-   * @return what is wrong, if the command can't be started
-   */
-  static Optional<String> open(Path file) {
+  /** Opens a file, or says on STDERR why it can't. Does not wait for the browser. */
+  static void open(Path file) {
     String command = command();
     try {
       new ProcessBuilder(List.of(command, file.toAbsolutePath().toString()))
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
           .redirectError(ProcessBuilder.Redirect.DISCARD)
           .start();
-      return Optional.empty();
     } catch (IOException e) {
-      return Optional.of(
-          "can't open the page: there is no '%s'. Open %s yourself, or set $%s to a browser."
+      System.err.println(
+          "glomers: can't open the page: there is no '%s'. Open %s yourself, or set $%s to a browser."
               .formatted(command, file, VARIABLE));
     }
   }

@@ -284,7 +284,7 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(GOOD + "{:type :ok}\n");
     assertThat(run.err()).startsWith("glomers: history.edn:5: process must be");
     assertThat(run.out()).isEmpty();
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   @ParameterizedTest
@@ -300,7 +300,7 @@ class AnalyzeCommandTest {
     assertThat(run.err())
         .startsWith(
             "glomers: " + name + " is not a history. The history of the same test is history.edn");
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   private CommandLineRun analyze(String history, String... flags) throws Exception {

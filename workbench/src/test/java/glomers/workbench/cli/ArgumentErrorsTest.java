@@ -203,13 +203,13 @@ class ArgumentErrorsTest {
             "glomers: the store file/store can't be written: file is a file. --store DIR is"
                 + " another.\n");
     assertThat(run.out()).isEmpty();
-    assertThat(run.status()).isEqualTo(Glomers.INTERNAL_ERROR);
+    assertThat(run.status()).isEqualTo(UserException.INTERNAL_ERROR);
   }
 
   private String refusal(String... args) throws Exception {
     CommandLineRun run = CommandLineRun.of(directory, args);
     assertThat(run.out()).isEmpty();
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     return run.err();
   }
 }

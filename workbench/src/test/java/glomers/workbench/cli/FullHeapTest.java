@@ -49,7 +49,7 @@ class FullHeapTest {
   void a_simulation_ends_and_names_a_larger_heap() throws Exception {
     CommandLineRun run = run(97, "simulate mine --challenge 3a");
     assertThat(run.err()).contains("out of memory", "set GLOMERS_HEAP, for example to 1g.");
-    assertThat(run.status()).isEqualTo(Glomers.INTERNAL_ERROR);
+    assertThat(run.status()).isEqualTo(UserException.INTERNAL_ERROR);
   }
 
   @Test

@@ -98,7 +98,7 @@ class GradingTest {
     assertThat(climb.get("name").asString()).isEqualTo("none");
     assertThat(climb.get("status").asString()).isEqualTo("refused");
     assertThat(climb.get("reason").asString()).contains("there is no 'none'");
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   @Tag("slow")

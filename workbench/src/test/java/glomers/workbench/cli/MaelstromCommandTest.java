@@ -195,7 +195,7 @@ class MaelstromCommandTest {
     CommandLineRun run = CommandLineRun.ofProcess(home, withoutMaelstrom(), "maelstrom", "3c");
     assertThat(run.err()).contains("MAELSTROM is not set").contains("releases").hasLineCount(2);
     assertThat(run.out()).isEmpty();
-    assertThat(run.status()).isEqualTo(Glomers.INTERNAL_ERROR);
+    assertThat(run.status()).isEqualTo(UserException.INTERNAL_ERROR);
   }
 
   @Tag("slow")
@@ -203,7 +203,7 @@ class MaelstromCommandTest {
   void a_maelstrom_that_is_not_where_it_should_be_is_named() throws Exception {
     CommandLineRun run = maelstrom(home.resolve("part-3c"), "3c");
     assertThat(run.err()).contains(home.resolve("part-3c/maelstrom") + " is not executable");
-    assertThat(run.status()).isEqualTo(Glomers.INTERNAL_ERROR);
+    assertThat(run.status()).isEqualTo(UserException.INTERNAL_ERROR);
   }
 
   @ParameterizedTest
@@ -232,7 +232,7 @@ class MaelstromCommandTest {
   void what_maelstrom_can_not_do_is_refused(String flag, String message) throws Exception {
     CommandLineRun run = CommandLineRun.of(home, "maelstrom", "--bin=part-3c/node", flag);
     assertThat(run.err()).contains(message);
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     assertThat(home.resolve("arguments")).doesNotExist();
   }
 

@@ -65,7 +65,7 @@ class ManualCommandTest {
       CommandLineRun run = manual(word);
       assertThat(run.err())
           .contains("the manual has no page '" + word + "': its pages are index, part-3a, part-3b");
-      assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+      assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     }
   }
 

@@ -161,7 +161,7 @@ class OwnProgramTest {
         .startsWith("glomers: --program: mine does not compile:\nmine/Mine.java:16: error: ')'")
         .contains("\n      node.reply(request, new BroadcastOk()\n")
         .doesNotContain("at glomers");
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     assertThat(directory.resolve("store")).doesNotExist();
   }
 
@@ -173,7 +173,7 @@ class OwnProgramTest {
         .startsWith(
             "glomers: --program: mine can't be simulated:\nmine/Mine.java:15: error: Thread.y")
         .endsWith("Real processes may do this: ./glomers test --program mine\n");
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   @Test
@@ -181,7 +181,7 @@ class OwnProgramTest {
     write(SOURCE.replace("values.add(", "Thread.yield(); values.add("));
     CommandLineRun run = glomers("compare", "mine", "3b", "--no-report", "--", "x");
     assertThat(run.err()).endsWith(": ./glomers compare mine 3b --no-report --real -- x\n");
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   @Test
@@ -241,7 +241,7 @@ class OwnProgramTest {
     assertThat(run.out()).contains("no-topology-ok").contains("--program 'my 3a' ");
     CommandLineRun again = glomers("new", "3a", "my 3a");
     assertThat(again.err()).startsWith("glomers: my 3a is not empty: it contains ");
-    assertThat(again.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(again.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     CommandLineRun from = glomers("new", "3b", "my-3b", "--from", "my 3a");
     assertThat(from.status()).as(from.err()).isZero();
     assertThat(from.out()).doesNotContain("not copied");
@@ -295,7 +295,7 @@ class OwnProgramTest {
   private void assertError(String message, String... words) throws Exception {
     CommandLineRun run = glomers(words);
     assertThat(run.err()).startsWith(message).doesNotContain("\tat ");
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   private void write(String source) throws IOException {

@@ -140,7 +140,7 @@ class RacesFlagTest {
     CommandLineRun run = races(words);
     assertThat(run.err()).startsWith("glomers: " + message).doesNotContain("\tat ");
     assertThat(run.out()).isEmpty();
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   private void replace(String old, String by) throws IOException {

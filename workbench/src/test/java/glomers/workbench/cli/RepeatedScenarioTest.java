@@ -71,7 +71,7 @@ class RepeatedScenarioTest {
     assertThat(
             flags
                 .file
-                .read(flags.scenario)
+                .read()
                 .map(file -> flags.scenario.over(file.scenario()))
                 .orElseGet(() -> flags.scenario.scenario(Optional.empty())))
         .as(String.join(" ", words))

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParameterException;
 
 class ScenarioFlagsTest {
   /** A scenario without a schedule: everything is drawn from the seed. */
@@ -169,7 +168,7 @@ class ScenarioFlagsTest {
           """)
   void a_number_beyond_its_bounds_is_refused(String words, String message) {
     assertThatThrownBy(() -> flags(words).scenario(Optional.of("3c")))
-        .isInstanceOf(ParameterException.class)
+        .isInstanceOf(UsageException.class)
         .hasMessageStartingWith(message);
     Scenario file = ScenarioBuilder.of(Challenge.C3C).build();
     assertRefused(words, file, message);
@@ -177,7 +176,7 @@ class ScenarioFlagsTest {
 
   private static void assertRefused(String words, Scenario file, String message) {
     assertThatThrownBy(() -> flags(words).over(file))
-        .isInstanceOf(ParameterException.class)
+        .isInstanceOf(UsageException.class)
         .hasMessageStartingWith(message);
   }
 

@@ -87,14 +87,14 @@ class SimulateCommandTest {
     assertThat(run.err())
         .startsWith("glomers: --rate would have no effect: the operations are written out")
         .hasLineCount(2);
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   @Test
   void a_bad_file_is_a_bad_argument_and_the_error_says_what_is_wrong() throws Exception {
     Files.writeString(directory.resolve("s.json"), "{\"seed\": \"x\"}");
     CommandLineRun run = simulate("relay", "--scenario", "s.json");
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     assertThat(run.err())
         .startsWith("glomers: s.json: seed must be a whole number, but is \"x\"\n")
         .doesNotContain("Exception");
@@ -104,7 +104,7 @@ class SimulateCommandTest {
   void the_program_under_test_must_be_named() throws Exception {
     Files.writeString(directory.resolve("s.json"), "{}");
     CommandLineRun run = simulate("--scenario", "s.json");
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     assertThat(run.err()).contains("say which program to test");
     assertThat(simulate("nobody").err()).contains("there is no 'nobody'").contains("3c-batch");
   }

@@ -79,7 +79,7 @@ class UnstartableProgramTest {
     String[] words = (command + " --bin " + file).split(" ");
     CommandLineRun run = CommandLineRun.of(directory, words);
     assertThat(run.err()).startsWith("glomers: --bin: ").contains(file, why).hasLineCount(1);
-    assertThat(run.status()).isEqualTo(Glomers.BAD_ARGUMENTS);
+    assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   /** The directories of tests in the store. */
