@@ -1,5 +1,8 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.analyze.Analysis;
+import glomers.workbench.runner.UsageException;
+import glomers.workbench.runner.UserException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,5 +1,7 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.runner.NearestWord;
+import glomers.workbench.runner.ProgramWord;
 import glomers.workbench.scenario.Setting;
 import java.util.List;
 import java.util.Map;

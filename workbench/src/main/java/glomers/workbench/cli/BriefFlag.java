@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.runner.UsageException;
 import picocli.CommandLine.Option;
 
 /** The {@code --brief} flag, which shortens results so that programs are easy to compare. */

@@ -1,8 +1,14 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.cli.NamedProgram.Executable;
-import glomers.workbench.cli.NamedProgram.Ours;
+import glomers.workbench.compare.Comparison;
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.runner.NamedProgram;
+import glomers.workbench.runner.NamedProgram.Executable;
+import glomers.workbench.runner.NamedProgram.Ours;
+import glomers.workbench.runner.NotSimulatedException;
+import glomers.workbench.runner.PartNames;
+import glomers.workbench.runner.ScenarioArguments;
+import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;

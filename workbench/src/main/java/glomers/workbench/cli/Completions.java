@@ -2,6 +2,7 @@ package glomers.workbench.cli;
 
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.program.OurProgram;
+import glomers.workbench.runner.PartNames;
 import glomers.workbench.scenario.Challenge;
 import java.util.Iterator;
 import java.util.List;

@@ -3,6 +3,7 @@ package glomers.workbench.cli;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.explore.Bound;
 import glomers.workbench.explore.Exploration;
+import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.Settings;
 import java.util.List;
 import java.util.Optional;

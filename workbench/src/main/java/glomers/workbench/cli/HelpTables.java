@@ -2,6 +2,7 @@ package glomers.workbench.cli;
 
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.report.ScenarioText;
+import glomers.workbench.runner.PartNames;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.cli.NamedProgram.Executable;
 import glomers.workbench.learn.LadderText;
 import glomers.workbench.learn.Status;
 import glomers.workbench.learn.steps.Ladder;
+import glomers.workbench.learn.watch.Afterwards;
 import glomers.workbench.learn.watch.Keys;
 import glomers.workbench.learn.watch.LadderJson;
 import glomers.workbench.learn.watch.Loop;
@@ -15,6 +15,17 @@ import glomers.workbench.program.NewProject;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.report.Results;
+import glomers.workbench.runner.ClimbingProgram;
+import glomers.workbench.runner.NamedProgram;
+import glomers.workbench.runner.NamedProgram.Executable;
+import glomers.workbench.runner.ProgramWord;
+import glomers.workbench.runner.Programs;
+import glomers.workbench.runner.StopSignal;
+import glomers.workbench.runner.StoreDirectory;
+import glomers.workbench.runner.Terminal;
+import glomers.workbench.runner.UsageException;
+import glomers.workbench.runner.UserException;
+import glomers.workbench.runner.WebBrowser;
 import glomers.workbench.scenario.Challenge;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,8 +1,11 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.cli.NamedProgram.Use;
+import glomers.workbench.analyze.Maelstrom;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.runner.NamedProgram;
+import glomers.workbench.runner.NamedProgram.Use;
+import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
 import java.nio.file.Path;

@@ -1,5 +1,9 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.runner.Programs;
+import glomers.workbench.runner.UsageException;
+import glomers.workbench.runner.UserException;
+import glomers.workbench.runner.WebBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

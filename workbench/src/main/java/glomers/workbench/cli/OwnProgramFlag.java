@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;

@@ -1,5 +1,7 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.runner.PictureRequest;
+import glomers.workbench.runner.UsageException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -1,5 +1,8 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.runner.NamedProgram;
+import glomers.workbench.runner.ProgramWord;
+import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,9 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.cli.NamedProgram.Executable;
-import glomers.workbench.cli.NamedProgram.Project;
+import glomers.workbench.runner.NamedProgram;
+import glomers.workbench.runner.NamedProgram.Executable;
+import glomers.workbench.runner.NamedProgram.Project;
+import glomers.workbench.runner.ProgramWord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;

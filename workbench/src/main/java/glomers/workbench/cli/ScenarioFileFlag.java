@@ -1,5 +1,7 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.runner.ScenarioArguments;
+import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.file.MalformedScenarioException;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.nio.file.Path;

@@ -1,5 +1,8 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.runner.NamedProgram;
+import glomers.workbench.runner.NearestWord;
+import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Format;
 import glomers.workbench.scenario.Scenario;

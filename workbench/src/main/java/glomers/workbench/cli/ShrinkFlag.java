@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.runner.UsageException;
 import picocli.CommandLine.Option;
 
 /** The flag that searches for the smallest scenario that still fails. */

@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.runner.DeprecatedPaths;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import picocli.CommandLine;

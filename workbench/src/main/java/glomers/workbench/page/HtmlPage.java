@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * block of JSON. An import map gives each module a {@code data:} URL, so the modules import each
  * other by name, as they do in the sources. Thread-safe.
  */
-final class HtmlPage {
+public final class HtmlPage {
   private static final JsonMapper JSON =
       JsonMapper.builder(DeepJson.ofRecords().characterEscapes(new WithoutTags()).build())
           .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
@@ -40,7 +40,7 @@ final class HtmlPage {
    * @param main the module that draws the page
    * @param data what it draws
    */
-  static void write(Path file, String title, String main, Map<String, Object> data)
+  public static void write(Path file, String title, String main, Map<String, Object> data)
       throws IOException {
     WholeFile.write(file, out -> write(out, title, main, data));
   }

@@ -28,7 +28,7 @@ import java.util.function.IntFunction;
  * The parts of a page's data, as maps. Times are microseconds since the operations began. In a
  * column of numbers, -1 stands for none. {@code run.js} describes the format.
  */
-final class RunData {
+public final class RunData {
   /** How many operations a page has at most; of more, the first ones. */
   private static final int MAX_OPERATIONS = 60_000;
 
@@ -37,7 +37,7 @@ final class RunData {
 
   private RunData() {}
 
-  static List<Map<String, Object>> faults(List<InjectedFault> all, List<String> nodes) {
+  public static List<Map<String, Object>> faults(List<InjectedFault> all, List<String> nodes) {
     List<Map<String, Object>> faults = new ArrayList<>();
     for (InjectedFault injected : all) {
       Map<String, Object> map = new LinkedHashMap<>();
@@ -66,7 +66,7 @@ final class RunData {
    *
    * @param nodeOf the index of the node that a process sends requests to
    */
-  static Map<String, Object> operations(
+  public static Map<String, Object> operations(
       Collection<Operation> history, IntFunction<Integer> nodeOf, Failures failures) {
     List<String> outcomes = new ArrayList<>(List.of("ok"));
     Column node = new Column();
@@ -135,7 +135,7 @@ final class RunData {
   }
 
   /** The links that the topology suggests, as pairs of indices of nodes; each link once. */
-  static List<int[]> topology(Scenario scenario) {
+  public static List<int[]> topology(Scenario scenario) {
     List<String> nodes = scenario.nodeIds();
     List<int[]> links = new ArrayList<>();
     scenario
@@ -169,7 +169,7 @@ final class RunData {
     return nanos.isPresent() ? micros(nanos.getAsLong()) : Column.NONE;
   }
 
-  static long micros(long nanos) {
+  public static long micros(long nanos) {
     return TimeUnit.NANOSECONDS.toMicros(nanos);
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The messages between nodes that a page has room for, as columns of numbers. When it is full, only
  * messages with one of the chosen values are added, and in the end no more. Not thread-safe.
  */
-final class ShownMessages {
+public final class ShownMessages {
   /** How many numbers the columns may have, without and with messages of the chosen values. */
   private static final long ROOM = 1_200_000;
 
@@ -46,7 +46,7 @@ final class ShownMessages {
    * @param chosen values whose messages are kept first
    * @param others whether there are other messages, too
    */
-  ShownMessages(TracedRun run, Set<Long> chosen, boolean others) throws IOException {
+  public ShownMessages(TracedRun run, Set<Long> chosen, boolean others) throws IOException {
     this.run = run;
     nodes = run.nodes();
     this.chosen = chosen;
@@ -105,7 +105,7 @@ final class ShownMessages {
    * @param total the number of messages between nodes in the run
    * @param isWhole whether all of them were read. Otherwise, the unread ones may carry any value
    */
-  Map<String, Object> toMap(long total, boolean isWhole) {
+  public Map<String, Object> toMap(long total, boolean isWhole) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("total", total);
     map.put("unseen", isWhole && run.possession().hasUnseenArrivals());

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts a run's broadcast values to columnar page data. {@code run.js} documents the format. */
-final class ValueColumns {
+public final class ValueColumns {
   /** How many of the stalest values are always kept when a page can't hold all values. */
   private static final int MAX_STALE = 1_000;
 
@@ -73,7 +73,7 @@ final class ValueColumns {
    *
    * @param total the number of values in the run, including any that were left out
    */
-  static Map<String, Object> of(
+  public static Map<String, Object> of(
       List<ValueFate> fates, int total, Optional<TracedRun> run, List<String> nodes)
       throws IOException {
     Map<String, Object> map = new LinkedHashMap<>();

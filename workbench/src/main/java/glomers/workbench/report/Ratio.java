@@ -8,14 +8,14 @@ import java.util.stream.IntStream;
  * A ratio with the digits that Maelstrom prints: the fewest that tell it from other {@code float}s.
  * In decimal arithmetic, because {@link Float#toString} differs between JDKs.
  */
-final class Ratio {
+public final class Ratio {
   /** Enough for every {@code float}. */
   private static final int MAX_DIGITS = 9;
 
   private Ratio() {}
 
   /** The ratio; 0 if the whole is 0. */
-  static BigDecimal of(long part, long whole) {
+  public static BigDecimal of(long part, long whole) {
     if (whole == 0) {
       return BigDecimal.ZERO;
     }

@@ -133,7 +133,7 @@ public final class ResultRows {
         outcome.net().clients().sent());
   }
 
-  static String messagesPerOperation(Outcome outcome) {
+  public static String messagesPerOperation(Outcome outcome) {
     return Ratio.of(outcome.net().servers().sent(), outcome.stats().invoked())
         .setScale(1, RoundingMode.HALF_UP)
         .toPlainString();

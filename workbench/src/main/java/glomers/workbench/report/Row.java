@@ -52,7 +52,7 @@ public record Row(String name, String text) {
   }
 
   /** Joins the rows into one string, ending each with a newline. */
-  static String block(List<Row> rows) {
+  public static String block(List<Row> rows) {
     return rows.stream().map(row -> row + "\n").collect(Collectors.joining());
   }
 

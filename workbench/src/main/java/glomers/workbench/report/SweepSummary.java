@@ -92,7 +92,7 @@ public final class SweepSummary {
   }
 
   /** Returns what the verdict leaves out: the findings and the missed targets of valid runs. */
-  List<Row> remarks() {
+  public List<Row> remarks() {
     List<Row> rows = new ArrayList<>();
     findings.forEach((kind, count) -> rows.add(new Row("finding", kind + inValidRuns(count))));
     missedTargets.forEach(
@@ -110,7 +110,7 @@ public final class SweepSummary {
   }
 
   /** The same with further keys. */
-  static String json(SeedResult result, Map<String, Object> more) {
+  public static String json(SeedResult result, Map<String, Object> more) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("seed", result.seed());
     map.put("valid?", result.verdict().toJson());

@@ -3,6 +3,9 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.OurProgram;
+import glomers.workbench.runner.NearestWord;
+import glomers.workbench.runner.StopSignal;
+import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;

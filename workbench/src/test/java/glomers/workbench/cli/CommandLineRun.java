@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.analyze.Maelstrom;
 import glomers.workbench.correct.Scripts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

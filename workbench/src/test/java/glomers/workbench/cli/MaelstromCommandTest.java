@@ -2,6 +2,8 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.analyze.Maelstrom;
+import glomers.workbench.runner.UserException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

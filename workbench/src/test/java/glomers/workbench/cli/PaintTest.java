@@ -3,6 +3,7 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.runner.Paint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

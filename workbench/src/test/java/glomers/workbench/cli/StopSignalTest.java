@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import glomers.workbench.faulty.FaultyNode;
 import glomers.workbench.guard.StandardStreams;
 import glomers.workbench.machine.Ended;
+import glomers.workbench.runner.StopSignal;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,0 +1,205 @@
+package glomers.workbench.analyze;
+
+import glomers.workbench.checker.CheckResult;
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.FindingKind.Trait;
+import glomers.workbench.history.HistoryReader;
+import glomers.workbench.history.MalformedHistoryException;
+import glomers.workbench.history.Operation;
+import glomers.workbench.maelstrom.MaelstromStore;
+import glomers.workbench.page.HistoryPage;
+import glomers.workbench.page.RunPage;
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.report.Pictures;
+import glomers.workbench.report.ResultRows;
+import glomers.workbench.report.Results;
+import glomers.workbench.report.Row;
+import glomers.workbench.report.Store;
+import glomers.workbench.report.StoredResults;
+import glomers.workbench.report.VerdictText;
+import glomers.workbench.runner.Output;
+import glomers.workbench.runner.Paint;
+import glomers.workbench.runner.StoreDirectory;
+import glomers.workbench.runner.UsageException;
+import glomers.workbench.runner.UserException;
+import glomers.workbench.text.FileError;
+import glomers.workbench.text.Lines;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Analyzes a stored run, prints the result, and writes its page.
+ *
+ * @param file the history, or its directory
+ * @param strict whether a finding that blames the program makes the run invalid
+ */
+public record Analysis(Path file, boolean strict, Output output) {
+  private static final String WATCH =
+      "This command watches the processes, and finds causes such as a missing flush:";
+  private static final String LUCK =
+      "By Maelstrom's rules this run is valid, but %s test would call it invalid because of %s.";
+
+  /** Analyzes the run, and returns the exit status. */
+  public int run() throws UserException {
+    String test = RepeatCommand.launcher() + " test --bin FILE";
+    return VerdictText.exitStatus(show(test, VerdictText.STRICT).verdict());
+  }
+
+  /**
+   * Analyzes a run that Maelstrom has just ended.
+   *
+   * @param test the command that runs the same test in the workbench
+   * @param status Maelstrom's exit status
+   */
+  void summarize(String test, int status) throws UserException, IOException {
+    AnalyzedRun run = show(test, repeatCommand(true));
+    boolean crashed =
+        status == UserException.INTERNAL_ERROR
+            && run.findings().stream().anyMatch(finding -> finding.is(FindingKind.UNFINISHED));
+    if (VerdictText.exitStatus(run.verdict()) != status && !crashed) {
+      boolean isPlot = run.lacksGnuplot() && status == VerdictText.exitStatus(Verdict.UNKNOWN);
+      String why = isPlot ? ", because it could not run gnuplot." : ": see its output above.";
+      System.out.println("But Maelstrom's exit status is " + status + why);
+    }
+  }
+
+  /**
+   * Analyzes the run, and stores and prints the result.
+   *
+   * @param test the command that tests the program in the workbench
+   * @param strictly what the reader must type for a strict verdict
+   */
+  private AnalyzedRun show(String test, String strictly) throws UserException {
+    List<Operation> history = new ArrayList<>();
+    long finalReads = readHistory(history);
+    try {
+      Analyzer analyzer = new Analyzer(file, history, finalReads);
+      analyzer.warning().map(Lines::wrapped).ifPresent(output::say);
+      Optional<Path> storedPage = analyzer.storedPage();
+      boolean writes = output.wantsPage() && storedPage.isEmpty() && !history.isEmpty();
+      Optional<Store> directory =
+          Optional.ofNullable(writes ? Store.create(output.store().path(), "analyzed") : null);
+      AnalyzedRun run =
+          analyzer.analyze(
+              strict,
+              () -> directory.map(Store::messages).orElseGet(StoreDirectory::temporaryFile));
+      Map<String, Object> results = results(run);
+      if (directory.isPresent()) {
+        write(directory.get(), run, results);
+      }
+      Optional<Path> page = directory.map(Store::report).or(() -> storedPage);
+      if (output.json()) {
+        System.out.println(Results.json(results));
+      } else {
+        print(run, page, test, strictly);
+      }
+      output.open(page);
+      return run;
+    } catch (IOException | UncheckedIOException e) {
+      throw new UserException(e.getMessage() + " --no-report writes nothing.");
+    }
+  }
+
+  private Map<String, Object> results(AnalyzedRun run) throws IOException {
+    Map<String, Object> results =
+        Results.of(run.checked(), run.findings(), run.explanations(), repeatCommand(strict));
+    results.put("valid?", run.verdict().toJson());
+    run.missing().ifPresent(count -> results.put(Results.MISSING_COUNT, count));
+    run.recording().ifPresent(it -> Results.addNetwork(it.outcome(), results));
+    return results;
+  }
+
+  private String repeatCommand(boolean isStrict) throws IOException {
+    String verb = isStrict ? " analyze --strict " : " analyze ";
+    return RepeatCommand.launcher() + verb + RepeatCommand.quoted(lastingName());
+  }
+
+  /** The path that was given, but without links such as store/latest, which move. */
+  private String lastingName() throws IOException {
+    Path real = file.toRealPath();
+    Path here = Path.of("").toRealPath();
+    if (real.equals(file.toAbsolutePath().normalize())) {
+      return file.toString();
+    }
+    return (real.getParent().startsWith(here) ? here.relativize(real) : real).toString();
+  }
+
+  private void write(Store directory, AnalyzedRun run, Map<String, Object> results)
+      throws IOException {
+    directory.writeResults(results);
+    if (run.recording().isPresent()) {
+      Recording recording = run.recording().get();
+      // The title follows the verdict, and a strict verdict is not Maelstrom's.
+      String title = (strict ? "with --strict: " : "under Maelstrom: ") + lastingName();
+      Pictures.write(recording, Optional.empty(), title, directory.picture());
+      Map<String, Object> data = RunPage.data(title, recording, results, List.of());
+      luck(run).ifPresent(text -> data.put("remark", text));
+      RunPage.write(directory.report(), data);
+    } else {
+      String title = "the history " + lastingName();
+      HistoryPage.write(directory.report(), title, run.history(), run.checked(), results);
+    }
+  }
+
+  private static void print(AnalyzedRun run, Optional<Path> page, String test, String strictly) {
+    List<Finding> findings = run.findings();
+    Verdict verdict = run.verdict();
+    List<Row> rows = run.history().isEmpty() ? List.of() : ResultRows.of(run.checked());
+    rows = run.recording().map(Recording::outcome).map(ResultRows::of).orElse(rows);
+    String block = VerdictText.block(rows, findings, verdict, run.explanations(), strictly);
+    Paint paint = Paint.stdout();
+    System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
+    if (run.lacksCause()) {
+      String none = run.quotesError() ? "" : "We found no cause for the missing replies. ";
+      System.out.println(new Row("", none + WATCH));
+      System.out.println(Row.exact("", test));
+    }
+    page.ifPresent(written -> System.out.println(Row.exact("report", written)));
+    luck(run).map(Lines::wrapped).ifPresent(System.out::println);
+    System.out.println(paint.lastLine(verdict));
+  }
+
+  /** Says why the workbench would fail a run that Maelstrom passed; empty if it would not. */
+  private static Optional<String> luck(AnalyzedRun run) {
+    return run.findings().stream()
+        .filter(
+            it -> run.verdict() == Verdict.VALID && (it.has(Trait.INVALID) || it.has(Trait.ENDS)))
+        .findFirst()
+        .map(it -> LUCK.formatted(RepeatCommand.launcher(), it.kind()));
+  }
+
+  /**
+   * Fills a list with the operations, and returns when the final reads began. A test of the real
+   * Maelstrom that came to no operation has only a log, and one of ours has only results.
+   */
+  private long readHistory(List<Operation> history) {
+    try {
+      return MaelstromStore.hasOnlyLog(file)
+          ? Long.MAX_VALUE
+          : HistoryReader.read(file, history::add);
+    } catch (MalformedHistoryException e) {
+      if (history.isEmpty()
+          && StoredResults.beside(HistoryReader.file(file), CheckResult.of(history)).isPresent()) {
+        return Long.MAX_VALUE;
+      }
+      Optional<Path> other = history.isEmpty() ? HistoryReader.beside(file) : Optional.empty();
+      throw new UsageException(
+          other
+              .map(path -> file + " is not a history. The history of the same test is " + path)
+              .orElse(e.getMessage()));
+    } catch (IOException e) {
+      String without = Files.isDirectory(file) ? " without a history.jsonl or history.edn" : "";
+      throw new UsageException(
+          file + " can't be read: " + FileError.whyUnreadable(file, e) + without);
+    }
+  }
+}

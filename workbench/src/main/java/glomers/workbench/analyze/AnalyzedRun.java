@@ -1,0 +1,31 @@
+package glomers.workbench.analyze;
+
+import glomers.workbench.checker.CheckResult;
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.explain.Explanation;
+import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.history.Operation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the {@link Analyzer} found in a stored run. Immutable.
+ *
+ * @param recording the run and its messages, if Maelstrom's journal could be read
+ * @param missing the number of missing values; a history alone does not show it
+ * @param lacksCause whether a Maelstrom run is missing replies, and no cause was found
+ * @param quotesError whether a finding quotes an error from a node's log
+ * @param lacksGnuplot whether Maelstrom could not draw its plots
+ */
+record AnalyzedRun(
+    List<Operation> history,
+    CheckResult checked,
+    Optional<Recording> recording,
+    List<Finding> findings,
+    Verdict verdict,
+    Optional<Integer> missing,
+    List<Explanation> explanations,
+    boolean lacksCause,
+    boolean quotesError,
+    boolean lacksGnuplot) {}

@@ -1,0 +1,204 @@
+package glomers.workbench.analyze;
+
+import glomers.workbench.checker.Anomalies;
+import glomers.workbench.checker.CheckResult;
+import glomers.workbench.checker.Reasons;
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.explain.Explainer;
+import glomers.workbench.explain.FinalReads;
+import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Findings;
+import glomers.workbench.history.Failures;
+import glomers.workbench.history.HistoryReader;
+import glomers.workbench.history.Operation;
+import glomers.workbench.maelstrom.MaelstromStore;
+import glomers.workbench.maelstrom.RecordingConverter;
+import glomers.workbench.report.StoredResults;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.text.FileError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/** Checks and explains a run that the workbench or Maelstrom has stored. Not thread-safe. */
+final class Analyzer {
+  private final Path source;
+  private final List<Operation> history;
+  private final long finalReadsStart;
+  private final MaelstromStore store;
+  private final CheckResult checked;
+  private final Optional<StoredResults> stored; // only for a run of the workbench
+
+  /**
+   * Checks the history, and loads the results that are stored with it.
+   *
+   * @param file the history file, or its directory
+   * @param finalReadsStart the time at which the first of the final reads began
+   */
+  Analyzer(Path file, List<Operation> history, long finalReadsStart) throws IOException {
+    this.history = history;
+    this.finalReadsStart = finalReadsStart;
+    source = HistoryReader.file(file);
+    store = new MaelstromStore(file, !history.isEmpty());
+    checked = CheckResult.of(history);
+    stored = StoredResults.beside(source, checked);
+  }
+
+  /** Returns the HTML report that the workbench stored with the run, if there is one. */
+  Optional<Path> storedPage() {
+    return stored.map(any -> source.resolveSibling("report.html")).filter(Files::exists);
+  }
+
+  /**
+   * Returns a warning if a run of the workbench has no usable results. The history of an invalid
+   * run can be valid.
+   */
+  Optional<String> warning() {
+    Path results = source.resolveSibling("results.json");
+    boolean exists = Files.exists(results);
+    boolean isInStore = exists || Files.exists(source.resolveSibling("messages.jsonl"));
+    if (isMaelstromRun() || stored.isPresent() || !isInStore) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "warning: %s is %s, so only the history was judged. The run may have had another verdict."
+            .formatted(results, exists ? "unusable" : "missing"));
+  }
+
+  /**
+   * Computes the run's findings, verdict and explanations.
+   *
+   * @param strict whether a finding that blames the program makes the run invalid
+   * @param messages supplies the file to which the converted journal is written. The supplier is
+   *     called only if a journal exists
+   */
+  AnalyzedRun analyze(boolean strict, Supplier<Path> messages) throws IOException {
+    List<Finding> findings = new ArrayList<>(store.causes());
+    boolean hasJournal = !history.isEmpty() && RecordingConverter.isInStore(source);
+    Optional<Recording> run =
+        hasJournal ? convertJournal(messages.get(), findings) : Optional.empty();
+    boolean hasCause = store.hasCrash() || findings.stream().anyMatch(Finding::isAgainstProgram);
+    Optional<Outcome> outcome = run.map(Recording::outcome);
+    Failures failures =
+        outcome.map(Outcome::failures).orElse(Failures.withoutCrashes(process -> "nodes"));
+    Reasons.SilentEnd silent = Reasons.silentEnd(history, failures);
+    // Only Maelstrom's journal identifies the silent nodes. Without it, quote every node's error.
+    boolean quotesAllNodes = history.isEmpty() || (run.isEmpty() && silent.text().isPresent());
+    String errors = store.lastErrors(node -> quotesAllNodes || silent.nodes().contains(node));
+    findings.addAll(reasons(failures, silent.text().map(text -> text + errors)));
+    findings.addAll(anomalies(outcome, failures));
+    Optional<MaelstromStore.Failure> failure = store.failure(!history.isEmpty());
+    String quotes = has(findings, FindingKind.NO_ANSWER) ? "" : errors;
+    failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text() + quotes)));
+    List<Finding> storedFindings = stored.map(StoredResults::findings).orElse(List.of());
+    findings.removeIf(finding -> has(storedFindings, finding.what()));
+    findings.addAll(0, storedFindings);
+    return new AnalyzedRun(
+        history,
+        checked,
+        run,
+        List.copyOf(findings),
+        verdict(findings, failure, strict),
+        outcome
+            .map(it -> FinalReads.of(it).missing().size())
+            .or(() -> stored.flatMap(StoredResults::missing)),
+        run.isPresent()
+            ? run.get().explanations()
+            : stored
+                .map(StoredResults::explanations)
+                .orElseGet(() -> Explainer.explain(history, checked.workload())),
+        !hasCause && isMaelstromRun() && lacksReplies(findings),
+        !errors.isEmpty(),
+        store.lacksGnuplot());
+  }
+
+  /** Converts Maelstrom's journal. Appends its findings, or the read error, to the given list. */
+  private Optional<Recording> convertJournal(Path messages, List<Finding> findings)
+      throws IOException {
+    try {
+      Recording run =
+          new RecordingConverter(source, history, finalReadsStart).record(checked, store, messages);
+      findings.addAll(run.outcome().findings());
+      return Optional.of(run);
+    } catch (IOException | IllegalArgumentException e) {
+      Files.deleteIfExists(messages);
+      String why =
+          e instanceof IOException io
+              ? FileError.text(io)
+              : "net-journal is not a journal of Maelstrom";
+      findings.add(new Finding(FindingKind.NO_MESSAGES, "the messages are left out: " + why));
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns the findings that explain why the history is invalid or inconclusive.
+   *
+   * @param silence a description of which nodes stopped replying, if any did
+   */
+  private List<Finding> reasons(Failures failures, Optional<String> silence) {
+    List<Finding> reasons = new ArrayList<>();
+    if (!history.isEmpty()) {
+      reasons.addAll(Reasons.of(history, checked, failures));
+    }
+    Reasons.malformedReplies(history, checked.stats()).ifPresent(reasons::add);
+    Reasons.unfinished(history).ifPresent(reasons::add);
+    silence.ifPresent(text -> reasons.add(new Finding(FindingKind.NO_ANSWER, text)));
+    if (store.isUnavailable()) {
+      reasons.add(Reasons.unavailable(history, checked.stats(), store.availability(), failures));
+    }
+    return reasons;
+  }
+
+  /**
+   * Finds anomalies in the history. Forgotten values are reported only for Maelstrom runs. In a
+   * workbench run, an injected crash may have erased them, and the operations don't show crashes.
+   */
+  private List<Finding> anomalies(Optional<Outcome> outcome, Failures failures) {
+    IntFunction<String> nodeOf =
+        outcome.isPresent() ? failures.nodeOf() : process -> "the node of process " + process;
+    Findings found = new Findings();
+    boolean mayUseService = outcome.filter(it -> it.net().services().isEmpty()).isEmpty();
+    List<Operation> operations = outcome.map(Outcome::history).orElse(history);
+    Anomalies.find(
+        operations, nodeOf, finalReadsStart, failures.crashes(), mayUseService, found::add);
+    return found.list().stream()
+        .filter(finding -> isMaelstromRun() || !finding.is(FindingKind.FORGOTTEN_VALUE))
+        .toList();
+  }
+
+  private Verdict verdict(
+      List<Finding> findings, Optional<MaelstromStore.Failure> failure, boolean strict) {
+    if (failure.filter(MaelstromStore.Failure::isInvalid).isPresent()
+        || store.isUnavailable()
+        || (strict && findings.stream().anyMatch(Finding::isAgainstProgram))) {
+      return Verdict.INVALID;
+    }
+    boolean isUnfinished = has(findings, FindingKind.UNFINISHED);
+    return stored
+        .map(StoredResults::verdict)
+        .orElse(checked.verdict().and(isUnfinished ? Verdict.UNKNOWN : Verdict.VALID));
+  }
+
+  private boolean lacksReplies(List<Finding> findings) {
+    boolean timedOut = history.stream().anyMatch(Operation::timedOut);
+    return store.endedInTimeout()
+        || has(findings, FindingKind.NO_ANSWER)
+        || (timedOut && checked.stats().verdict() == Verdict.INVALID);
+  }
+
+  private static boolean has(List<Finding> findings, FindingKind kind) {
+    return findings.stream().anyMatch(finding -> finding.is(kind));
+  }
+
+  private boolean isMaelstromRun() {
+    return !source.endsWith("history.jsonl");
+  }
+}

@@ -1,0 +1,182 @@
+package glomers.workbench.compare;
+
+import glomers.workbench.compare.ComparisonPage.Heading;
+import glomers.workbench.compare.ComparisonRuns.Entry;
+import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.Results;
+import glomers.workbench.report.Store;
+import glomers.workbench.runner.NamedProgram;
+import glomers.workbench.runner.NamedProgram.Executable;
+import glomers.workbench.runner.NamedProgram.Use;
+import glomers.workbench.runner.Output;
+import glomers.workbench.runner.Paint;
+import glomers.workbench.runner.ScenarioArguments;
+import glomers.workbench.runner.StopSignal;
+import glomers.workbench.runner.UserException;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.SeedRange;
+import glomers.workbench.text.Lines;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * A comparison that the user asked for: runs it, prints its table, and writes its page. Immutable.
+ *
+ * @param given the programs on the command line, in order
+ * @param nodeArgs the arguments of the user's own programs
+ * @param real whether the user asked for real processes
+ * @param scenarios the scenarios by name
+ * @param isOneScenario whether the user gave one scenario, which replaces the challenges'
+ * @param challenge the challenge that the user chose
+ * @param seeds the seeds of a sweep; empty to run each scenario's own seed
+ */
+public record Comparison(
+    List<NamedProgram> given,
+    List<String> nodeArgs,
+    boolean real,
+    Map<String, Scenario> scenarios,
+    boolean isOneScenario,
+    Optional<Challenge> challenge,
+    Optional<SeedRange> seeds,
+    ScenarioArguments arguments) {
+  /** Runs the programs, reports the results, and returns the exit status. */
+  public int run(Output output, StopSignal stop) throws UserException, InterruptedException {
+    boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
+    ProgramSelection selection = new ProgramSelection(given, hasCrashes);
+    Use use = isReal() ? Use.PROCESSES : Use.SIMULATION;
+    Lineup lineup =
+        selection.lineup(nodeArgs, use, isOneScenario ? Map.of() : scenarios, challenge);
+    List<String> names =
+        selection.hasWords()
+            ? words()
+            : lineup.own().stream().flatMap(own -> own.system().words().stream()).toList();
+    try {
+      if (seeds.isPresent()) {
+        LongFunction<List<Entry>> entries = seed -> entries(lineup, it -> it.withSeed(seed), names);
+        return new SweepComparison(lineup, isOneScenario, entries, output)
+            .run(seeds.get(), command(real, words()), stop);
+      }
+      return compare(lineup, entries(lineup, it -> it, names), output, stop);
+    } catch (IOException | UncheckedIOException e) {
+      throw new UserException(e);
+    }
+  }
+
+  /** Returns the run of each program in each scenario, after {@code seeded} has chosen its seed. */
+  private List<Entry> entries(Lineup lineup, UnaryOperator<Scenario> seeded, List<String> names) {
+    List<Entry> entries = new ArrayList<>();
+    for (Map.Entry<String, Scenario> named : scenarios.entrySet()) {
+      Scenario scenario = seeded.apply(named.getValue());
+      for (ComparedProgram program : lineup.all()) {
+        String command = command(program.system(), scenario, names);
+        entries.add(new Entry(named.getKey(), program, scenario, command));
+      }
+    }
+    return entries;
+  }
+
+  /** Compares the programs with one seed, and returns the exit status. */
+  private int compare(Lineup lineup, List<Entry> entries, Output output, StopSignal stop)
+      throws IOException, UserException, InterruptedException {
+    ComparisonRuns planned = new ComparisonRuns(entries, isReal());
+    List<ComparedRun> runs = planned.run(output, stop);
+    List<Row> rows = runs.stream().map(ComparedRun::row).toList();
+    List<Lesson> lessons = new ArrayList<>();
+    for (ComparedProgram program : lineup.all()) {
+      lessons.add(new Lesson(program, planned.select(rows, it -> it.program().equals(program))));
+    }
+    List<Row> counted = planned.select(rows, it -> ExitStatus.counts(it, lineup, isOneScenario));
+    ExitStatus status = ExitStatus.ofOneSeed(about(lineup.judged()), counted, lessons);
+    boolean stopped = rows.size() < entries.size() || stop.isRequested();
+    Optional<Path> page = Optional.empty();
+    if (output.wantsPage() && !stopped) {
+      List<String> notes = lessons.stream().flatMap(Lesson::notes).toList();
+      Heading heading = new Heading(status.verdict(), status.text(), notes, command(real, words()));
+      page = Optional.of(Store.createComparison(output.store().path()));
+      ComparisonPage.write(page.get(), heading, lineup, runs, Map.of());
+    }
+    if (output.json()) {
+      System.out.println(Results.json(runs.stream().map(ComparedRun::json).toList()));
+    } else {
+      print(rows, lessons, status, page, stopped);
+    }
+    output.open(page);
+    return status.code();
+  }
+
+  private void print(
+      List<Row> rows,
+      List<Lesson> lessons,
+      ExitStatus status,
+      Optional<Path> page,
+      boolean stopped) {
+    Paint paint = Paint.stdout();
+    System.out.print(
+        paint.table(ComparisonTable.of(rows)) + ComparisonTable.LEGEND + Lesson.text(lessons));
+    given.forEach(it -> it.staleness().map(Lines::wrapped).ifPresent(System.out::println));
+    System.out.println(status.text());
+    if (!isReal()) {
+      System.out.println("One seed may be lucky: --seeds 100 compares the programs over many.");
+    }
+    page.ifPresent(file -> System.out.println("The page is " + file));
+    if (given.isEmpty()) {
+      String next = page.isPresent() ? "Next, open that page, and read" : "Next, read";
+      System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
+    }
+    System.out.println(stopped ? paint.stopped() : paint.lastLine(status.verdict()));
+  }
+
+  private boolean isReal() {
+    return real || given.stream().anyMatch(Executable.class::isInstance);
+  }
+
+  /** The words and flags that name the programs. */
+  private List<String> words() {
+    return given.stream().flatMap(program -> program.words().stream()).toList();
+  }
+
+  /**
+   * The command that repeats a row. Only {@code compare} runs real processes with a scenario file.
+   */
+  private String command(SystemUnderTest system, Scenario scenario, List<String> names) {
+    if (isReal() && arguments.file().isPresent()) {
+      return command(true, names);
+    }
+    ScenarioArguments seeded = seeds.isPresent() ? arguments.withSeed(scenario.seed()) : arguments;
+    return seeded.command(isReal() ? "test" : "simulate", system, scenario);
+  }
+
+  /** The command that repeats the comparison. */
+  private String command(boolean withReal, List<String> programs) {
+    List<String> words =
+        new ArrayList<>(withReal ? List.of("compare", "--real") : List.of("compare"));
+    words.addAll(programs);
+    words.addAll(arguments.words());
+    seeds.ifPresent(range -> words.addAll(List.of("--seeds", range.first() + ".." + range.last())));
+    return RepeatCommand.of(words, nodeArgs);
+  }
+
+  /** Names the runs that the verdict covers. */
+  private String about(List<ComparedProgram> judged) {
+    if (judged.isEmpty()) {
+      return isOneScenario ? "all rows" : "each part in its own challenge";
+    }
+    boolean isOne = judged.size() == 1;
+    if (judged.get(0).isOurs()) {
+      String which = isOne ? judged.get(0).system().label() : "each program";
+      return isOneScenario ? which : "what " + which + " is written for";
+    }
+    Optional<String> flag = given.stream().flatMap(it -> it.flag().stream()).findFirst();
+    return isOne ? flag.map("the program of "::concat).orElse("your program") : "your programs";
+  }
+}

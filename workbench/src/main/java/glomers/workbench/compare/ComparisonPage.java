@@ -1,0 +1,153 @@
+package glomers.workbench.compare;
+
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.journal.TrafficSeries;
+import glomers.workbench.page.HtmlPage;
+import glomers.workbench.report.ScenarioText;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.Targets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+
+/** The page of a comparison: {@code comparison.html} in its directory of the store. */
+public final class ComparisonPage {
+  private ComparisonPage() {}
+
+  /**
+   * What the page says first.
+   *
+   * @param text what the verdict is about, in words
+   * @param notes the failures that the verdict leaves out, in sentences
+   * @param command the command that repeats the comparison
+   */
+  public record Heading(Verdict verdict, String text, List<String> notes, String command) {}
+
+  /**
+   * Writes the page.
+   *
+   * @param runs the runs of all programs in one scenario, in the order of {@link Lineup#all}, then
+   *     those in the next
+   * @param sweeps the runs of each program with many seeds; empty if there is only one seed
+   */
+  public static void write(
+      Path file,
+      Heading heading,
+      Lineup lineup,
+      List<ComparedRun> runs,
+      Map<ComparedProgram, ProgramSweep> sweeps)
+      throws IOException {
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("format", 1);
+    data.put("valid?", heading.verdict.toJson());
+    data.put("text", heading.text);
+    data.put("notes", heading.notes);
+    data.put("command", heading.command);
+    data.put("programs", programs(lineup));
+    data.put("panes", lineup.panes().stream().map(lineup.columns()::indexOf).toList());
+    data.put("scenarios", scenarios(lineup, runs));
+    if (!sweeps.isEmpty()) {
+      data.put("sweeps", lineup.columns().stream().map(sweeps::get).map(SweepStrips::of).toList());
+    }
+    List<String> names = lineup.columns().stream().map(it -> it.system().label()).toList();
+    HtmlPage.write(file, "Comparison of " + String.join(", ", names), "comparison.js", data);
+  }
+
+  private static List<Object> programs(Lineup lineup) throws IOException {
+    List<ComparedProgram> columns = lineup.columns();
+    List<Optional<ProgramSource>> sources = new ArrayList<>();
+    for (ComparedProgram program : columns) {
+      sources.add(ProgramSource.of(program.system().origin()));
+    }
+    List<Object> maps = new ArrayList<>();
+    for (ComparedProgram program : columns) {
+      Map<String, Object> map = new LinkedHashMap<>();
+      map.put("label", program.system().label());
+      map.put("args", program.system().args());
+      map.put("isOurs", program.isOurs());
+      map.put("notWrittenFor", program.notWrittenFor());
+      map.put("before", lineup.reference(program).map(columns::indexOf).orElse(-1));
+      Optional<ProgramSource> source = sources.get(columns.indexOf(program));
+      if (source.isPresent()) {
+        map.put("file", source.get().name());
+        map.put("newer", source.get().newer());
+        map.put("lines", source.get().lines().stream().map(ComparisonPage::line).toList());
+        IntPredicate hasDiff = i -> lineup.hasDiff(columns.get(i), program);
+        map.put("changes", changes(source.get(), hasDiff, sources));
+      }
+      maps.add(map);
+    }
+    return maps;
+  }
+
+  private static List<Object> line(SourceLine line) {
+    return List.of(line.aside(), line.number(), line.text());
+  }
+
+  /** How a source differs from those of some columns in its language, by column. */
+  private static Map<Integer, Object> changes(
+      ProgramSource source, IntPredicate hasDiff, List<Optional<ProgramSource>> sources) {
+    Map<Integer, Object> changes = new LinkedHashMap<>();
+    for (int i = 0; i < sources.size(); i++) {
+      Optional<ProgramSource> older = sources.get(i).filter(source::isInLanguageOf);
+      if (hasDiff.test(i) && older.isPresent()) {
+        changes.put(
+            i,
+            SourceChange.between(older.get().lines(), source.lines()).stream()
+                .map(change -> List.of(change.start(), change.gone(), change.added()))
+                .toList());
+      }
+    }
+    return changes;
+  }
+
+  private static List<Object> scenarios(Lineup lineup, List<ComparedRun> runs) throws IOException {
+    Map<String, List<ComparedRun>> byScenario = new LinkedHashMap<>();
+    for (ComparedRun run : runs) {
+      byScenario.computeIfAbsent(run.row().settings(), name -> new ArrayList<>()).add(run);
+    }
+    List<Integer> order = lineup.columns().stream().map(lineup.all()::indexOf).toList();
+    List<Object> maps = new ArrayList<>();
+    for (Map.Entry<String, List<ComparedRun>> entry : byScenario.entrySet()) {
+      List<ComparedRun> own = order.stream().map(entry.getValue()::get).toList();
+      Scenario scenario = own.get(0).row().outcome().scenario();
+      Map<String, Object> map = new LinkedHashMap<>();
+      map.put("name", entry.getKey());
+      map.put("settings", ScenarioText.settings(scenario));
+      map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
+      map.put("nodes", scenario.nodeCount());
+      map.put("targets", scenario.targets().map(ComparisonPage::targets).orElse(null));
+      map.put("runs", own.stream().map(ComparisonPage::run).toList());
+      map.put("journeys", Journeys.of(own).orElse(null));
+      maps.add(map);
+    }
+    return maps;
+  }
+
+  private static Map<String, Object> targets(Targets targets) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    map.put("msgs-per-op-under", targets.messagesPerOperation());
+    map.put("median-ms-under", targets.medianMillis());
+    map.put("max-ms-under", targets.maxMillis());
+    return map;
+  }
+
+  private static Map<String, Object> run(ComparedRun run) {
+    Map<String, Object> sent = new LinkedHashMap<>();
+    for (TrafficSeries.Kind kind : TrafficSeries.Kind.values()) {
+      long count = Arrays.stream(run.traffic().counts(kind)).sum();
+      sent.put(kind.name().toLowerCase(Locale.ROOT), count);
+    }
+    Map<String, Object> map = new LinkedHashMap<>(run.json());
+    map.put("messages", sent);
+    map.put("strictFindings", run.row().outcome().strictFindings());
+    return map;
+  }
+}

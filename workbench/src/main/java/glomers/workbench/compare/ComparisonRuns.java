@@ -1,0 +1,130 @@
+package glomers.workbench.compare;
+
+import glomers.common.node.NodeProgram;
+import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Phrases;
+import glomers.workbench.journal.Journal;
+import glomers.workbench.journal.RetransmissionCounter;
+import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.Results;
+import glomers.workbench.report.Speed;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.runner.LiveLogs;
+import glomers.workbench.runner.Output;
+import glomers.workbench.runner.ProcessTest;
+import glomers.workbench.runner.Programs;
+import glomers.workbench.runner.StopSignal;
+import glomers.workbench.runner.StoreDirectory;
+import glomers.workbench.runner.UserException;
+import glomers.workbench.scenario.Scenario;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Runs of every program in every scenario, in virtual time or as real processes. Immutable.
+ *
+ * @param real whether programs run as processes
+ */
+record ComparisonRuns(List<Entry> entries, boolean real) {
+
+  /**
+   * One cell: a program in a scenario.
+   *
+   * @param settings the name of the scenario
+   * @param command repeats it
+   */
+  record Entry(String settings, ComparedProgram program, Scenario scenario, String command) {
+    SystemUnderTest system() {
+      return program.system();
+    }
+
+    /** Whether a part runs in its own challenge. */
+    boolean isAtHome() {
+      return system().isPart() && system().name().equals(settings);
+    }
+
+    /** Whether the program runs in a scenario where it must be valid. */
+    boolean counts() {
+      return !program.notWrittenFor().contains(settings);
+    }
+  }
+
+  /** Runs all entries: simulations in parallel, real processes one test after another. */
+  List<ComparedRun> run(Output output, StopSignal stop) throws UserException, InterruptedException {
+    if (!real) {
+      return entries.parallelStream().map(entry -> simulate(entry, output)).toList();
+    }
+    output.say(estimate());
+    List<ComparedRun> runs = new ArrayList<>();
+    for (Entry entry : entries) {
+      if (!stop.isRequested()) {
+        String command = RepeatCommand.of("test", entry.system(), entry.scenario);
+        ProcessTest test = new ProcessTest(entry.system(), output, LiveLogs.NONE, stop);
+        runs.add(compared(entry, test.run(entry.scenario, command, new Speed.Meter()).recording()));
+      }
+    }
+    return runs;
+  }
+
+  /** Returns the rows of some entries. {@code rows} has one for each entry that ran, in order. */
+  List<Row> select(List<Row> rows, Predicate<Entry> wanted) {
+    IntStream indexes = IntStream.range(0, rows.size());
+    return indexes.filter(i -> wanted.test(entries.get(i))).mapToObj(rows::get).toList();
+  }
+
+  private String estimate() {
+    long seconds = entries.stream().mapToLong(entry -> ProcessTest.seconds(entry.scenario)).sum();
+    return "%s in real time, one after another: about %s."
+        .formatted(
+            Phrases.count(entries.size(), "test"),
+            Phrases.count(Math.max(1, Math.round(seconds / 60.0)), "minute"));
+  }
+
+  private static ComparedRun simulate(Entry entry, Output output) {
+    Supplier<NodeProgram> node = Programs.inProcess(entry.system());
+    LoadedProgram.stopPooling(node); // one run gains little from it
+    Recording.Run<RuntimeException> run =
+        journal ->
+            Simulation.run(entry.scenario, node, entry.system().args(), operation -> {}, journal);
+    try {
+      if (!output.wantsPage()) {
+        RetransmissionCounter messages = new RetransmissionCounter(Journal.NONE);
+        return compared(entry, run.with(messages), messages, Optional.empty());
+      }
+      Path file = StoreDirectory.temporaryFile();
+      return compared(entry, Recording.of(file, ComparedRun.MAX_MESSAGES, run));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static ComparedRun compared(Entry entry, Recording run) {
+    return compared(entry, run.outcome(), run.messages(), Optional.of(run.journal()));
+  }
+
+  private static ComparedRun compared(
+      Entry entry, Outcome outcome, RetransmissionCounter messages, Optional<Path> journal) {
+    Row row = new Row(entry.settings, entry.system().label(), outcome, messages.counts());
+    Map<String, Object> map = new LinkedHashMap<>();
+    map.put("challenge", entry.settings);
+    map.put("node", entry.system().label());
+    map.put("retries", row.retries().retries());
+    map.put("retries-complete?", row.retries().complete());
+    map.put("why", ComparisonTable.why(row));
+    map.put("results", Results.of(outcome, List.of(), entry.command));
+    return new ComparedRun(row, map, messages.traffic(), journal);
+  }
+}

@@ -1,0 +1,226 @@
+package glomers.workbench.compare;
+
+import glomers.workbench.explain.FinalReads;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Phrases;
+import glomers.workbench.journal.RetransmissionCounter;
+import glomers.workbench.network.Crashes;
+import glomers.workbench.report.ResultRows;
+import glomers.workbench.report.ScenarioText;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Recovery;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.text.Line;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** A table of outcomes, one line each, at most 80 columns wide; their problems may be longer. */
+public final class ComparisonTable {
+  private static final String ROW = "%s %-7s %7s %7s %7s %7s %6s %7s %8s %s%n";
+  private static final String HEADS =
+      line(
+          "",
+          "verdict",
+          "missing",
+          "half ms",
+          "all ms",
+          "msgs/op",
+          "/value",
+          "retries",
+          "quiet ms",
+          "");
+
+  /** The room for a name, in characters. A longer name gets a line of its own. */
+  private static final int NAME_WIDTH = 9;
+
+  /** The most room for a name, if no targets need the end of the line. */
+  private static final int MAX_NAME_WIDTH = 14;
+
+  /** What the columns mean. */
+  public static final String LEGEND =
+      """
+      missing: values that some node lacks at the end; retries: messages sent again
+      half ms, all ms: median and maximum time until reads showed a value
+      msgs/op, /value: messages between nodes per client request, and per value
+      quiet ms: time until messages stopped; met, missed: targets for cost and speed
+
+      """;
+
+  /** Longest line of a problem, in characters. */
+  private static final int WIDTH = 100;
+
+  private static final String INDENT = "          ";
+
+  private ComparisonTable() {}
+
+  /**
+   * One line of the table.
+   *
+   * @param settings the name of the scenario
+   * @param name the system under test
+   * @param retries counts of retransmitted messages, and of messages that faults stopped
+   */
+  public record Row(
+      String settings, String name, Outcome outcome, RetransmissionCounter.Counts retries) {}
+
+  /** The width of a column with these names. */
+  public static int nameWidth(Stream<String> names) {
+    return names
+        .mapToInt(String::length)
+        .filter(it -> it <= MAX_NAME_WIDTH)
+        .reduce(NAME_WIDTH, Math::max);
+  }
+
+  /** Pads a name to its column's width. A longer name gets a line of its own. */
+  static String nameCell(String name, int width) {
+    int room = width - name.length();
+    return name + (room < 0 ? "\n" + " ".repeat(width) : " ".repeat(room));
+  }
+
+  /** The table. The rows of one scenario must be adjacent. */
+  public static String of(List<Row> rows) {
+    StringBuilder table = new StringBuilder();
+    String settings = "";
+    int widest = nameWidth(rows.stream().map(Row::name));
+    for (Row row : rows) {
+      int width = row.outcome.scenario().targets().isPresent() ? NAME_WIDTH : widest;
+      if (!row.settings.equals(settings)) {
+        table.append(settings.isEmpty() ? "" : "\n");
+        settings = row.settings;
+        Scenario scenario = row.outcome.scenario();
+        table.append(title(settings, scenario));
+        table.append(", seed ").append(scenario.seed()).append("\n");
+        table.append(" ".repeat(width)).append(HEADS);
+      }
+      table.append(line(row, width));
+      String why = why(row);
+      if (!why.isEmpty()) {
+        table.append(new Line(INDENT, cut(why)).wrapped()).append("\n");
+      }
+    }
+    return table.append("\n").toString();
+  }
+
+  /** Returns a scenario's name and its settings, without the seed. */
+  public static String title(String name, Scenario scenario) {
+    return (Challenge.of(name).isPresent() ? "Challenge " : "")
+        + name
+        + ": "
+        + ScenarioText.settings(scenario);
+  }
+
+  private static String line(Row row, int width) {
+    Outcome outcome = row.outcome;
+    RunFigures figures = RunFigures.of(outcome);
+
+    return line(
+        nameCell(row.name, width),
+        outcome.verdict().toString().toLowerCase(Locale.ROOT),
+        figures.missing(),
+        figures.missing() > 0 ? "-" : RunFigures.text(figures.halfMillis(), 0),
+        RunFigures.text(figures.allMillis(), 0),
+        ResultRows.messagesPerOperation(outcome),
+        RunFigures.text(figures.messagesPerValue(), 1),
+        row.retries.retries() + (row.retries.complete() ? "" : "+"),
+        outcome.quiescence().map(quiescence -> quiet(quiescence)).orElse("-"),
+        outcome.targets().map(targets -> targets.status().toString()).orElse(""));
+  }
+
+  private static String quiet(Recovery.Quiescence quiescence) {
+    if (quiescence.undecided()) {
+      return "?";
+    }
+    return quiescence.quiet() ? String.valueOf(quiescence.afterMillis()) : "never";
+  }
+
+  /**
+   * The problem of a row, in a line: why its verdict is not valid, or else the first finding; empty
+   * if there is none.
+   */
+  public static String why(Row row) {
+    Outcome outcome = row.outcome;
+    List<Long> missing = FinalReads.of(outcome).missing();
+    boolean isForValues =
+        !outcome.workload().lost().isEmpty()
+            || outcome.reason().filter(it -> it.is(FindingKind.NOT_EVERYWHERE)).isPresent();
+    if (outcome.completed() && isForValues && !missing.isEmpty()) {
+      return missing(missing) + (threw(row) ? " (finding: exception): " : ": ") + cause(row);
+    }
+    List<Finding> findings = outcome.findings();
+    return outcome
+        .reason()
+        .or(() -> findings.stream().findFirst())
+        .map(Finding::message)
+        .orElse("");
+  }
+
+  private static boolean threw(Row row) {
+    return row.outcome.findings().stream()
+        .map(Finding::kind)
+        .anyMatch(FindingKind.EXCEPTION.toString()::equals);
+  }
+
+  private static String missing(List<Long> values) {
+    return values.size() == 1
+        ? "value " + values.get(0) + " is missing"
+        : values.size() + " values are missing";
+  }
+
+  private static String cause(Row row) {
+    if (row.outcome.net().servers().sent() == 0) {
+      return "its nodes send each other no messages";
+    }
+    long stopped = row.retries.stopped();
+    long replies = row.retries.stoppedReplies();
+    int crashes = new Crashes(row.outcome.injectedFaults()).faults().size();
+    if (crashes > 0) {
+      return "the run had %s and %s"
+          .formatted(
+              crashes == 1 ? "1 crash" : crashes + " crashes",
+              Phrases.count(stopped + replies, "stopped message"));
+    }
+    if (stopped + replies == 0) {
+      return "no message was stopped";
+    }
+    if (stopped == 0) {
+      return "no message was stopped except " + Phrases.count(replies, "reply");
+    }
+    boolean copies = row.outcome.hasCopies();
+    String what =
+        stopped == 1
+            ? copies ? " copy of a message was" : " message was"
+            : copies ? " copies of messages were" : " messages were";
+    return stopped
+        + what
+        + " stopped"
+        // An exception may have ended the retries, and then their number misleads.
+        + (threw(row) && row.retries.repeated() > 0 ? "" : ", " + repeated(row.retries))
+        + (replies == 0 ? "" : "; " + Phrases.count(replies, "reply") + " stopped, too");
+  }
+
+  private static String repeated(RetransmissionCounter.Counts retries) {
+    if (!retries.complete()) {
+      return retries.repeated() + " or more were repeated";
+    }
+    if (retries.repeated() == 0) {
+      return "none was repeated";
+    }
+    return retries.repeated() == retries.stopped()
+        ? "all were repeated"
+        : retries.repeated() + (retries.repeated() == 1 ? " was repeated" : " were repeated");
+  }
+
+  /** A text in one line, cut to the width of the table. */
+  private static String cut(String text) {
+    String line = text.strip().replaceAll("\\s*\n\\s*", " ");
+    int room = WIDTH - INDENT.length();
+    return line.length() <= room ? line : line.substring(0, room - 3) + "...";
+  }
+
+  private static String line(Object... cells) {
+    return String.format(Locale.ROOT, ROW, cells).replaceAll(" +\n", "\n");
+  }
+}

@@ -1,0 +1,92 @@
+package glomers.workbench.compare;
+
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.compare.ComparisonRuns.Entry;
+import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.finding.Phrases;
+import glomers.workbench.report.VerdictText;
+import glomers.workbench.scenario.Challenge;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides the exit status of {@code compare}: which runs count, and their overall verdict.
+ * Immutable.
+ *
+ * @param text says which runs the verdict covers, and how many of them were valid
+ */
+record ExitStatus(Verdict verdict, String text) {
+  int code() {
+    return VerdictText.exitStatus(verdict);
+  }
+
+  /**
+   * Whether a run counts in a comparison with one seed. Those of the user's own programs count, or
+   * else those of the named ones, or else each part in its own challenge, or all in a chosen
+   * scenario.
+   */
+  static boolean counts(Entry entry, Lineup lineup, boolean isOneScenario) {
+    return lineup.judged().isEmpty()
+        ? isOneScenario || entry.isAtHome()
+        : lineup.judged().contains(entry.program()) && entry.counts();
+  }
+
+  /**
+   * Judges a comparison with one seed by the runs that count, except those that a lesson excuses.
+   *
+   * @param about names these runs
+   */
+  static ExitStatus ofOneSeed(String about, List<Row> counted, List<Lesson> lessons) {
+    List<Row> rows = new ArrayList<>(counted);
+    rows.removeAll(lessons.stream().flatMap(Lesson::excused).toList());
+    Stream<Verdict> verdicts = rows.stream().map(row -> row.outcome().verdict());
+    return new ExitStatus(verdicts.reduce(Verdict.VALID, Verdict::and), text(about, rows));
+  }
+
+  /** Returns the programs that decide the exit status of {@code --seeds}. There is at least one. */
+  static List<ComparedProgram> countedInSweep(Lineup lineup, boolean isOneScenario) {
+    List<ComparedProgram> judged = lineup.judged().isEmpty() ? lineup.all() : lineup.judged();
+    Function<ComparedProgram, Challenge> challenge =
+        it -> it.challenge().orElseGet(Challenge::last);
+    Challenge latest = judged.stream().map(challenge).max(Challenge::compareTo).orElseThrow();
+    return judged.stream().filter(it -> isOneScenario || challenge.apply(it) == latest).toList();
+  }
+
+  /**
+   * Judges a comparison with many seeds.
+   *
+   * @param isAll whether all programs count
+   * @param hung the program that ended the sweep by hanging. Even if it does not count, the others
+   *     have then not passed
+   */
+  static ExitStatus ofSweep(List<ProgramSweep> counted, boolean isAll, Optional<String> hung) {
+    Verdict atBest = hung.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
+    long runs = counted.stream().mapToLong(it -> it.summary().runs()).sum();
+    long failures = counted.stream().mapToLong(it -> it.summary().failures()).sum();
+    String names = counted.stream().map(ProgramSweep::name).collect(Collectors.joining(", "));
+    String end = hung.map(name -> "; stopped because " + name + " hangs").orElse("");
+    return new ExitStatus(
+        counted.stream().map(it -> it.summary().verdict()).reduce(atBest, Verdict::and),
+        "The verdict covers %s: %s of %s valid%s"
+            .formatted(
+                isAll ? "all programs" : names, runs - failures, Phrases.count(runs, "run"), end));
+  }
+
+  /** One line: the rows that decide, and those of them that are not valid. */
+  private static String text(String about, List<Row> rows) {
+    List<Row> others =
+        rows.stream().filter(row -> row.outcome().verdict() != Verdict.VALID).toList();
+    boolean oneScenario = rows.stream().map(Row::settings).distinct().count() <= 1;
+    String names =
+        others.stream()
+            .map(row -> oneScenario ? row.name() : row.name() + " at " + row.settings())
+            .collect(Collectors.joining(", "));
+    String count = others.isEmpty() ? "" : ", and " + others.size() + " not: " + names;
+    return "The verdict covers %s: %d of %d valid%s"
+        .formatted(about, rows.size() - others.size(), rows.size(), count);
+  }
+}

@@ -1,0 +1,166 @@
+package glomers.workbench.compare;
+
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.AuthorsCode;
+import glomers.workbench.program.language.Language;
+import glomers.workbench.program.language.Languages;
+import glomers.workbench.text.TextFile;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The source of a program, as a page shows it: the code that its author wrote, or else the text of
+ * its executable. Immutable.
+ *
+ * @param name the name of the file, after that of its project
+ * @param lines all lines; of several files, one after the other, each after a line with its name
+ * @param newer the names of the files that are newer than the binary
+ */
+record ProgramSource(String name, List<SourceLine> lines, List<String> newer) {
+  /** The longest file that is shown, in bytes. */
+  private static final long MAX_BYTES = 256 << 10;
+
+  /** Further lines are left out. */
+  private static final int MAX_LINES = 1500;
+
+  private static final Pattern COMMON = Pattern.compile("\\sglomers\\.common\\.(io|node)\\.");
+
+  /** A project often solves other challenges, too. */
+  private static final Comparator<Code> BROADCAST_FIRST =
+      Comparator.comparing(code -> !AuthorsCode.mentionsBroadcast(code.file));
+
+  ProgramSource {
+    lines = List.copyOf(lines);
+    newer = List.copyOf(newer);
+  }
+
+  ProgramSource(String name, List<SourceLine> lines) {
+    this(name, lines, List.of());
+  }
+
+  /** Finds the source; empty if there is none, or if it is no text. */
+  static Optional<ProgramSource> of(SystemUnderTest.Origin origin) throws IOException {
+    if (origin instanceof SystemUnderTest.FromSource program) {
+      return ofProject(program.directory());
+    }
+    if (origin instanceof SystemUnderTest.Part part) {
+      return ofProject(part.executable().getParent());
+    }
+    Path file = ((SystemUnderTest.Executable) origin).executable();
+    Optional<AuthorsCode> code = AuthorsCode.of(file);
+    if (code.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Path> files = code.get().files();
+    Optional<Path> project = code.get().project();
+    List<String> newer =
+        code.get().newer().stream().map(it -> it.getFileName().toString()).toList();
+    return (project.isPresent() ? ofFiles(project.get(), files) : ofFile(files.get(0)))
+        .map(source -> new ProgramSource(source.name, source.lines, newer));
+  }
+
+  private static Optional<ProgramSource> ofFile(Path file) throws IOException {
+    return text(file)
+        .map(SourceLine::of)
+        .map(lines -> new ProgramSource(file.getFileName().toString(), cut(lines)));
+  }
+
+  private static Optional<ProgramSource> ofProject(Path directory) throws IOException {
+    try {
+      return ofFiles(directory, JavaProject.of(directory).files());
+    } catch (ProgramException e) {
+      return Optional.empty();
+    }
+  }
+
+  private record Code(Path file, String text) {
+    String name() {
+      return file.getFileName().toString();
+    }
+  }
+
+  private static Optional<ProgramSource> ofFiles(Path project, List<Path> files)
+      throws IOException {
+    List<Code> all = new ArrayList<>();
+    for (Path file : files) {
+      text(file).ifPresent(lines -> all.add(new Code(file, String.join("\n", lines) + "\n")));
+    }
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Code> shown = logic(all).stream().sorted(BROADCAST_FIRST).toList();
+    boolean namesDiffer = shown.stream().map(Code::name).distinct().count() == shown.size();
+    List<SourceLine> lines = new ArrayList<>();
+    for (Code code : shown) {
+      if (shown.size() > 1) {
+        lines.add(
+            SourceLine.note(namesDiffer ? code.name() : project.relativize(code.file).toString()));
+      }
+      lines.addAll(SourceLine.of(code.text.lines().toList()));
+    }
+    String first = shown.get(0).name();
+    String named = shown.size() == 1 ? first : first.replaceFirst(".*\\.", "*.");
+    return Optional.of(
+        new ProgramSource(new JavaProject(project).name() + ": " + named, cut(lines)));
+  }
+
+  /**
+   * The files without those that only start a program of our library, unless all do. In other
+   * programs, the file with {@code main} often has all the logic.
+   */
+  private static List<Code> logic(List<Code> files) {
+    boolean usesCommon = files.stream().anyMatch(code -> COMMON.matcher(code.text).find());
+    List<Code> logic = files.stream().filter(code -> !onlyStarts(code.text)).toList();
+    return usesCommon && !logic.isEmpty() ? logic : files;
+  }
+
+  private static boolean onlyStarts(String code) {
+    boolean handlesMessages = code.contains("NodeProgram") || code.contains(".on(");
+    return code.contains(" main(") && !handlesMessages;
+  }
+
+  /** Whether two sources are in the same language, as far as names and first lines tell. */
+  boolean isInLanguageOf(ProgramSource other) {
+    return language().equals(other.language());
+  }
+
+  private String language() {
+    return Languages.ALL.stream()
+        .filter(language -> language.isSource(Path.of(name)))
+        .findFirst()
+        .or(() -> lines.stream().findFirst().map(SourceLine::text).flatMap(Language::ofScript))
+        .map(Language::name)
+        .orElse(name.substring(name.lastIndexOf('.') + 1));
+  }
+
+  private static Optional<List<String>> text(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
+      return Optional.empty();
+    }
+    StringWriter read = new StringWriter();
+    try (Reader in = TextFile.open(file)) {
+      in.transferTo(read);
+    }
+    String text = read.toString().replaceFirst("^\uFEFF", "");
+    return text.indexOf('\0') >= 0 ? Optional.empty() : Optional.of(text.lines().toList());
+  }
+
+  private static List<SourceLine> cut(List<SourceLine> lines) {
+    if (lines.size() <= MAX_LINES) {
+      return lines;
+    }
+    List<SourceLine> first = new ArrayList<>(lines.subList(0, MAX_LINES));
+    first.add(SourceLine.note("… " + (lines.size() - MAX_LINES) + " more lines"));
+    return first;
+  }
+}

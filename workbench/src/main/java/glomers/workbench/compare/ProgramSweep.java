@@ -1,0 +1,95 @@
+package glomers.workbench.compare;
+
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.report.Ratio;
+import glomers.workbench.report.Results;
+import glomers.workbench.report.SweepSummary;
+import glomers.workbench.run.SeedResult;
+import glomers.workbench.run.TargetsResult;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/** Collects the runs of one program in a comparison over many seeds. Not thread-safe. */
+public final class ProgramSweep {
+  private final String name;
+  private final SweepSummary summary = new SweepSummary();
+  private final List<Run> runs = new ArrayList<>();
+  private final Map<Verdict, SeedResult> first = new EnumMap<>(Verdict.class);
+  private Optional<TargetsResult> targets = Optional.empty(); // of the latest run
+  private long targetsMet;
+
+  /** What is kept of each run. */
+  public record Run(long seed, Verdict verdict, RunFigures figures) {}
+
+  public ProgramSweep(String name) {
+    this.name = name;
+  }
+
+  /** Adds a run. Runs must be added in the order of their seeds. */
+  public void add(SeedResult result, RunFigures figures) {
+    summary.add(result);
+    runs.add(new Run(result.seed(), result.verdict(), figures));
+    first.putIfAbsent(result.verdict(), result);
+    targets = result.targets();
+    if (result.verdict() == Verdict.VALID && hasTargets(TargetsResult.Status.MET)) {
+      targetsMet++;
+    }
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public SweepSummary summary() {
+    return summary;
+  }
+
+  public List<Run> runs() {
+    return Collections.unmodifiableList(runs);
+  }
+
+  /** Returns the first run with this verdict. */
+  public Optional<SeedResult> first(Verdict verdict) {
+    return Optional.ofNullable(first.get(verdict));
+  }
+
+  /** Returns the median of a figure over all runs. Infinity and NaN sort last. */
+  public double median(ToDoubleFunction<RunFigures> figure) {
+    double[] sorted = runs.stream().map(Run::figures).mapToDouble(figure).sorted().toArray();
+    int count = sorted.length;
+    return count == 0 ? Double.NaN : (sorted[(count - 1) / 2] + sorted[count / 2]) / 2;
+  }
+
+  /** Says how many runs were valid, such as {@code 98 of 100}. */
+  public String valid() {
+    return (runs.size() - summary.failures()) + " of " + runs.size();
+  }
+
+  /** Says how many runs were valid and met the targets; empty if there are no targets. */
+  Optional<String> targetsMet() {
+    return targets.map(
+        any ->
+            hasTargets(TargetsResult.Status.NOT_JUDGED) ? "not judged" : Long.toString(targetsMet));
+  }
+
+  private boolean hasTargets(TargetsResult.Status status) {
+    return targets.filter(it -> it.status() == status).isPresent();
+  }
+
+  /** Returns one run as a line of JSON. A latency without a number is null. */
+  public String json(SeedResult result, RunFigures figures) {
+    Map<String, Object> more = new LinkedHashMap<>();
+    more.put("node", name);
+    more.put(Results.MISSING_COUNT, figures.missing());
+    more.put("half-ms", Double.isFinite(figures.halfMillis()) ? (long) figures.halfMillis() : null);
+    more.put("all-ms", Double.isFinite(figures.allMillis()) ? (long) figures.allMillis() : null);
+    more.put("msgs-per-value", Ratio.of(result.serverMessages(), Math.max(1, result.attempts())));
+    return SweepSummary.json(result, more);
+  }
+}

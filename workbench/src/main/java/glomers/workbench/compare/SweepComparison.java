@@ -1,0 +1,126 @@
+package glomers.workbench.compare;
+
+import glomers.common.node.NodeProgram;
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.compare.ComparisonPage.Heading;
+import glomers.workbench.compare.ComparisonRuns.Entry;
+import glomers.workbench.report.Store;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.SeedResult;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.runner.Output;
+import glomers.workbench.runner.Programs;
+import glomers.workbench.runner.StopSignal;
+import glomers.workbench.runner.SweepRunner;
+import glomers.workbench.runner.UserException;
+import glomers.workbench.scenario.SeedRange;
+import glomers.workbench.text.Lines;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/**
+ * {@code glomers compare --seeds}: runs each program with the same seeds, in one scenario.
+ * Single-use.
+ */
+final class SweepComparison {
+  private final Lineup lineup;
+  private final LongFunction<List<Entry>> entries;
+  private final Output output;
+  private final Map<ComparedProgram, Supplier<NodeProgram>> nodes = new LinkedHashMap<>();
+  private final Map<ComparedProgram, ProgramSweep> sweeps = new LinkedHashMap<>();
+  private final List<ProgramSweep> counted;
+  private Optional<Measured> hung = Optional.empty(); // the run whose handler ended the sweep
+
+  private record Measured(ComparedProgram program, SeedResult result, RunFigures figures) {}
+
+  /**
+   * Prepares the programs to be simulated.
+   *
+   * @param isOneScenario whether the user chose the scenario
+   * @param entries returns each program's run for a seed
+   */
+  SweepComparison(
+      Lineup lineup, boolean isOneScenario, LongFunction<List<Entry>> entries, Output output) {
+
+    this.lineup = lineup;
+    this.entries = entries;
+    this.output = output;
+    for (ComparedProgram program : lineup.all()) {
+      nodes.put(program, Programs.inProcess(program.system()));
+      sweeps.put(program, new ProgramSweep(program.system().label()));
+    }
+    counted = ExitStatus.countedInSweep(lineup, isOneScenario).stream().map(sweeps::get).toList();
+  }
+
+  /**
+   * Runs all seeds, prints the results, and returns the exit status.
+   *
+   * @param command the command that repeats the comparison
+   */
+  int run(SeedRange seeds, String command, StopSignal stop)
+      throws IOException, UserException, InterruptedException {
+    Entry first = entries.apply(seeds.first()).get(0);
+    String title = ComparisonTable.title(first.settings(), first.scenario());
+    SweepRunner runner = new SweepRunner(seeds, output, stop);
+    boolean stopped = runner.run("compare", title, this::simulate, this::collect);
+    Optional<String> hanging = hung.map(run -> run.program.system().label());
+    ExitStatus status = ExitStatus.ofSweep(counted, counted.size() == sweeps.size(), hanging);
+    if (!output.json()) {
+      System.out.println(
+          SweepTable.of(List.copyOf(sweeps.values())) + Lines.wrapped(status.text()));
+    }
+    if (output.wantsPage() && !stopped) {
+      long seed =
+          firstSeed(Verdict.INVALID)
+              .or(() -> firstSeed(Verdict.UNKNOWN))
+              .or(() -> hung.map(run -> run.result.seed()))
+              .orElse(seeds.first());
+      List<ComparedRun> runs = new ComparisonRuns(entries.apply(seed), false).run(output, stop);
+      Path page = Store.createComparison(output.store().path());
+      Heading heading = new Heading(status.verdict(), status.text(), List.of(), command);
+      ComparisonPage.write(page, heading, lineup, runs, sweeps);
+      output.say("The page is " + page);
+      output.open(Optional.of(page));
+    }
+    return runner.conclude(status.verdict(), stopped);
+  }
+
+  private List<Measured> simulate(long seed) {
+    List<Measured> runs = new ArrayList<>();
+    for (Entry entry : entries.apply(seed)) {
+      Outcome outcome =
+          Simulation.run(entry.scenario(), nodes.get(entry.program()), entry.system().args());
+      runs.add(
+          new Measured(
+              entry.program(), SeedResult.of(outcome, entry.command()), RunFigures.of(outcome)));
+    }
+    return runs;
+  }
+
+  private List<SeedResult> collect(List<Measured> runs) {
+    for (Measured run : runs) {
+      ProgramSweep sweep = sweeps.get(run.program);
+      sweep.add(run.result, run.figures);
+      hung = run.result.isHandlerTimeout() ? Optional.of(run) : hung;
+      if (output.json()) {
+        System.out.println(sweep.json(run.result, run.figures));
+      }
+    }
+    return runs.stream().map(Measured::result).toList();
+  }
+
+  /** Returns the first seed with which a counted program got this verdict. */
+  private Optional<Long> firstSeed(Verdict verdict) {
+    return counted.stream()
+        .flatMap(it -> it.first(verdict).stream())
+        .map(SeedResult::seed)
+        .min(Long::compare);
+  }
+}

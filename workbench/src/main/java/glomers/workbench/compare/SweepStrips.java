@@ -1,0 +1,77 @@
+package glomers.workbench.compare;
+
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.compare.ProgramSweep.Run;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/**
+ * The page data for one program's runs with many seeds. {@code spread.js} draws it. Immutable.
+ *
+ * @param valid how many runs were valid, as text
+ * @param all the strip for the maximum stable latency
+ * @param cost the strip for the messages per value
+ */
+record SweepStrips(int runs, String valid, Strip all, Strip cost) {
+  private static final int MAX_DOTS = 200;
+
+  /** How many of the first invalid runs, and of the first unknown ones, always get a dot. */
+  private static final int MIN_FAILURES = 20;
+
+  /**
+   * A figure of many runs. Figures are text, as in the terminal's table, since some have no number.
+   */
+  record Strip(String median, List<Dot> dots) {}
+
+  /** One run. The seed is text, because JavaScript would round a large one. */
+  record Dot(String seed, String verdict, String figure) {}
+
+  static SweepStrips of(ProgramSweep sweep) {
+    return new SweepStrips(
+        sweep.runs().size(),
+        sweep.valid(),
+        strip(sweep, RunFigures::allMillis, 0),
+        strip(sweep, RunFigures::messagesPerValue, 1));
+  }
+
+  private static Strip strip(
+      ProgramSweep sweep, ToDoubleFunction<RunFigures> figure, int decimals) {
+    ToDoubleFunction<Run> ofRun = run -> figure.applyAsDouble(run.figures());
+    List<Dot> dots =
+        sample(sweep.runs(), ofRun).stream()
+            .map(
+                run ->
+                    new Dot(
+                        Long.toString(run.seed()),
+                        run.verdict().name().toLowerCase(Locale.ROOT),
+                        RunFigures.text(ofRun.applyAsDouble(run), decimals)))
+            .toList();
+    return new Strip(RunFigures.text(sweep.median(figure), decimals), dots);
+  }
+
+  /**
+   * Chooses the extremes and the first failures, and fills up with the first seeds, which are a
+   * fair sample.
+   */
+  private static List<Run> sample(List<Run> runs, ToDoubleFunction<Run> figure) {
+    Comparator<Run> byFigure = Comparator.comparingDouble(figure);
+    return Stream.of(
+            runs.stream().min(byFigure).stream(),
+            runs.stream().max(byFigure).stream(),
+            runs.stream()
+                .filter(run -> Double.isFinite(figure.applyAsDouble(run)))
+                .max(byFigure)
+                .stream(),
+            runs.stream().filter(run -> run.verdict() == Verdict.INVALID).limit(MIN_FAILURES),
+            runs.stream().filter(run -> run.verdict() == Verdict.UNKNOWN).limit(MIN_FAILURES),
+            runs.stream())
+        .flatMap(some -> some)
+        .distinct()
+        .limit(MAX_DOTS)
+        .sorted(Comparator.comparingLong(Run::seed))
+        .toList();
+  }
+}

@@ -1,0 +1,57 @@
+package glomers.workbench.compare;
+
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.report.Row;
+import glomers.workbench.run.SeedResult;
+import java.util.List;
+
+/** The table of a comparison over many seeds: a row for each program, at most 80 columns wide. */
+public final class SweepTable {
+  private static final String CELLS = " %16s %8s %8s %8s %12s";
+
+  private static final String LEGEND =
+      """
+      Latencies and /value are the medians of all runs.
+      half ms, all ms: time until reads showed half of the values, and all of them
+      never: values were missing at the end; /value: messages between nodes per value
+      """;
+
+  private SweepTable() {}
+
+  /** Returns the table with its legend. A program's failure and remarks follow its row. */
+  public static String of(List<ProgramSweep> programs) {
+    int width = ComparisonTable.nameWidth(programs.stream().map(ProgramSweep::name));
+    String targets = programs.get(0).targetsMet().isPresent() ? "met targets" : "";
+    StringBuilder table =
+        new StringBuilder(line("", width, "valid runs", "half ms", "all ms", "/value", targets));
+    for (ProgramSweep program : programs) {
+      table.append(
+          line(
+              program.name(),
+              width,
+              program.valid(),
+              RunFigures.text(program.median(RunFigures::halfMillis), 0),
+              RunFigures.text(program.median(RunFigures::allMillis), 0),
+              RunFigures.text(program.median(RunFigures::messagesPerValue), 1),
+              program.targetsMet().orElse("")));
+      table.append(Row.block(program.summary().remarks()));
+      program
+          .first(Verdict.INVALID)
+          .or(() -> program.first(Verdict.UNKNOWN))
+          .map(SweepTable::failure)
+          .ifPresent(table::append);
+    }
+    return table + "\n" + LEGEND;
+  }
+
+  private static String failure(SeedResult run) {
+    return new Row("seed " + run.seed(), run.summary())
+        + "\n"
+        + Row.repeating(run.command())
+        + "\n";
+  }
+
+  private static String line(String name, int width, Object... cells) {
+    return ComparisonTable.nameCell(name, width) + CELLS.formatted(cells).stripTrailing() + "\n";
+  }
+}

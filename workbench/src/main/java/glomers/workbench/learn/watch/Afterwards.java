@@ -1,0 +1,110 @@
+package glomers.workbench.learn.watch;
+
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.scenario.Challenge;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Suggests what a learner can do next, once a program has solved a challenge. Immutable.
+ *
+ * @param learnArgs the arguments to reuse in the next {@code learn} command; the first argument
+ *     names the program
+ * @param project the program's directory, if it is a Java project
+ * @param args the program's arguments
+ */
+public record Afterwards(
+    Challenge solved, List<String> learnArgs, Optional<Path> project, List<String> args) {
+  private static final String CRASH_COMMENT = "  # nodes that crash";
+
+  public Afterwards {
+    learnArgs = List.copyOf(learnArgs);
+    args = List.copyOf(args);
+  }
+
+  /**
+   * Returns the directory in which to create the next challenge's project. Returns empty if no
+   * separate project is needed, or if the directory already exists.
+   */
+  public Optional<Path> newProject() {
+    return solved.next().stream().findFirst().flatMap(this::newProject);
+  }
+
+  /** Returns the next challenge's project, if it already exists in a sibling directory. */
+  public Optional<Path> begunProject() {
+    return solved.next().stream().findFirst().flatMap(this::begunProject);
+  }
+
+  private Optional<Path> newProject(Challenge next) {
+    return project(next).filter(Files::notExists);
+  }
+
+  private Optional<Path> begunProject(Challenge next) {
+    return project(next).filter(directory -> Files.exists(directory.resolve("pom.xml")));
+  }
+
+  private Optional<Path> project(Challenge next) {
+    return project
+        .filter(current -> next.targets().isEmpty())
+        .map(current -> sibling(current, next));
+  }
+
+  public NextAction next() {
+    List<NextAction> actions = solved.next().stream().map(this::actionFor).toList();
+    List<String> commands = new ArrayList<>();
+    actions.forEach(action -> commands.addAll(action.commands()));
+    commands.add(runCommand("compare", learnArgs.get(0), "--challenge", solved.id()));
+    commands.add(Chapter.command(solved) + "  # the idea, and our program");
+    return new NextAction(actions.isEmpty() ? "" : actions.get(0).words(), commands);
+  }
+
+  /** Returns the action that lets the learner move on to the given challenge. */
+  private NextAction actionFor(Challenge next) {
+    String id = next.id();
+    Optional<Path> begun = begunProject(next);
+    if (begun.isPresent()) {
+      String directory = RepeatCommand.word(begun.get());
+      return action("goes on with " + directory, next, runCommand("learn", directory));
+    }
+    Optional<Path> toCreate = newProject(next);
+    if (toCreate.isPresent()) {
+      String directory = toCreate.get().toString();
+      return action(
+          "makes " + directory + " from this program, for " + id,
+          next,
+          command("new", id, directory, "--from", project.orElseThrow().toString()));
+    }
+    List<String> arguments = new ArrayList<>(List.of("learn"));
+    arguments.addAll(learnArgs);
+    arguments.addAll(List.of("--challenge", id));
+    return action("goes on to " + id, next, RepeatCommand.of(arguments, args));
+  }
+
+  private static NextAction action(String keyLabel, Challenge next, String command) {
+    return new NextAction(
+        "next: " + keyLabel, List.of(command + (next.isOwn() ? CRASH_COMMENT : "")));
+  }
+
+  /** Formats a command, appending {@code --real} if {@code learnArgs} contains that flag. */
+  private String runCommand(String... arguments) {
+    return command(arguments) + (learnArgs.contains("--real") ? " --real" : "");
+  }
+
+  private static String command(String... arguments) {
+    return RepeatCommand.of(List.of(arguments), List.of());
+  }
+
+  /** Derives the next project's path, such as {@code ../my-3b} from {@code ../my-3a}. */
+  private Path sibling(Path current, Challenge next) {
+    Path named =
+        current.endsWith(".") || current.endsWith("..")
+            ? current.toAbsolutePath().normalize()
+            : current;
+    String name = String.valueOf(named.getFileName());
+    return named.resolveSibling(
+        name.contains(solved.id()) ? name.replace(solved.id(), next.id()) : name + "-" + next.id());
+  }
+}

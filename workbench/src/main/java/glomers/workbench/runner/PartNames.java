@@ -1,0 +1,44 @@
+package glomers.workbench.runner;
+
+import glomers.workbench.program.OurProgram;
+import glomers.workbench.scenario.Challenge;
+import java.util.List;
+import java.util.Locale;
+
+/** The names of this workbook's parts, for checks, messages and shells that complete words. */
+public final class PartNames {
+  public static final List<String> NAMES = Challenge.parts().stream().map(Challenge::id).toList();
+
+  /** All of them in words, such as {@code 3a, 3b or 3c}. */
+  public static final String ANY = Challenge.anyOf(Challenge.parts().stream());
+
+  /** The names of the challenges that one can begin a program for. */
+  public static final List<String> TASKS =
+      Challenge.withTask().stream().map(Challenge::id).toList();
+
+  /** All of these in words. */
+  public static final String ANY_TASK = Challenge.anyOf(Challenge.withTask().stream());
+
+  private PartNames() {}
+
+  /** How to run a challenge that has no part, for the end of an error. */
+  static String challengeHint(String challenge) {
+    return ". To run %s in challenge %s: %1$s --challenge %2$s"
+        .formatted(OurProgram.solving(Challenge.of(challenge).orElseThrow()).name(), challenge);
+  }
+
+  /** The error about a word that is not among some names, with a suggestion. */
+  public static String unknown(String word, List<String> names) {
+    String message = "there is no '" + word + "': choose one of " + String.join(", ", names);
+    if (Challenge.of(word).isPresent()) {
+      return message + challengeHint(word);
+    }
+    // Accepts part-3b and 3B. The edit distance doesn't help: any two names of two letters are near
+    // each other.
+    return names.stream()
+        .filter(word.toLowerCase(Locale.ROOT)::contains)
+        .findFirst()
+        .map(name -> message + ". Did you mean " + name + "?")
+        .orElse(message);
+  }
+}

@@ -1,0 +1,48 @@
+package glomers.workbench.runner;
+
+import glomers.workbench.explain.Recording;
+import glomers.workbench.history.Operation;
+import glomers.workbench.report.Pictures;
+import glomers.workbench.report.Store;
+import glomers.workbench.run.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+
+/**
+ * The picture that the user wants of a run. Immutable.
+ *
+ * @param svg the file that gets a copy
+ * @param value the value to draw; empty to let the workbench choose
+ */
+public record PictureRequest(Optional<Path> svg, Optional<Long> value) {
+  public static final PictureRequest DEFAULT =
+      new PictureRequest(Optional.empty(), Optional.empty());
+
+  /**
+   * Draws the picture of a run.
+   *
+   * @param title a description of the run
+   */
+  void draw(Recording run, Store store, String title) throws IOException {
+    value.ifPresent(wanted -> check(run.outcome(), wanted));
+    boolean drawn = Pictures.write(run, value, title, store.picture());
+    if (svg.isPresent() && drawn) {
+      Files.createDirectories(svg.get().toAbsolutePath().resolve("..").normalize());
+      Files.copy(store.picture(), svg.get(), StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  private void check(Outcome outcome, long wanted) {
+    boolean broadcast =
+        outcome.history().stream()
+            .filter(Operation::byClient)
+            .anyMatch(op -> op.isBroadcast() && op.broadcastValue() == wanted);
+    if (!broadcast) {
+      throw new UsageException(
+          "--svg-value " + wanted + " can't be drawn: no client broadcast it in this run");
+    }
+  }
+}

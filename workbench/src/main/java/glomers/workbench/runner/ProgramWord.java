@@ -1,0 +1,106 @@
+package glomers.workbench.runner;
+
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.OurProgram;
+import glomers.workbench.runner.NamedProgram.Executable;
+import glomers.workbench.runner.NamedProgram.Ours;
+import glomers.workbench.runner.NamedProgram.Project;
+import glomers.workbench.scenario.Challenge;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Resolves a command-line argument to a program. It tries the workbook's parts first, then existing
+ * paths, and then the workbook's other programs. Immutable.
+ *
+ * @param directory the directory in which relative paths begin
+ */
+public record ProgramWord(String word, Path directory) {
+  /** Describes the accepted kinds of program, for help and error messages. */
+  public static final String KINDS =
+      "a directory with Java source, an executable file, or one of ours";
+
+  /** The error message for a command line that specifies no program. */
+  public static final String NONE =
+      "say which program to test: " + KINDS + ", such as " + PartNames.ANY;
+
+  /**
+   * Returns the program that the argument refers to.
+   *
+   * @throws UsageException if there is no such program
+   */
+  public NamedProgram program() {
+    return find().orElseThrow(() -> new UsageException(unknown(word)));
+  }
+
+  /** Looks up the program. A workbook directory such as {@code part-3b} resolves to that part. */
+  public Optional<NamedProgram> find() {
+    // An empty argument is probably an unset shell variable, so don't treat it as the path ".".
+    return word.isEmpty()
+        ? Optional.empty()
+        : findToEdit(false).map(ProgramWord::resolvePartDirectory);
+  }
+
+  /**
+   * Looks up the program for {@code learn}. Unlike {@link #find}, this treats a workbook directory
+   * such as {@code part-3b} as the user's own project.
+   *
+   * @param isBuilt whether a build command creates the executable, so that it need not exist yet
+   */
+  public Optional<NamedProgram> findToEdit(boolean isBuilt) {
+    Path path = DeprecatedPaths.resolve(directory.resolve(word));
+    if (PartNames.NAMES.contains(word) || !(isBuilt || Files.exists(path))) {
+      return OurProgram.named(word).map(Ours::new);
+    }
+    return Optional.of(
+        Files.isDirectory(path)
+            ? new Project(path, new JavaProject(path).challenge(), Optional.empty())
+            : new Executable(path, Optional.empty(), Optional.empty()));
+  }
+
+  /** Whether two programs are the same, even if their paths are spelled differently. */
+  public static boolean isSame(NamedProgram one, NamedProgram other) {
+    return (one instanceof Ours || other instanceof Ours)
+        ? one.equals(other)
+        : isSameFile(one.path(), other.path());
+  }
+
+  /** Returns the error message for an argument that matches no program. */
+  public static String unknown(String word) {
+    return "there is no '%s': name %s: %s%s"
+        .formatted(word, KINDS, String.join(", ", OurProgram.NAMES), hint(word));
+  }
+
+  /**
+   * Suggests a program name for a near miss such as "3B", "part-3b", "batch" or "3c-bacth", but not
+   * for a directory name such as "my-3b".
+   */
+  private static String hint(String word) {
+    if (Challenge.of(word).isPresent()) {
+      return PartNames.challengeHint(word);
+    }
+    String bare = word.toLowerCase(Locale.ROOT).replaceFirst("^part-?", "");
+    String fullName =
+        OurProgram.NAMES.stream().filter(it -> it.endsWith("-" + bare)).findFirst().orElse(bare);
+    return NearestWord.question(fullName, OurProgram.NAMES);
+  }
+
+  private static NamedProgram resolvePartDirectory(NamedProgram named) {
+    return Challenge.parts().stream()
+        .<NamedProgram>map(part -> new Ours(OurProgram.solving(part)))
+        .filter(part -> named instanceof Project && isSameFile(part.path(), named.path()))
+        .findFirst()
+        .orElse(named);
+  }
+
+  private static boolean isSameFile(Path one, Path other) {
+    try {
+      return one.toRealPath().equals(other.toRealPath());
+    } catch (IOException e) {
+      return false; // a path can't be resolved, so treat the files as different
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package glomers.workbench.runner;
+
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.explain.Explanation;
+import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.page.RunPage;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.NodeLogsText;
+import glomers.workbench.report.Results;
+import glomers.workbench.report.Row;
+import glomers.workbench.report.ScenarioText;
+import glomers.workbench.report.Store;
+import glomers.workbench.report.VerdictText;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A finished test whose records are in the store. Immutable.
+ *
+ * @param explanations the explanations of lost and stale values
+ * @param results the results map
+ * @param page the page that shows it, if there is one
+ */
+public record StoredRun(
+    SystemUnderTest system,
+    Recording recording,
+    List<Explanation> explanations,
+    Map<String, Object> results,
+    Store store,
+    Optional<Path> page) {
+
+  /**
+   * Explains a run, and writes the results, the picture and the page next to the history and the
+   * messages, which are in the store already.
+   *
+   * @param measured further results
+   */
+  public static StoredRun write(
+      SystemUnderTest system,
+      Recording recording,
+      Map<String, Object> measured,
+      String command,
+      Store store,
+      Output output,
+      PictureRequest picture)
+      throws IOException {
+    Outcome outcome = recording.outcome();
+    List<Explanation> explanations = recording.explanations();
+    Map<String, Object> results = Results.of(outcome, explanations, command);
+    results.putAll(measured);
+    store.writeResults(results);
+    picture.draw(recording, store, title(system, outcome.scenario()));
+    Optional<Path> page = output.wantsPage() ? Optional.of(store.report()) : Optional.empty();
+    StoredRun stored = new StoredRun(system, recording, explanations, results, store, page);
+    stored.writePage();
+    if (!outcome.stopped()) {
+      store.makeLatest();
+    }
+    return stored;
+  }
+
+  /** Writes its page, if it has one, with links to other pages. */
+  public void writePage(RunPage.Link... links) throws IOException {
+    if (page.isPresent()) {
+      String title = title(system, recording.outcome().scenario());
+      RunPage.write(page.get(), RunPage.data(title, recording, results, List.of(links)));
+    }
+  }
+
+  /**
+   * Prints the results, as text or as JSON.
+   *
+   * @param brief whether to shorten the text, unless the run was stopped
+   * @param more further lines of the full text
+   */
+  public void print(Output output, boolean brief, String more) {
+    if (output.json()) {
+      System.out.println(Results.json(results));
+      return;
+    }
+    Outcome outcome = recording.outcome();
+    Verdict verdict = outcome.verdict();
+    Paint paint = Paint.stdout();
+    List<String> found = outcome.findings().stream().map(Finding::kind).toList();
+    if (brief && !outcome.stopped()) {
+      System.out.print(paint.block(VerdictText.brief(outcome, explanations), verdict, found));
+    } else {
+      System.out.print(paint.block(VerdictText.block(outcome, explanations), verdict, found));
+      System.out.print(more + NodeLogsText.line(store.directory().resolve("node-logs")));
+      System.out.println(Row.exact("stored in", store.directory()));
+      page.ifPresent(file -> System.out.println(Row.exact("report", file)));
+      System.out.println(Row.repeating((String) results.get("command")));
+    }
+    System.out.println(outcome.stopped() ? paint.stopped() : paint.lastLine(verdict));
+  }
+
+  /** A test in a line. */
+  public static String title(SystemUnderTest system, Scenario scenario) {
+    return settings(system, scenario) + ", seed " + scenario.seed();
+  }
+
+  /** The same without the seed. */
+  public static String settings(SystemUnderTest system, Scenario scenario) {
+    return system.name() + ": " + ScenarioText.settings(scenario);
+  }
+}

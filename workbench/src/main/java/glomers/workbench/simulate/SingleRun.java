@@ -1,0 +1,179 @@
+package glomers.workbench.simulate;
+
+import glomers.common.io.LogLevel;
+import glomers.common.node.NodeProgram;
+import glomers.workbench.cluster.CopiedLog;
+import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.cluster.NodeLogFiles;
+import glomers.workbench.explain.Recording;
+import glomers.workbench.history.HistoryWriter;
+import glomers.workbench.loop.EventLoop;
+import glomers.workbench.page.RunPage;
+import glomers.workbench.page.RunPage.Link;
+import glomers.workbench.page.TraceData;
+import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.FailureNarrative;
+import glomers.workbench.report.Pictures;
+import glomers.workbench.report.Results;
+import glomers.workbench.report.SmallestFailure;
+import glomers.workbench.report.Store;
+import glomers.workbench.report.VerdictText;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.runner.Output;
+import glomers.workbench.runner.PictureRequest;
+import glomers.workbench.runner.ProgressLine;
+import glomers.workbench.runner.StopSignal;
+import glomers.workbench.runner.StoredRun;
+import glomers.workbench.runner.UserException;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.shrink.Budget;
+import glomers.workbench.shrink.Failure;
+import glomers.workbench.shrink.Shrinker;
+import glomers.workbench.text.Lines;
+import glomers.workbench.trace.Trace;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Simulates a program with one seed, stores the run, and shrinks it on request.
+ *
+ * @param node makes the program of each node
+ * @param stop ends the run early
+ */
+public record SingleRun(
+    SystemUnderTest system, Supplier<NodeProgram> node, Output output, StopSignal stop) {
+  /**
+   * What the user wants to see of a run. Immutable.
+   *
+   * @param showsLog whether the nodes' logs are copied to STDERR
+   */
+  public record Options(PictureRequest picture, boolean showsLog, boolean brief, boolean shrinks) {
+    static final Options DEFAULT = new Options(PictureRequest.DEFAULT, false, false, false);
+  }
+
+  /**
+   * Runs a scenario, prints the results with the command that repeats it, and returns the exit
+   * status.
+   */
+  public int run(Scenario scenario, String command, Options options) throws UserException {
+    try {
+      Store directory = createDirectory();
+      output.say(Lines.wrapped(StoredRun.title(system, scenario)));
+      StoredRun ran = simulate(scenario, command, directory, options);
+      Outcome outcome = ran.recording().outcome();
+      if (!output.json() && !options.shrinks) {
+        FailureNarrative.ofWritten(outcome).forEach(line -> output.say(line.wrapped()));
+      }
+      ran.print(output, options.brief, "");
+      if (options.shrinks && !outcome.stopped()) {
+        shrink(ran);
+      }
+      output.open(ran.page());
+      return VerdictText.exitStatus(outcome.verdict());
+    } catch (IOException | UncheckedIOException e) {
+      throw new UserException(e);
+    }
+  }
+
+  Store createDirectory() throws IOException {
+    return Store.create(output.store().path(), "simulated-" + system.name());
+  }
+
+  /** Simulates the program, and writes all records to {@code store}. */
+  StoredRun simulate(Scenario scenario, String command, Store store, Options options)
+      throws IOException {
+    LoadedProgram.stopPooling(node); // one run gains little from it
+    EventLoop loop = EventLoop.virtual();
+    StopSignal.Running running = stop.running(loop::stop);
+    Recording recording;
+    try (HistoryWriter history = new HistoryWriter(store.history());
+        NodeLogFiles files = new NodeLogFiles(store.nodeLogs(), LogLevel.isDebug())) {
+      CopiedLog copy = new CopiedLog(files);
+      NodeLog log = options.showsLog ? copy : files;
+      recording =
+          Recording.of(
+              store.messages(),
+              journal -> {
+                Outcome outcome =
+                    Simulation.run(scenario, node, system.args(), history, journal, log, loop);
+                copy.print(System.err);
+                return !outcome.completed() && stop.isRequested()
+                    ? outcome.asStopped(StopSignal.finding(loop.now(), "virtual time"))
+                    : outcome;
+              });
+    } finally {
+      running.over();
+    }
+    recording.findLateValues(system);
+    return StoredRun.write(system, recording, Map.of(), command, store, output, options.picture);
+  }
+
+  /** Shrinks a failure: prints how the smallest scenario fails, and stores it. */
+  private void shrink(StoredRun ran) throws IOException {
+    Outcome outcome = ran.recording().outcome();
+    Store directory = ran.store();
+    if (!Failure.of(outcome).isFailure()) {
+      output.say("Nothing to shrink: the test did not fail.");
+      return;
+    }
+    if (outcome.isHandlerTimeout()) {
+      output.say("Not shrunk: each try would wait for the handler that does not return.");
+      return;
+    }
+    Budget.Runner run =
+        (smaller, journal, loop) ->
+            Simulation.run(smaller, node, system.args(), call -> {}, journal, NodeLog.NONE, loop);
+    Optional<SmallestFailure> shrunk;
+    try (ProgressLine line = ProgressLine.of("shrinking", " runs", Budget.MOST_RUNS)) {
+      Shrinker.Progress progress = (runs, failing) -> line.show(runs, sizes(failing));
+      shrunk =
+          SmallestFailure.of(
+              system, outcome, Budget.ample(run), progress, directory.shrunkMessages());
+    }
+    if (shrunk.isEmpty()) {
+      output.say("Not shrunk: the same requests and faults did not fail again.");
+      return;
+    }
+    Scenario smallest = shrunk.get().scenario();
+    new ScenarioFile(Optional.of(system.name()), system.args(), smallest).write(directory.shrunk());
+    Recording small = shrunk.get().run();
+    String title = StoredRun.title(system, smallest);
+    String command = RepeatCommand.of("simulate", system, directory.shrunk());
+    Pictures.write(small, Optional.empty(), title, directory.shrunkPicture());
+    shrunk.get().narrative().forEach(line -> output.say(line.wrapped()));
+    Optional<Trace> trace = shrunk.get().trace();
+    trace.ifPresent(inside -> inside.lines(Lines.width()).forEach(output::say));
+    if (output.wantsPage()) {
+      Map<String, Object> results = Results.of(small.outcome(), small.explanations(), command);
+      Path page = directory.shrunkReport();
+      List<Link> links = List.of(new Link(name(directory.report()), "The run that was shrunk"));
+      Map<String, Object> data = RunPage.data(title, small, results, links);
+      trace.ifPresent(inside -> data.put("trace", TraceData.of(inside)));
+      RunPage.write(page, data);
+      ran.writePage(new Link(name(page), "The smallest scenario found that fails the same way"));
+      output.say("report: " + directory.shrunkReport());
+    }
+    output.say("to run it: " + command);
+  }
+
+  private static String name(Path page) {
+    return page.getFileName().toString();
+  }
+
+  private static String sizes(Scenario scenario) {
+    return "%d nodes, %d operations, %d faults"
+        .formatted(
+            scenario.nodeCount(),
+            scenario.schedule().invocations().size(),
+            scenario.schedule().scheduledFaults().size());
+  }
+}

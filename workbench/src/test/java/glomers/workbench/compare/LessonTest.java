@@ -1,0 +1,97 @@
+package glomers.workbench.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.node.NodeProgram;
+import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.journal.RetransmissionCounter.Counts;
+import glomers.workbench.program.OurProgram;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.RelayNode;
+import glomers.workbench.run.SampleProgram;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.FaultKind;
+import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.scenario.Topology;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** The lesson of a comparison says only what its rows show. */
+class LessonTest {
+  private static final Supplier<NodeProgram> DEAF = SampleProgram.stateless((node, args) -> {});
+
+  @Test
+  void a_part_fails_as_intended_only_while_it_passes_what_it_is_written_for() {
+    Row passed = row("3b", ScenarioBuilder.of(Challenge.C3B), RelayNode::new);
+    Row broken = row("3b", ScenarioBuilder.of(Challenge.C3B), DEAF);
+    Row later = row("3c", ScenarioBuilder.of(Challenge.C3C), DEAF);
+    assertThat(line(Challenge.C3B, passed, later)).endsWith(" passes 3b; fails 3c as intended");
+    assertThat(line(Challenge.C3B, broken, later)).endsWith(" fails 3b 3c");
+    assertThat(line(Challenge.C3C, passed, later)).endsWith(" passes 3b; fails 3c");
+  }
+
+  @Test
+  void the_settings_decide_what_is_intended_and_not_their_name() {
+    Row alone = row("3b", ScenarioBuilder.of(Challenge.C3B).nodes(1), DEAF);
+    assertThat(line(Challenge.C3A, alone)).endsWith(" fails");
+    Row crash = row("crash", ScenarioBuilder.of(Challenge.CRASH), DEAF);
+    assertThat(line(Challenge.C3C, crash)).endsWith(" fails as intended");
+  }
+
+  @Test
+  void a_run_without_a_verdict_does_not_pass() {
+    ScenarioBuilder vacuous = ScenarioBuilder.of(Challenge.C3A).faults(FaultKind.LOSS);
+    assertThat(line(Challenge.C3A, row("3a", vacuous, RelayNode::new))).endsWith(" undecided");
+  }
+
+  @Test
+  void met_targets_are_not_called_a_passed_challenge() {
+    Outcome outcome =
+        Simulation.run(
+            ScenarioBuilder.of(Challenge.C3D).topology(Topology.TREE4).seed(1).build(),
+            RelayNode::new);
+    Row met = new Row("3d", "ours", outcome, new Counts(0, 0, 0, 0, true));
+    Row passed = row("3b", ScenarioBuilder.of(Challenge.C3B), RelayNode::new);
+    Row failed = row("3c", ScenarioBuilder.of(Challenge.C3C), DEAF);
+    Row brief = row("3d", ScenarioBuilder.of(Challenge.C3D), RelayNode::new);
+    assertThat(line(Challenge.C3B, brief)).endsWith(" valid, but targets not judged");
+    assertThat(line(Challenge.C3B, met)).endsWith(" meets targets");
+    assertThat(line(Challenge.C3B, passed, met)).endsWith(" passes 3b; meets 3d targets");
+    assertThat(line(Challenge.C3B, passed, failed, met))
+        .endsWith(" passes 3b; fails 3c as intended");
+  }
+
+  @Test
+  void the_heading_speaks_of_our_programs_only_if_all_are_ours() {
+    SystemUnderTest system = SystemUnderTest.part("3b", Path.of("node"), List.of());
+    Lesson ours =
+        new Lesson(
+            ComparedProgram.ours(system, OurProgram.solving(Challenge.C3B), Map.of()), List.of());
+    Lesson own =
+        new Lesson(
+            new ComparedProgram(system, Optional.empty(), Optional.empty(), List.of()), List.of());
+    assertThat(Lesson.text(List.of(ours))).startsWith("Each of our programs");
+    assertThat(Lesson.text(List.of(own, ours))).startsWith("What each program passes:");
+  }
+
+  private static String line(Challenge solves, Row... rows) {
+    return new Lesson(
+            ComparedProgram.ours(
+                SystemUnderTest.part(solves.id(), Path.of("node"), List.of()),
+                OurProgram.solving(solves),
+                Map.of()),
+            List.of(rows))
+        .line(9);
+  }
+
+  private static Row row(String name, ScenarioBuilder scenario, Supplier<NodeProgram> program) {
+    Counts none = new Counts(0, 0, 0, 0, true);
+    return new Row(name, "ours", Simulation.run(scenario.seconds(2).build(), program), none);
+  }
+}

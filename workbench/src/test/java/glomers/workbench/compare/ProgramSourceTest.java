@@ -1,0 +1,79 @@
+package glomers.workbench.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.program.SystemUnderTest.Executable;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProgramSourceTest {
+  @TempDir private Path directory;
+
+  @Test
+  void a_script_is_its_own_source_and_a_binary_file_has_none() throws Exception {
+    Path script = Files.writeString(directory.resolve("node.py"), "print(1)\n");
+    Path binary = Files.write(directory.resolve("node"), new byte[] {0x7f, 'E', 'L', 'F', 0, 1});
+    assertThat(ProgramSource.of(new Executable(script)))
+        .contains(new ProgramSource("node.py", SourceLine.of(List.of("print(1)"))));
+    assertThat(ProgramSource.of(new Executable(binary))).isEmpty();
+  }
+
+  @Test
+  void
+      of_a_java_program_the_files_beside_its_executable_are_the_source_without_the_one_that_starts_it()
+          throws Exception {
+    Path script = Files.writeString(directory.resolve("node"), "exec java Main\n");
+    Path sources = Files.createDirectories(directory.resolve("src/main/java"));
+    Files.writeString(sources.resolve("B.java"), "class B {}\n");
+    Files.writeString(sources.resolve("A.java"), "class A {}\n");
+    Files.writeString(
+        sources.resolve("Main.java"),
+        "import glomers.common.io.StdioNode; static void main(String[] args) {}\n");
+    ProgramSource source = ProgramSource.of(new Executable(script)).orElseThrow();
+    assertThat(source.lines())
+        .extracting(line -> line.number() + " " + line.text())
+        .containsExactly("0 A.java", "1 class A {}", "0 B.java", "1 class B {}");
+    assertThat(source.name()).isEqualTo(directory.getFileName() + ": *.java");
+    assertThat(source.isInLanguageOf(new ProgramSource("x: X.java", List.of()))).isTrue();
+    assertThat(source.isInLanguageOf(new ProgramSource("node.py", List.of()))).isFalse();
+  }
+
+  @Test
+  void the_first_line_tells_the_language_of_a_script_whose_name_does_not() {
+    ProgramSource python = new ProgramSource("node", SourceLine.of(List.of("#!/usr/bin/python3")));
+    ProgramSource ruby = new ProgramSource("node", SourceLine.of(List.of("#!/usr/bin/env ruby")));
+    assertThat(python.isInLanguageOf(new ProgramSource("my-3c", python.lines()))).isTrue();
+    assertThat(python.isInLanguageOf(new ProgramSource("node.py", List.of()))).isTrue();
+    assertThat(python.isInLanguageOf(ruby)).isFalse();
+  }
+
+  @Test
+  void a_byte_order_mark_and_utf_16_change_nothing() throws Exception {
+    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      Path file = Files.writeString(directory.resolve("A.java"), "\uFEFFpackage a;\r\n", charset);
+      assertThat(ProgramSource.of(new Executable(file)).orElseThrow().lines())
+          .containsExactly(new SourceLine(true, 1, "package a;"));
+    }
+  }
+
+  /** As a new project has it: the program starts itself. */
+  @Test
+  void a_helper_class_does_not_hide_the_program() throws Exception {
+    Path sources = Files.createDirectories(directory.resolve("src/main/java"));
+    String program =
+        "class BroadcastNode implements glomers.common.node.NodeProgram { static void main(String[] a) {} }";
+    Files.writeString(sources.resolve("BroadcastNode.java"), program);
+    Files.writeString(sources.resolve("Values.java"), "class Values {}");
+    Files.writeString(
+        sources.resolve("Lambda.java"), "void main() { run(n -> n.on(R.class, r)); }");
+    Path script = Files.writeString(directory.resolve("node"), "exec java BroadcastNode\n");
+    assertThat(ProgramSource.of(new Executable(script)).orElseThrow().lines())
+        .extracting(SourceLine::text)
+        .contains(program, "class Values {}", "void main() { run(n -> n.on(R.class, r)); }");
+  }
+}
