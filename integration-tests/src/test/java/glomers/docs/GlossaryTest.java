@@ -93,7 +93,7 @@ class GlossaryTest {
 
   private static SortedSet<String> rows() throws IOException {
     SortedSet<String> rows = new TreeSet<>();
-    for (String name : List.of("report", "cli")) {
+    for (String name : List.of("report", "runner", "simulate", "compare", "analyze", "cli")) {
       try (Stream<Path> files = Files.list(WORKBENCH.resolve(name))) {
         for (Path file : files.toList()) {
           for (MatchResult row : ROW.matcher(Files.readString(file)).results().toList()) {

@@ -1,5 +1,5 @@
 /**
- * The command line: makes a {@linkplain glomers.workbench.scenario.Scenario scenario} from
- * arguments, runs it, and prints the {@linkplain glomers.workbench.report report}.
+ * The command line: turns arguments into plain values, and calls the packages that do the work.
+ * Start with {@link glomers.workbench.cli.Glomers}, which lists the commands.
  */
 package glomers.workbench.cli;

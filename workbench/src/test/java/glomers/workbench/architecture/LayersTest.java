@@ -54,6 +54,8 @@ class LayersTest {
           List.of("learn.steps"),
           List.of("learn"),
           List.of("learn.watch"),
+          List.of("runner"),
+          List.of("simulate", "compare", "analyze"),
           List.of("cli"));
 
   private static final String ROOT = "glomers.workbench";

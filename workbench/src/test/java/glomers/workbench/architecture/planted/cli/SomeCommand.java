@@ -1,0 +1,3 @@
+package glomers.workbench.architecture.planted.cli;
+
+record SomeCommand(Glomers glomers, SomeFlag flag) {}

@@ -1,0 +1,3 @@
+package glomers.workbench.architecture.planted.cli;
+
+record SomeFlag(Glomers glomers) {}
