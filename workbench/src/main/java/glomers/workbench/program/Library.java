@@ -1,12 +1,11 @@
 package glomers.workbench.program;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import glomers.common.node.Node;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,38 +16,23 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.JsonNode;
 
 /**
- * The jars that a user's project depends on: {@code common}, its libraries, and {@code workbench}
- * for tests. Each project gets its own copy, so that it is self-contained. Immutable.
+ * The jars that a user's project depends on: {@code common}, its libraries, and the workbench's
+ * modules for tests. Each project gets its own copy, so that it is self-contained. Immutable.
  *
- * @param version the Maven version of {@code common} and {@code workbench}
- * @param jars the contents of the {@code common} and {@code workbench} jars, by module name
+ * @param version the Maven version of the modules
+ * @param jars the contents of the modules' jars, by module name
  * @param sources a jar with the source code of {@code common} for IDEs, if available
  */
 record Library(String version, Map<String, byte[]> jars, Optional<byte[]> sources) {
-  /** The jars that a node process needs. Each jar is located through one of its classes. */
-  private static final SortedMap<String, Class<?>> RUNTIME_JARS =
-      new TreeMap<>(
-          Map.of(
-              "common.jar",
-              Node.class,
-              "jackson-annotations.jar",
-              JsonProperty.class,
-              "jackson-core.jar",
-              JsonParser.class,
-              "jackson-databind.jar",
-              JsonNode.class));
+  private static final List<String> MODULES = List.of("common", "workbench");
 
   private static final Pattern VERSION =
       Pattern.compile("<artifactId>workbench</artifactId>\\s*<version>([^<]+)");
@@ -63,8 +47,10 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
    *     clone. If so, a content hash is appended to the version, because Maven caches each version.
    */
   static Library of(Path workbook, boolean isSnapshot) throws IOException {
-    Map<String, byte[]> jars =
-        new TreeMap<>(Map.of("common", jar(common()), "workbench", jar(locationOf(Library.class))));
+    Map<String, byte[]> jars = new TreeMap<>();
+    for (String module : MODULES) {
+      jars.put(module, jar(locationOf(module)));
+    }
     Matcher version = VERSION.matcher(pom("workbench"));
     if (!version.find()) {
       throw new IllegalStateException("the workbench's POM names no version");
@@ -76,23 +62,11 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
         Files.isDirectory(code) ? Optional.of(jar(code)) : Optional.empty());
   }
 
-  /** Returns the location of the {@code common} module: a jar or a directory of classes. */
-  static Path common() {
-    return locationOf(Node.class);
-  }
-
-  /** The class path of {@code common} and its libraries. */
-  static String classPath() {
-    return RUNTIME_JARS.values().stream()
-        .map(type -> locationOf(type).toString())
-        .collect(Collectors.joining(File.pathSeparator));
-  }
-
   /** Writes the runtime jars, the JVM options and a Maven repository to a directory. */
   void write(Path directory) throws IOException {
     Files.createDirectories(directory);
-    for (Map.Entry<String, Class<?>> jar : RUNTIME_JARS.entrySet()) {
-      Files.write(directory.resolve(jar.getKey()), jar(locationOf(jar.getValue())));
+    for (Map.Entry<String, Path> jar : NodeClassPath.jars().entrySet()) {
+      Files.write(directory.resolve(jar.getKey()), jar(jar.getValue()));
     }
     Files.writeString(directory.resolve("hotspot.options"), ProgramProcess.HOTSPOT_OPTIONS);
     for (Map.Entry<String, byte[]> module : jars.entrySet()) {
@@ -112,14 +86,14 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
   static boolean owns(Path file) {
     return file.startsWith("glomers")
         || file.toString().equals("hotspot.options")
-        || RUNTIME_JARS.containsKey(file.toString());
+        || NodeClassPath.jars().containsKey(file.toString());
   }
 
   private Path repository(Path directory, String module) {
     return directory.resolve("glomers").resolve(module).resolve(version);
   }
 
-  /** Returns the POM with {@code common} and {@code workbench} set to this library's version. */
+  /** Returns the POM with our modules set to this library's version. */
   String withVersion(String pom) {
     return DEPENDENCY
         .matcher(pom)
@@ -134,20 +108,29 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
     return isOurs ? dependency.replaceAll("<version>[^<]+", "<version>" + version) : dependency;
   }
 
-  private static Path locationOf(Class<?> type) {
+  /** Returns a module's jar or directory of classes. Its POM is there, five levels down. */
+  private static Path locationOf(String module) throws IOException {
+    URL pom = pomUrl(module);
     try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+      return pom.openConnection() instanceof JarURLConnection jar
+          ? Path.of(jar.getJarFileURL().toURI())
+          : Path.of(pom.toURI()).resolve("../../../../..").normalize();
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the location of " + type + " is no path", e);
+      throw new IOException(e);
     }
   }
 
-  private static String pom(String module) throws IOException {
+  private static URL pomUrl(String module) throws IOException {
     String name = "/META-INF/maven/glomers/" + module + "/pom.xml";
-    try (InputStream in = Library.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IOException(name + " is not on the class path: build the workbench with Maven");
-      }
+    URL url = Library.class.getResource(name);
+    if (url == null) {
+      throw new IOException(name + " is not on the class path: build the workbench with Maven");
+    }
+    return url;
+  }
+
+  private static String pom(String module) throws IOException {
+    try (InputStream in = pomUrl(module).openStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }

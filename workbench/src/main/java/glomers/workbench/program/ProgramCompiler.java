@@ -60,7 +60,7 @@ public final class ProgramCompiler {
    * @throws ProgramException if this Java has no compiler, because it is a JRE
    */
   public static ProgramCompiler ofThisJdk() throws ProgramException {
-    return ofThisJdk(Library.common());
+    return ofThisJdk(NodeClassPath.common());
   }
 
   /**

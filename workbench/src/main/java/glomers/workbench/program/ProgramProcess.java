@@ -101,7 +101,8 @@ public final class ProgramProcess {
     }
     command.addAll(OPTIONS);
     command.addAll(
-        List.of("-cp", classes + File.pathSeparator + Library.classPath(), program.className()));
+        List.of(
+            "-cp", classes + File.pathSeparator + NodeClassPath.classPath(), program.className()));
     return List.copyOf(command);
   }
 

@@ -7,6 +7,7 @@ import glomers.workbench.program.Compilation.Failed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,8 +76,15 @@ class ProgramCompilerTest {
 
   @Test
   void an_interrupted_compilation_ends_and_the_next_one_works() throws Exception {
-    Library library = Library.of(directory, true);
-    Path jar = Files.write(directory.resolve("common.jar"), library.jars().get("common"));
+    Path jar = directory.resolve("common.jar");
+    Path common = NodeClassPath.common();
+    if (Files.isDirectory(common)) {
+      ToolProvider.findFirst("jar")
+          .orElseThrow()
+          .run(System.out, System.err, "cf", jar.toString(), "-C", common.toString(), ".");
+    } else {
+      Files.copy(common, jar);
+    }
     ProgramCompiler compiler = ProgramCompiler.ofThisJdk(jar);
     JavaProject project = Source.project(directory, Source.program("", ""));
     Thread.currentThread().interrupt();
