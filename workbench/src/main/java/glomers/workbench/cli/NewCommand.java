@@ -1,9 +1,9 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.NewProject;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.project.NewProject;
 import glomers.workbench.runner.PartNames;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UsageException;

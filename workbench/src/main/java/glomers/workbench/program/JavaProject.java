@@ -48,12 +48,12 @@ public record JavaProject(Path directory) {
   }
 
   /** The file of a class, relative to a project's directory. */
-  static Path source(String className) {
+  public static Path source(String className) {
     return Path.of(SOURCES).resolve(className.replace('.', '/') + ".java");
   }
 
   /** The place of a source file in a project with {@code src/main/java}, relative to it. */
-  Path relative(Path file) {
+  public Path relative(Path file) {
     Path sources = directory.resolve(SOURCES);
     return file.startsWith(sources)
         ? directory.relativize(file)
@@ -165,7 +165,7 @@ public record JavaProject(Path directory) {
   }
 
   /** Whether it has a POM and its own copy of the workbench's library. */
-  boolean hasLibrary() {
+  public boolean hasLibrary() {
     return Files.isRegularFile(directory.resolve("pom.xml"))
         && Files.isDirectory(directory.resolve("lib/glomers"));
   }
@@ -174,7 +174,7 @@ public record JavaProject(Path directory) {
    * Returns all files below a subdirectory, sorted. Links are followed. Broken links, loops and
    * unreadable directories are listed, too, so that nothing is overlooked.
    */
-  List<Path> below(String subdirectory) {
+  public List<Path> below(String subdirectory) {
     Path root = directory.resolve(subdirectory);
     return Files.isDirectory(root) ? leaves(root).sorted().toList() : List.of();
   }
@@ -194,7 +194,7 @@ public record JavaProject(Path directory) {
     }
   }
 
-  static boolean isHidden(Path file) {
+  public static boolean isHidden(Path file) {
     return file.getFileName().toString().startsWith(".");
   }
 

@@ -18,7 +18,7 @@ public final class ProgramProcess {
    * STDOUT is for messages alone, so the JVM's own go to STDERR. Scripts have these options in a
    * file, since OpenJ9 complains of them on the command line.
    */
-  static final String HOTSPOT_OPTIONS = "-Xlog:disable\n-Xlog:all=error:stderr\n";
+  public static final String HOTSPOT_OPTIONS = "-Xlog:disable\n-Xlog:all=error:stderr\n";
 
   /** The options of the JVM, as in the parts' script {@code node}. */
   private static final List<String> OPTIONS =
@@ -111,7 +111,7 @@ public final class ProgramProcess {
    *
    * @throws ProgramException if it has no {@code main}
    */
-  static void requireMain(LoadedProgram program) throws ProgramException {
+  public static void requireMain(LoadedProgram program) throws ProgramException {
     if (!program.hasMain()) {
       throw new ProgramException(
           program.className()

@@ -51,6 +51,7 @@ class LayersTest {
           List.of("trace"),
           List.of("report", "bench"),
           List.of("page"),
+          List.of("project"),
           List.of("learn.steps"),
           List.of("learn"),
           List.of("learn.watch"),

@@ -48,7 +48,8 @@ public final class Source {
   }
 
   /** A project with one file. */
-  static JavaProject project(Path directory, String text) throws IOException, ProgramException {
+  public static JavaProject project(Path directory, String text)
+      throws IOException, ProgramException {
     Files.writeString(directory.resolve("Mine.java"), text);
     return JavaProject.of(directory);
   }

@@ -1,5 +1,12 @@
-package glomers.workbench.program;
+package glomers.workbench.project;
 
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.ProgramProcess;
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.program.SourceFile;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.text.FileError;

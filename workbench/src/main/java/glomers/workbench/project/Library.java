@@ -1,5 +1,7 @@
-package glomers.workbench.program;
+package glomers.workbench.project;
 
+import glomers.workbench.program.NodeClassPath;
+import glomers.workbench.program.ProgramProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
-package glomers.workbench.program;
+package glomers.workbench.project;
 
+import glomers.workbench.program.ProgramException;
 import glomers.workbench.text.FileError;
 import glomers.workbench.text.TextFile;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package glomers.workbench.program;
+package glomers.workbench.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +10,12 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.common.testing.FakeEnvironment;
 import glomers.workbench.program.Compilation.Compiled;
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.ProgramProcess;
+import glomers.workbench.program.Source;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
