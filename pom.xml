@@ -23,6 +23,9 @@
     <module>part-3a</module>
     <module>part-3b</module>
     <module>part-3c</module>
+    <module>workbench/engine</module>
+    <module>workbench/explain</module>
+    <module>workbench/tutor</module>
     <module>workbench</module>
     <module>docs/exercises</module>
     <module>integration-tests</module>
@@ -45,6 +48,8 @@
     <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down.
          Explanations need the stack of an exception, however often it is thrown. -->
     <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</argLine>
+    <!-- The workbench's tests run much code, and each only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM reserves too little room for compiled code. -->
+    <workbench.tests>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</workbench.tests>
     <!-- For a tool of the JDK in a process of its own, which ends before the optimizing compiler would pay. -->
     <short.run>-J-XX:TieredStopAtLevel=1</short.run>
     <!-- Environment variables that would change what the tests see. -->
@@ -95,6 +100,27 @@
       <dependency>
         <groupId>glomers</groupId>
         <artifactId>common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>glomers</groupId>
+        <artifactId>workbench-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>glomers</groupId>
+        <artifactId>workbench-engine</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>glomers</groupId>
+        <artifactId>workbench-explain</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>glomers</groupId>
+        <artifactId>workbench-tutor</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

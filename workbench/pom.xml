@@ -12,11 +12,10 @@
 
   <artifactId>workbench</artifactId>
   <name>workbench</name>
-  <description>The embedded Maelstrom: runs node programs, breaks their network, judges what happened</description>
+  <description>The commands of the embedded Maelstrom</description>
 
   <properties>
-    <!-- These tests run much code, and each only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM reserves too little room for compiled code. -->
-    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</argLine>
+    <argLine>${workbench.tests}</argLine>
     <main.class>glomers.workbench.cli.Glomers</main.class>
   </properties>
 
@@ -26,46 +25,29 @@
       <artifactId>common</artifactId>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <groupId>glomers</groupId>
+      <artifactId>workbench-tutor</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>us.bpsm</groupId>
-      <artifactId>edn-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.fressian</groupId>
-      <artifactId>fressian</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>d3</artifactId>
-    </dependency>
-    <dependency>
       <groupId>me.tongfei</groupId>
       <artifactId>progressbar</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.github.java-diff-utils</groupId>
-      <artifactId>java-diff-utils</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
+      <groupId>glomers</groupId>
+      <artifactId>workbench-engine</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
     <resources>
       <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- The version that the command line prints, from the jar and from a class directory alike; and the version of d3. -->
+        <!-- The version that the command line prints, from the jar and from a class directory alike. -->
         <directory>src/main/version</directory>
         <filtering>true</filtering>
       </resource>
@@ -79,8 +61,20 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
+            <!-- Maven keeps the output of a package that has left this module, and it would hide the package in its own module. -->
             <id>old-classes</id>
-            <phase>none</phase>
+            <configuration>
+              <target combine.self="override">
+                <delete includeemptydirs="true" quiet="true">
+                  <fileset dir="${project.build.outputDirectory}" includes="glomers/workbench/*/**">
+                    <present present="srconly" targetdir="${project.build.sourceDirectory}">
+                      <regexpmapper from="^(glomers/workbench/[^/]+)" to="\1"/>
+                    </present>
+                  </fileset>
+                </delete>
+              </target>
+            </configuration>
           </execution>
           <execution>
             <id>class-data-archive</id>

@@ -82,7 +82,8 @@ class NoVerdictWithoutReasonTest {
 
   static Stream<Run> runs() {
     List<Run> runs = new ArrayList<>();
-    GalleryTest.failures()
+    Gallery.all().stream()
+        .flatMap(exhibit -> exhibit.failures().stream())
         .forEach(
             failure -> runs.add(new Run(failure.toString(), failure.weather(), failure.program())));
     runs.add(run("no operation", good().seconds(0), FanOut::new));
