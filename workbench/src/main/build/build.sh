@@ -29,7 +29,7 @@ stale() {
   done
   # Names a file if one is newer. Otherwise a directory is newer, because a file in it was deleted. The workbench compiles an edited part
   # itself, which is quicker.
-  newer=$(find "$home"/pom.xml "$home"/{common,workbench}/{pom.xml,src/main} "$home"/part-*/{pom.xml,src/main/resources} -newer "$oldest" 2>/dev/null |
+  newer=$(find "$home"/pom.xml "$home"/{common,workbench,workbench/{engine,explain,tutor}}/{pom.xml,src/main} "$home"/part-*/{pom.xml,src/main/resources} -newer "$oldest" 2>/dev/null |
     while read -r path; do [ -f "$path" ] && echo "0 $path" || echo "1 $path"; done | sort | head -n 1 | cut -c 3-)
   [ -z "$newer" ] || echo "${newer#"$home/"} is newer than the last build"
 }
@@ -82,7 +82,7 @@ build() {
   echo "glomers: building, because $1" >&2
   log=$home/target/build.log
   # Maven compiles a file that is newer than its class. One that was moved back may be older, so all of its module is compiled.
-  for module in common workbench; do
+  for module in common workbench workbench/{engine,explain,tutor}; do
     [ -z "$(find "$home/$module/src/main" -type d -newer "$home/workbench/target/built" 2>/dev/null)" ] || rm -rf "$home/$module/target/classes"
   done
   # The workbench compiles an exercise when a command names it, so a broken one must not stop this build.

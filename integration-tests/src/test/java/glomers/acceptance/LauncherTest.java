@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher in a small workbook of its own, with scripts in place of Maven and Java. */
 class LauncherTest {
@@ -84,6 +86,16 @@ class LauncherTest {
     assertThat(launch().output()).doesNotContain("building");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"engine", "explain", "tutor"})
+  void an_edit_in_any_module_of_the_workbench_is_built(String module) throws Exception {
+    launch();
+    letTimePass();
+    String source = "workbench/" + module + "/src/main/java/Node.java";
+    script(source, "class Node {}");
+    assertThat(launch().output()).contains("building, because " + source + " is newer");
+  }
+
   @Test
   void an_edited_part_needs_no_maven() throws Exception {
     launch();
@@ -102,7 +114,7 @@ class LauncherTest {
     assertThat(launch("compare").output()).contains("SharedArchiveFile");
 
     letTimePass();
-    script("workbench/target/lib/common-1.jar", "a newer library");
+    script("workbench/target/lib/workbench-engine-1.jar", "a newer library");
     assertThat(launch("compare").output()).doesNotContain("SharedArchiveFile");
     assertThat(launch("learn").output()).contains("SharedArchiveFile");
   }

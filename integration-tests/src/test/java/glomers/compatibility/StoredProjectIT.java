@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,5 +51,33 @@ class StoredProjectIT {
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     assertThat(node.waitFor()).as(Promises.KEEP).isZero();
+  }
+
+  @Tag("slow")
+  @Test
+  void its_own_test_passes_a_solution() throws Exception {
+    Promises.copyFiles(directory);
+    Path project = directory.resolve("my-3b");
+    String solution =
+        Files.readString(
+            Path.of(HOME, "part-3b/src/main/java/glomers/part3b/MultiNodeBroadcast.java"));
+    Files.writeString(
+        project.resolve("src/main/java/broadcast/BroadcastNode.java"),
+        solution
+            .replace("glomers.part3b", "broadcast")
+            .replace("MultiNodeBroadcast", "BroadcastNode"));
+    Path log = directory.resolve("maven.log");
+    int status =
+        new ProcessBuilder("mvn", "-o", "-B", "-Dworkbook=" + HOME, "verify")
+            .directory(project.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start()
+            .waitFor();
+    assertThat(log)
+        .content()
+        .as(Promises.KEEP)
+        .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    assertThat(status).isZero();
   }
 }

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The glossary has an entry for each word that the workbench prints by itself, and no other. */
 class GlossaryTest {
   private static final Path PAGE = PagesTest.HOME.resolve("docs/glossary.md");
-  private static final Path WORKBENCH =
-      PagesTest.HOME.resolve("workbench/src/main/java/glomers/workbench");
+  private static final Path WORKBENCH = PagesTest.HOME.resolve("workbench");
 
   /** A row of the output: its name is a text, or one of two. */
   private static final Pattern ROW =
@@ -94,7 +93,9 @@ class GlossaryTest {
   private static SortedSet<String> rows() throws IOException {
     SortedSet<String> rows = new TreeSet<>();
     for (String name : List.of("report", "runner", "simulate", "compare", "analyze", "cli")) {
-      try (Stream<Path> files = Files.list(WORKBENCH.resolve(name))) {
+      Path module = WORKBENCH.resolve(name.equals("report") ? "explain" : "");
+      try (Stream<Path> files =
+          Files.list(module.resolve("src/main/java/glomers/workbench/" + name))) {
         for (Path file : files.toList()) {
           for (MatchResult row : ROW.matcher(Files.readString(file)).results().toList()) {
             rows.add(row.group(1));

@@ -25,7 +25,7 @@ class LibrariesIT {
             .toList();
     try (Stream<Path> jars = Files.list(PagesTest.HOME.resolve("workbench/target/lib"))) {
       assertThat(jars.map(jar -> jar.getFileName().toString().replaceAll("-\\d.*", "")))
-          .filteredOn(name -> !name.equals("common"))
+          .filteredOn(name -> !name.matches("common|workbench-.*"))
           .containsExactlyInAnyOrderElementsOf(listed);
     }
   }

@@ -34,6 +34,9 @@ final class Listings {
           "part-3a/src",
           "part-3b/src",
           "part-3c/src",
+          "workbench/engine/src",
+          "workbench/explain/src",
+          "workbench/tutor/src",
           "workbench/src");
 
   private final Map<String, List<String>> sources; // the lines of a file, by its path

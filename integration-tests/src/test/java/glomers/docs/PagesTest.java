@@ -21,7 +21,16 @@ class PagesTest {
   static List<Path> pages() throws IOException {
     try (Stream<Path> files = Files.list(HOME.resolve("docs"))) {
       Stream<Path> readmes =
-          Stream.of("", "common", "part-3a", "part-3b", "part-3c", "workbench")
+          Stream.of(
+                  "",
+                  "common",
+                  "part-3a",
+                  "part-3b",
+                  "part-3c",
+                  "workbench",
+                  "workbench/engine",
+                  "workbench/explain",
+                  "workbench/tutor")
               .map(directory -> HOME.resolve(directory).resolve("README.md"));
       return Stream.of(files, readmes, Stream.of(HOME.resolve("CONTRIBUTING.md")))
           .flatMap(some -> some)

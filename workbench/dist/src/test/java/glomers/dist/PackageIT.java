@@ -129,7 +129,7 @@ class PackageIT {
     String licences = Files.readString(home.resolve("licenses/README.md"));
     try (Stream<Path> jars = Files.list(home.resolve("workbench/target/lib"))) {
       assertThat(jars.map(jar -> jar.getFileName().toString().replaceFirst("-[0-9.]+jar$", "")))
-          .filteredOn(library -> !library.equals("common"))
+          .filteredOn(library -> !library.matches("common|workbench-.*"))
           .isNotEmpty()
           .allSatisfy(library -> assertThat(licences).contains(library));
     }

@@ -37,24 +37,25 @@ class LayersTest {
           List.of("cluster"),
           List.of("diagnosis"),
           List.of("cluster.process"),
-          List.of("instrumentation"),
-          List.of("races"),
-          List.of("interleaving"),
           List.of("nemesis", "workload"),
           List.of("history"),
           List.of("checker"),
           List.of("run.watch"),
           List.of("run.storm"),
           List.of("run"),
+          List.of("instrumentation"),
+          List.of("races"),
+          List.of("interleaving"),
           List.of("explain"),
           List.of("maelstrom", "shrink", "explore"),
           List.of("trace"),
-          List.of("report", "bench"),
+          List.of("report"),
           List.of("page"),
           List.of("project"),
           List.of("learn.steps"),
           List.of("learn"),
           List.of("learn.watch"),
+          List.of("bench"),
           List.of("runner"),
           List.of("simulate", "compare", "analyze"),
           List.of("cli"));
@@ -65,6 +66,7 @@ class LayersTest {
   static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(location -> !location.contains("-tests.jar"))
           .importPackages(ROOT);
 
   @Test

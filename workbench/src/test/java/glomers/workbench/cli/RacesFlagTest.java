@@ -25,7 +25,7 @@ class RacesFlagTest {
   @BeforeEach
   void copy_the_program() throws IOException {
     file = Files.createDirectory(directory.resolve("mine")).resolve("BroadcastNode.java");
-    source = Files.readString(Path.of("src/test/resources/races/BroadcastNode.java"));
+    source = Files.readString(Path.of("tutor/src/test/resources/races/BroadcastNode.java"));
     Files.writeString(file, source);
   }
 

@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The Python programs in the test resources. */
 public final class Scripts {
@@ -73,12 +72,19 @@ public final class Scripts {
    *
    * @param program its name and its arguments
    */
-  public static List<String> python(String folder, String program) throws URISyntaxException {
+  public static List<String> python(String folder, String program) {
     List<String> command = new ArrayList<>(List.of(Python.FILE.orElseThrow(), "-B"));
     command.addAll(List.of(program.split(" ")));
-    URL script = Scripts.class.getResource("/" + folder + "/" + command.get(2));
-    assertThat(script).as(program).isNotNull();
-    command.set(2, Path.of(script.toURI()).toString());
+    // Python can't read a test jar, so look in this module's sources, and then in the engine's.
+    Path name = Path.of("src/test/resources", folder, command.get(2));
+    Path script =
+        Stream.of("", "../engine", "engine")
+            .map(module -> Path.of(module).resolve(name))
+            .filter(Files::exists)
+            .findFirst()
+            .orElse(name);
+    assertThat(script).exists();
+    command.set(2, script.toAbsolutePath().normalize().toString());
     return command;
   }
 }

@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nothing is said of the workbook's right programs, but only because of their locks. */
 class RightProgramsTest {
-  private static final Path TESTS = Path.of("src/test/java/glomers/workbench");
+  private static final Path TESTS = Path.of("../engine/src/test/java/glomers/workbench");
   private static final Path EXERCISES =
-      Path.of("../docs/exercises/src/main/java/glomers/exercises");
+      Path.of("../../docs/exercises/src/main/java/glomers/exercises");
 
   @TempDir private Path directory;
 
@@ -58,13 +58,14 @@ class RightProgramsTest {
   }
 
   static Stream<Program> parts() {
-    return Stream.of("3a", "3b", "3c").map(part -> Program.of(Path.of("../part-" + part + "/src")));
+    return Stream.of("3a", "3b", "3c")
+        .map(part -> Program.of(Path.of("../../part-" + part + "/src")));
   }
 
   static Stream<Program> programs() {
     return Stream.concat(
         Stream.of(
-            Program.of(Path.of("../part-3c/src"), "--relay", "origin"),
+            Program.of(Path.of("../../part-3c/src"), "--relay", "origin"),
             Program.of(EXERCISES.resolve("antientropy")),
             Program.of(EXERCISES.resolve("backoff")),
             Program.of(EXERCISES.resolve("batch")),

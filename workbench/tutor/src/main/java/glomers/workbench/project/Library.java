@@ -34,7 +34,8 @@ import java.util.zip.ZipOutputStream;
  * @param sources a jar with the source code of {@code common} for IDEs, if available
  */
 record Library(String version, Map<String, byte[]> jars, Optional<byte[]> sources) {
-  private static final List<String> MODULES = List.of("common", "workbench");
+  private static final List<String> MODULES =
+      List.of("common", "workbench-engine", "workbench-explain", "workbench-tutor", "workbench");
 
   private static final Pattern VERSION =
       Pattern.compile("<artifactId>workbench</artifactId>\\s*<version>([^<]+)");

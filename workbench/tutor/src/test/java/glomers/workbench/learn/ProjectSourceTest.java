@@ -45,7 +45,7 @@ class ProjectSourceTest {
   @Test
   void an_exercise_runs_as_processes_from_a_temporary_directory(@TempDir Path logs)
       throws Exception {
-    Path exercise = Path.of("../docs/exercises/src/main/java/glomers/exercises/batch");
+    Path exercise = Path.of("../../docs/exercises/src/main/java/glomers/exercises/batch");
     Source source =
         new ProjectSource(
             JavaProject.of(exercise),
