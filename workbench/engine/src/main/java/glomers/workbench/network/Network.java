@@ -193,6 +193,11 @@ public final class Network {
             .formatted(inFlight, bytesInFlight >> 20));
   }
 
+  /** Returns the number of messages in flight between nodes. */
+  public long inFlight() {
+    return inFlight;
+  }
+
   /** Ends the network: records the messages that are still in flight. */
   public void end() {
     Stream.concat(overtaken.values().stream(), threads.stream().flatMap(ReceivingThread::underWay))

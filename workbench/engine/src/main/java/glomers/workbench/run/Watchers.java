@@ -104,7 +104,7 @@ final class Watchers implements Cluster.Listener {
             network.stats().clients()::sent,
             this::onStorm);
     if (!scenario.faults().isEmpty()) {
-      storms.allowCatchingUp();
+      storms.allowCatchingUp(network::inFlight);
     }
     endless = new EndlessAnswers(messages, this::onStorm);
     protocol = new ProtocolMonitor(network::hasEndpoint, this);

@@ -4,14 +4,15 @@ import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessages;
 
 /**
- * Consecutive requests of a large burst, which tell a storm from nodes that catch up. Nodes that
- * catch up send many different messages, or one acknowledgement per message. In a storm that fills
- * the memory, the same few messages multiply. Not thread-safe.
+ * Consecutive requests of a large burst, which tell a storm from nodes that catch up. Catching up
+ * multiplies messages for a few rounds at most: a node asks for values, gets them, and relays them.
+ * A storm keeps multiplying them, and usually repeats them, too. Not thread-safe.
  */
 final class BurstSample {
   private static final int SIZE = SentMessages.MAX_PER_RUN;
   private static final double MIN_REPEATED = 0.8;
-  private static final double MIN_GROWTH = 1.5;
+  private static final int MIN_ROUNDS = 4;
+  private static final int MIN_ROUNDS_IF_REPEATED = 3;
 
   private final SentMessages messages = new SentMessages(SIZE);
   private int sent;
@@ -33,8 +34,9 @@ final class BurstSample {
     return sent == SIZE;
   }
 
-  /** Whether most requests repeat one on their link, and more were sent than delivered. */
-  boolean multiplies() {
-    return repeated > MIN_REPEATED * sent && sent > MIN_GROWTH * delivered;
+  /** Whether requests still multiply, after more rounds of growth than catching up explains. */
+  boolean isStorm(TrafficGrowth growth) {
+    int rounds = repeated > MIN_REPEATED * sent ? MIN_ROUNDS_IF_REPEATED : MIN_ROUNDS;
+    return sent > TrafficGrowth.FACTOR * delivered && growth.rounds() >= rounds;
   }
 }

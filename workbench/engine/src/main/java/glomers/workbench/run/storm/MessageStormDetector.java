@@ -62,7 +62,7 @@ public final class MessageStormDetector implements Watcher {
   private long momentBegin;
   private long atOneMoment;
   private long values; // that clients have broadcast
-  private boolean mayCatchUp;
+  private TrafficGrowth growth; // null unless nodes may catch up
   private BurstSample sample; // null unless only catching up can excuse the current burst
   private Optional<String> storm = Optional.empty(); // the first, in words
 
@@ -95,14 +95,20 @@ public final class MessageStormDetector implements Watcher {
     if (sample != null) {
       sample.delivered(packet);
     }
-    if (mayCatchUp && NodeNames.isClient(packet.src()) && packet.type().equals("broadcast")) {
+    if (growth != null && !NodeNames.isClient(packet.src())) {
+      growth.delivering();
+    } else if (growth != null && packet.type().equals("broadcast")) {
       values++;
     }
   }
 
-  /** Raises the limit for one moment with each value. Only a test with faults needs that. */
-  public void allowCatchingUp() {
-    mayCatchUp = true;
+  /**
+   * Raises the limit for one moment with each value. Only a test with faults needs that.
+   *
+   * @param inFlight the number of messages in flight between nodes
+   */
+  public void allowCatchingUp(LongSupplier inFlight) {
+    growth = new TrafficGrowth(inFlight);
   }
 
   /** Restarts the count for this moment, because a resumed node has just answered its backlog. */
@@ -185,7 +191,7 @@ public final class MessageStormDetector implements Watcher {
     sample.sent(packet, now);
     boolean isTooMuch =
         atOneMoment > LEAST_AT_ONE_MOMENT + links * PER_LINK_AND_VALUE * values
-            || (sample.isComplete() && sample.multiplies());
+            || (sample.isComplete() && sample.isStorm(growth));
     if (isTooMuch) {
       report(node, StormText.atOneMoment(atOneMoment - 1, MOMENT_NANOS, packet));
     }

@@ -17,8 +17,10 @@ import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledFault;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -386,7 +388,7 @@ class MessageStormDetectorTest {
   void the_limit_for_one_moment_grows_with_the_values_of_clients(
       String src, int values, boolean hasFaults, int limit) {
     if (hasFaults) {
-      watch.allowCatchingUp();
+      watch.allowCatchingUp(() -> 0);
     }
     for (int i = 0; i < values; i++) {
       watch.delivering(Packet.of(Message.request(src, "n0", i, new Body.Broadcast(i))), now);
@@ -398,20 +400,34 @@ class MessageStormDetectorTest {
     assertThat(storm.orElseThrow()).startsWith("nodes sent more than " + limit + " messages");
   }
 
-  /** After 100,000 different messages, each of 1,000 more is sent 50 times. */
+  /** In each round, every message causes as many new ones as that round's fan-out. */
   @ParameterizedTest
-  @CsvSource({"4, true", "1, false"})
-  void a_late_burst_is_a_storm_if_the_same_messages_multiply(int fanOut, boolean isStorm) {
-    watch.allowCatchingUp();
+  @CsvSource({
+    "60 60 50, true, true",
+    "60 60 50, false, false",
+    "20 20 20 20, false, true",
+    "150000, true, false",
+    "300 500, true, false",
+    "10 10 10 90 1, true, false"
+  })
+  void a_late_burst_is_a_storm_if_its_messages_keep_multiplying(
+      String fanOuts, boolean repeats, boolean isStorm) {
+    Queue<Packet> inFlight = new ArrayDeque<>();
+    watch.allowCatchingUp(inFlight::size);
     for (int i = 0; i < 1000; i++) {
       watch.delivering(Packet.of(Message.request("c1", "n0", i, new Body.Broadcast(i))), now);
     }
-    for (int i = 0; i < 150_000; i++) {
-      long value = i < 100_000 ? i : -i / 50;
-      Packet packet = Packet.of(Message.send("n0", "n1", new Body.Broadcast(value)));
-      sent(packet);
-      if (i % fanOut == 0) {
-        watch.delivering(packet, now);
+    inFlight.add(Packet.of(Message.send("n1", "n0", new Body.Read())));
+    long count = 0;
+    for (String fanOut : fanOuts.split(" ", -1)) {
+      for (int left = inFlight.size(); left > 0; left--) {
+        watch.delivering(inFlight.remove(), now);
+        for (int i = Integer.parseInt(fanOut); i > 0; i--) {
+          Body body = new Body.Broadcast(count++ / (repeats ? 50 : 1));
+          Packet packet = Packet.of(Message.send("n0", "n1", body));
+          sent(packet);
+          inFlight.add(packet);
+        }
       }
     }
     assertThat(storm.isPresent()).isEqualTo(isStorm);
