@@ -78,6 +78,11 @@ public final class RecordMapper {
     read(new Unbound("", Map.of()), type); // most records can't be read without fields
   }
 
+  /** Clears Jackson's caches, which keep a finished program's classes and static fields alive. */
+  public static void forgetTypes() {
+    JSON.clearCaches();
+  }
+
   /** Writes a record's fields into an object whose start has been written. */
   static void write(Body body, JsonGenerator json) {
     JsonNode tree;

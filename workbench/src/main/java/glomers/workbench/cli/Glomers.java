@@ -82,10 +82,19 @@ public final class Glomers implements Runnable {
     StopSignal stop = StopSignal.install();
     PrintStream out = System.out; // a simulation puts another in its place
     PrintWriter err = new PrintWriter(System.err, true);
-    Thread.setDefaultUncaughtExceptionHandler((thread, e) -> end(explain(e, err), stop));
+    Thread.setDefaultUncaughtExceptionHandler((thread, e) -> crash(e, err, stop));
     Daemon.start("heap", HeapWatch::watch);
     int status = runToTheEnd(args, stop, err);
     end(isCutOff(out) ? explain(CUT_OFF, err) : status, stop);
+  }
+
+  /** Ends the process after an uncaught exception, even if no memory is left to explain it. */
+  private static void crash(Throwable e, PrintWriter err, StopSignal stop) {
+    try {
+      end(explain(e, err), stop);
+    } finally {
+      Runtime.getRuntime().halt(UserException.INTERNAL_ERROR);
+    }
   }
 
   /** Runs a command, and throws nothing. */

@@ -65,10 +65,37 @@ class FullHeapTest {
     assertThat(run.status()).isEqualTo(1);
   }
 
+  /** The leak begins after the test, in the run that tells late values from lost ones. */
+  @Test
+  void the_static_fields_of_a_dropped_run_are_freed() throws Exception {
+    String start =
+        """
+        record Gossip(long value) implements glomers.common.protocol.Body {}
+        static final List<long[]> LEAK = new LinkedList<>();
+        public void start(Node node, List<String> args) {
+          node.on(Gossip.class, request -> {});
+          for (int i = 0; i < 2_000; i++) node.runLater(java.time.Duration.ofSeconds(45), () -> {
+            for (int j = 0; j < 1_000; j++) LEAK.add(new long[20]);
+          });
+        """;
+    String source = PROGRAM.formatted(0).replaceFirst("public void start.*", start);
+    CommandLineRun run = run(source, "simulate mine --challenge 3b --seed 1");
+    assertThat(run.status()).as(run.err()).isEqualTo(1);
+  }
+
   private CommandLineRun run(int percentKept, String command) throws Exception {
+    return run(PROGRAM.formatted(percentKept), command);
+  }
+
+  private CommandLineRun run(String source, String command) throws Exception {
     Path project = Files.createDirectory(directory.resolve("mine"));
-    Files.writeString(project.resolve("Mine.java"), PROGRAM.formatted(percentKept));
-    List<String> options = List.of("-Xmx200m", "-XX:+UseSerialGC", "-XX:ActiveProcessorCount=1");
+    Files.writeString(project.resolve("Mine.java"), source);
+    List<String> options =
+        List.of(
+            "-Xmx200m",
+            "-XX:+UseSerialGC",
+            "-XX:ActiveProcessorCount=1",
+            "-XX:SoftRefLRUPolicyMSPerMB=20");
     return CommandLineRun.ofProcess(directory, Map.of(), options, command.split(" ", -1));
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import glomers.common.protocol.RecordMapper;
 import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.text.Printable;
 import java.io.UncheckedIOException;
@@ -172,6 +173,10 @@ public final class ProgramGuard {
         statics.giveBack();
       }
       return result;
+    } catch (Error e) {
+      statics.discard();
+      RecordMapper.forgetTypes();
+      throw e;
     } finally {
       CURRENT.remove();
     }

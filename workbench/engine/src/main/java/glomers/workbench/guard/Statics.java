@@ -127,6 +127,13 @@ public final class Statics {
     Optional.ofNullable(paused.remove(to)).ifPresent(OfNode::enter);
   }
 
+  /** Clears the borrowed copy's fields, which may fill the heap. The copy is not used again. */
+  void discard() {
+    if (copy != null) {
+      copy.reset();
+    }
+  }
+
   /** Resets the borrowed copy and returns it to the pool. All of the run's code must have ended. */
   void giveBack() {
     if (copy != null) {

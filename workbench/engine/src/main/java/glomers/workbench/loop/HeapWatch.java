@@ -1,5 +1,6 @@
 package glomers.workbench.loop;
 
+import glomers.common.protocol.RecordMapper;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -78,6 +79,9 @@ public final class HeapWatch {
       return false;
     }
     lastCollection = collection;
+    if (surviving > 0.5) {
+      RecordMapper.forgetTypes(); // earlier runs must not count against this one
+    }
     fullInARow = surviving < FULL ? 0 : fullInARow + 1;
     return fullInARow > 0 && fullInARow % COLLECTIONS_PER_ALARM == 0;
   }

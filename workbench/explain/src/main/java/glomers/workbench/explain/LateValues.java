@@ -97,6 +97,6 @@ public final class LateValues {
         "It is only late: if the run continues and the clients stay silent, " + arrival + ".",
         "But the test allows only ten seconds for recovery, so the last reads began at %s."
             .formatted(seconds(end.began())),
-        "The usual cause is a wait that is too long: a growing backoff, a long timeout, or a slow timer.");
+        "The usual cause is a wait that is too long: a growing backoff, a long timeout, a slow timer, or a slow link.");
   }
 }
