@@ -1,10 +1,12 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.project.NewProject;
 import glomers.workbench.runner.PartNames;
+import glomers.workbench.runner.ProgramWord;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.runner.UserException;
@@ -15,6 +17,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
 /** {@code glomers new}: makes a project for a program of the user's own. */
 @Command(
@@ -24,12 +27,20 @@ import picocli.CommandLine.Parameters;
           + " that an IDE opens, and a script that runs it as a node.",
       "It never overwrites a file."
     },
-    customSynopsis = {"glomers new ${bundle:tasks} DIR [--from DIR]", "glomers new --update DIR"},
+    customSynopsis = {
+      "glomers new ${bundle:tasks} DIR [--from PROGRAM]",
+      "glomers new --update DIR"
+    },
     footerHeading = "%nExamples:%n",
-    footer = {"  ./glomers new 3a ../my-3a", "  ./glomers new 3b ../my-3b --from ../my-3a"},
+    footer = {
+      "  ./glomers new 3a ../my-3a",
+      "  ./glomers new 3b ../my-3b --from ../my-3a",
+      "  ./glomers new 3c ../my-3c --from 3b"
+    },
     sortOptions = false,
     mixinStandardHelpOptions = true)
 final class NewCommand implements Callable<Integer> {
+  @ParentCommand private Glomers glomers;
 
   @Parameters(
       index = "0",
@@ -50,11 +61,11 @@ final class NewCommand implements Callable<Integer> {
 
   @Option(
       names = "--from",
-      paramLabel = "DIR",
+      paramLabel = "PROGRAM",
       description =
-          "Start from the program in this directory, such as your solution to the previous"
-              + " challenge (default: empty handlers). A project with our library in lib keeps all of"
-              + " src, and its pom.xml.")
+          "Start from the program in a directory, or from one of ours, such as 3b (default: empty"
+              + " handlers). A project with our library in lib keeps its pom.xml, and your files in"
+              + " src and lib.")
   private Optional<Path> from = Optional.empty();
 
   @Option(
@@ -91,13 +102,22 @@ final class NewCommand implements Callable<Integer> {
       throw new UsageException(PartNames.unknown(id, PartNames.TASKS));
     }
     NewProject project = new NewProject(id, directory, Programs.HOME);
-    List<Path> files =
-        from.isPresent() ? project.makeFrom(JavaProject.of(from.get())) : project.make();
+    Optional<OurProgram> ours =
+        from.flatMap(path -> ProgramWord.oursToCopy(path, glomers.directory()));
+    List<Path> files;
+    Optional<String> leftBehind = Optional.empty();
+    if (ours.isPresent()) {
+      files = project.makeFrom(ours.get());
+    } else if (from.isPresent()) {
+      JavaProject other = JavaProject.of(from.get());
+      files = project.makeFrom(other);
+      leftBehind = NewProject.leftBehind(other);
+    } else {
+      files = project.make();
+    }
     System.out.println(directory + ": your own program for challenge " + id);
     files.forEach(file -> System.out.println("  " + file));
-    if (from.isPresent()) {
-      NewProject.leftBehind(JavaProject.of(from.get())).ifPresent(System.out::println);
-    }
+    leftBehind.ifPresent(System.out::println);
     System.out.println(
         "next: " + RepeatCommand.of(List.of("learn", RepeatCommand.word(directory)), List.of()));
   }

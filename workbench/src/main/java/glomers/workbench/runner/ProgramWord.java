@@ -61,6 +61,23 @@ public record ProgramWord(String word, Path directory) {
             : new Executable(path, Optional.empty(), Optional.empty()));
   }
 
+  /**
+   * Looks up one of our programs for {@code new --from}. Here, an existing directory wins over any
+   * of our names, unless it is a part's directory.
+   *
+   * @param path the argument, resolved against {@code directory}
+   */
+  public static Optional<OurProgram> oursToCopy(Path path, Path directory) {
+    return Files.isDirectory(path)
+        ? Challenge.parts().stream()
+            .map(OurProgram::solving)
+            .filter(part -> isSameFile(new Ours(part).path(), path))
+            .findFirst()
+        : OurProgram.ALL.stream()
+            .filter(ours -> directory.resolve(ours.name()).equals(path))
+            .findFirst();
+  }
+
   /** Whether two programs are the same, even if their paths are spelled differently. */
   public static boolean isSame(NamedProgram one, NamedProgram other) {
     return (one instanceof Ours || other instanceof Ours)

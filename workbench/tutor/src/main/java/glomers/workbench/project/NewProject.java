@@ -2,6 +2,7 @@ package glomers.workbench.project;
 
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.ProgramProcess;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * templates are resources of this package.
  */
 public final class NewProject {
-  private static final String CLASS = "broadcast.BroadcastNode";
+  static final String CLASS = "broadcast.BroadcastNode";
   private static final Path LIBRARY = Path.of("lib");
   private static final Path POM = Path.of("pom.xml");
 
@@ -90,6 +91,11 @@ public final class NewProject {
       sources.put(other.relative(source.path()), withThisChallenge(source.text()));
     }
     return write(program.className(), sources, Optional.of(other).filter(JavaProject::hasLibrary));
+  }
+
+  /** Like {@link #make}, but starts from a copy of one of our programs. */
+  public List<Path> makeFrom(OurProgram ours) throws ProgramException {
+    return write(CLASS, OurSource.of(ours, workbook, task(challenge)), Optional.empty());
   }
 
   /**
