@@ -27,7 +27,7 @@ class ChaptersTest {
   void every_chapter_has_its_title_and_its_neighbours_in_its_first_lines_and_its_last()
       throws IOException {
     List<Chapter> chapters = chapters();
-    assertThat(chapters).extracting(Chapter::number).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9);
+    assertThat(chapters).extracting(Chapter::number).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
     for (Chapter chapter : chapters) {
       Page page = Page.of(PagesTest.HOME.resolve("docs").resolve(chapter.file));
       List<String> lines = page.lines();

@@ -72,7 +72,16 @@ class ManualIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"setup", "part-3a", "part-3b", "part-3c", "crash", "side-by-side", "beyond"})
+      strings = {
+        "setup",
+        "part-3a",
+        "part-3b",
+        "part-3c",
+        "experiments",
+        "crash",
+        "side-by-side",
+        "beyond"
+      })
   void the_first_commands_of_a_chapter_print_no_error(String chapter) throws Exception {
     String page = Files.readString(home.resolve("manual").resolve(chapter + ".html"));
     List<String> commands = new ArrayList<>();
@@ -86,7 +95,7 @@ class ManualIT {
   @Test
   void each_experiment_runs_from_the_package() throws Exception {
     List<String> commands = new ArrayList<>();
-    for (String chapter : List.of("part-3c", "crash")) {
+    for (String chapter : List.of("experiments", "crash")) {
       String page = Files.readString(home.resolve("manual/" + chapter + ".html"));
       found(BLOCK, page).forEach(block -> commands.addAll(found(COMMAND, block)));
     }

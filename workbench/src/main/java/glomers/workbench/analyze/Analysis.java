@@ -48,6 +48,9 @@ public record Analysis(Path file, boolean strict, Output output) {
   private static final String LUCK =
       "By Maelstrom's rules this run is valid, but %s test would call it invalid because of %s.";
 
+  private static final String LAST_READ =
+      " Maelstrom overlooks the missing values because it believes only the read that began last.";
+
   /** Analyzes the run, and returns the exit status. */
   public int run() throws UserException {
     String test = RepeatCommand.launcher() + " test --bin FILE";
@@ -174,7 +177,10 @@ public record Analysis(Path file, boolean strict, Output output) {
         .filter(
             it -> run.verdict() == Verdict.VALID && (it.has(Trait.INVALID) || it.has(Trait.ENDS)))
         .findFirst()
-        .map(it -> LUCK.formatted(RepeatCommand.launcher(), it.kind()));
+        .map(
+            it ->
+                LUCK.formatted(RepeatCommand.launcher(), it.kind())
+                    + (it.is(FindingKind.NOT_EVERYWHERE) ? LAST_READ : ""));
   }
 
   /**
