@@ -127,6 +127,7 @@ class CompareTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void a_program_of_the_user_from_its_source_is_compared_in_virtual_time() throws Exception {
     Path own = Part.HOME.resolve("part-3b");
@@ -195,6 +196,7 @@ class CompareTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -280,6 +282,7 @@ class CompareTest {
     return name;
   }
 
+  @Tag("slow")
   @Test
   void several_programs_of_the_same_name_have_their_paths_as_labels() throws Exception {
     String source = Files.readString(BrokenPart.source(Path.of("part-3b.md")));
@@ -306,6 +309,7 @@ class CompareTest {
     assertThat(new JsonMapper().readTree(run.output()).at("/4/node").asString()).isEqualTo("3b");
   }
 
+  @Tag("slow")
   @Test
   void our_program_with_a_disk_runs_if_nodes_crash_and_is_not_taken_for_the_users()
       throws Exception {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ class DataBindingTest {
 
   @TempDir Path directory;
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"glomers.part3a.Main", "glomers.part3b.Main", "glomers.part3c.Main"})
   void a_part_does_not_load_it_even_for_messages_that_it_refuses(String part) throws Exception {

@@ -21,6 +21,7 @@ class LauncherIT {
     assertThat(version(Map.of())).startsWith("glomers ").hasLineCount(1).doesNotContain("build");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"-XX:+UseG1GC", "-Xms1g"})
   void options_for_every_jvm_do_not_stop_the_workbench(String option) throws Exception {

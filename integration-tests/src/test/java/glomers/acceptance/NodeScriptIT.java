@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class NodeScriptIT {
     assertRuns(run(dir, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC"), script()));
   }
 
+  @Tag("slow")
   @Test
   void it_runs_only_classes_that_were_compiled_from_the_current_source() throws Exception {
     Path copy = copyOfTheScript(dir);
@@ -145,6 +147,7 @@ class NodeScriptIT {
     assertRuns(run(dir, Map.of("JAVA_HOME", dir.resolve("jdk").toString()), script()));
   }
 
+  @Tag("slow")
   @Test
   void it_runs_without_an_archive_and_past_one_that_is_broken() throws Exception {
     Path copy = copyOfTheScript(dir);

@@ -25,6 +25,7 @@ class NodesTest {
 
   @TempDir private Path directory;
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"node.py, python3", "node.js, node", "java-node, java"})
   void a_node_of_25_lines_speaks_the_protocol_and_nothing_more(String name, String interpreter)

@@ -98,6 +98,7 @@ class ProgramWordsIT {
     assertThat(run("learn later --once --json").output()).contains("\"refused\"");
   }
 
+  @Tag("slow")
   @Test
   void a_word_brings_its_challenge_unless_a_flag_names_another() throws Exception {
     assertThat(run("simulate mine --seed 1 --no-report").output())
@@ -109,6 +110,7 @@ class ProgramWordsIT {
     assertThat(succeeds("maelstrom odd --challenge 3a --dry-run")).contains("--node-count 1 ");
   }
 
+  @Tag("slow")
   @Test
   void the_program_of_a_scenario_file_is_never_a_path() throws Exception {
     project("3c-batch", "3a");

@@ -6,6 +6,7 @@ import glomers.acceptance.CommandRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class ExercisePathsTest {
     copyTo(QUEUE);
   }
 
+  @Tag("slow")
   @Test
   void a_flag_and_a_word_find_the_solution_even_if_a_target_keeps_the_directory() throws Exception {
     String path = DEPRECATED + "queue";

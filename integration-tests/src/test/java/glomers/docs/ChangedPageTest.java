@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,7 @@ class ChangedPageTest {
     assertThat(changes).isGreaterThan(10);
   }
 
+  @Tag("slow")
   @Test
   void a_change_in_a_listing_of_no_certain_file_is_found() throws Exception {
     Listings listings = new Listings(Listings.sources());
@@ -108,6 +110,7 @@ class ChangedPageTest {
     assertThat(changes).isGreaterThan(150);
   }
 
+  @Tag("slow")
   @Test
   void a_change_in_a_link_of_any_page_is_found() throws Exception {
     int changes = 0;

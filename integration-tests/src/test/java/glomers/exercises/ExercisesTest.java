@@ -153,6 +153,7 @@ class ExercisesTest {
     assertThat(status(Simulation.run(tree, TopologyBroadcast::new))).isEqualTo(Status.MET);
   }
 
+  @Tag("slow")
   @Test
   void batches_meet_the_targets_of_3e() {
     Scenario scenario = ScenarioBuilder.of(Challenge.C3E).seed(1).build();

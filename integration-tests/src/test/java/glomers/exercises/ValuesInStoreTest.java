@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ValuesInStoreTest {
   @TempDir Path logs;
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {0, 50})
   void simulated_its_nodes_share_a_store(int latency) {

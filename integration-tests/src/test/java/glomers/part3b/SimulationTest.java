@@ -10,6 +10,7 @@ import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the part in virtual time. A failure names its seed, and the seed reproduces it. */
@@ -37,6 +38,7 @@ class SimulationTest {
     assertThat(outcome.affected(FaultKind.PARTITION)).isGreaterThan(100);
   }
 
+  @Tag("slow")
   @Test
   void with_each_of_a_hundred_seeds_partitions_touch_messages_and_the_verdict_is_invalid() {
     assertThat(

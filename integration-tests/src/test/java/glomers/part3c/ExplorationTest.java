@@ -6,10 +6,12 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.explore.Exploration;
 import glomers.workbench.explore.ExplorationResult;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the part in every schedule of a small state space: a proof, where seeds are a sample. */
 class ExplorationTest {
+  @Tag("slow")
   @Test
   void flood_converges_with_a_cut_at_every_moment_if_links_keep_their_order() {
     assertConverges(Exploration.of(FaultTolerantBroadcast::new).nodes(3).values(2).cuts(1));

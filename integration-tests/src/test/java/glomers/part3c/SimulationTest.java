@@ -8,6 +8,7 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.ScenarioBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("seeds", 100); // 1,000 with -Pall
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void it_survives_each_fault_except_crashes_with_many_seeds(FaultKind fault) {

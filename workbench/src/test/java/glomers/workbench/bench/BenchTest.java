@@ -64,6 +64,7 @@ class BenchTest {
     assertThat(keys).allSatisfy(key -> assertThat(program.path(key).asDouble()).isPositive());
   }
 
+  @Tag("slow")
   @Test
   void programs_take_turns_and_every_step_is_reported() throws Exception {
     List<String> steps = new ArrayList<>();

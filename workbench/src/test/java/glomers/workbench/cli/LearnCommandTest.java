@@ -67,6 +67,7 @@ class LearnCommandTest {
     Files.writeString(program.resolve("pom.xml"), "<challenge>3a</challenge>");
   }
 
+  @Tag("slow")
   @Test
   void a_mistake_beyond_the_challenge_is_one_remark_after_the_verdict() throws Exception {
     String casts = SOLUTION.replace("add(request.body()", "add((long) (int) request.body()");
@@ -160,6 +161,7 @@ class LearnCommandTest {
                 values.add\
               """);
 
+  @Tag("slow")
   @Test
   void people_can_skip_a_step_that_asks_for_more_than_the_challenge() throws Exception {
     CommandLineRun fails = learn(SHOWS_TWICE, "--once", "--json", "--challenge", "3b");
@@ -207,6 +209,7 @@ class LearnCommandTest {
   }
 
   /** Who accepts duplicates still wants no lost value. */
+  @Tag("slow")
   @Test
   void values_that_concurrent_messages_of_peers_lose_are_found_without_the_step_for_duplicates()
       throws Exception {
@@ -274,6 +277,7 @@ class LearnCommandTest {
     assertThat(kept.resolve("progress.properties")).content().contains("saves=2", "best=5");
   }
 
+  @Tag("slow")
   @Test
   void programs_with_equal_names_have_histories_of_their_own() throws Exception {
     for (String place : new String[] {".", "one", "two"}) {
@@ -336,6 +340,7 @@ class LearnCommandTest {
             "./glomers learn my-3c --challenge 3d");
   }
 
+  @Tag("slow")
   @Test
   void the_command_of_a_failing_process_repeats_the_operations_that_were_shown() throws Exception {
     Path node = directory.resolve("ends-early");

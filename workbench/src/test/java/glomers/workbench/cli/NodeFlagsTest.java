@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,7 @@ class NodeFlagsTest {
     assertThat(directory.resolve("store/latest/node-logs/solo.log")).exists();
   }
 
+  @Tag("slow")
   @Test
   void a_failure_shrinks_to_fewer_nodes_that_keep_their_names() throws Exception {
     CommandLineRun run =

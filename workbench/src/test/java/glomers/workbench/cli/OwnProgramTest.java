@@ -79,6 +79,7 @@ class OwnProgramTest {
     assertThat(run.status()).isEqualTo(1);
   }
 
+  @Tag("slow")
   @Test
   void a_failure_is_traced_to_its_file_and_line_with_what_was_logged() throws Exception {
     write(SOURCE.replace("values.add(", "if (Filter.passes(node)) values.add("));
@@ -203,6 +204,7 @@ class OwnProgramTest {
         "mine");
   }
 
+  @Tag("slow")
   @Test
   void a_new_project_with_the_name_of_a_part_is_learned_by_its_path() throws Exception {
     CommandLineRun made = CommandLineRun.ofProcess(directory, Map.of(), "new", "3a", "3a");

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,6 +197,7 @@ class NewProjectTest {
     assertThat(directory.resolve(".git/HEAD")).exists();
   }
 
+  @Tag("slow")
   @Test
   void a_renamed_class_runs_without_the_script_which_names_the_line_to_change() throws Exception {
     new NewProject("3a", directory, WORKBOOK).make();

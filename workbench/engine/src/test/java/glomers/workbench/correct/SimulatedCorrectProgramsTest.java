@@ -52,6 +52,7 @@ class SimulatedCorrectProgramsTest {
     assertNothingFound(program, ScenarioBuilder.of(Challenge.C3C));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("programs")
   void nothing_is_found_in_faults_of_every_kind(CorrectProgram program) {

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrashTest {
   private static final long TENTH = Scenario.millis(100);
 
+  @Tag("slow")
   @Test
   void nothing_is_found_in_a_program_that_syncs_before_it_acknowledges() {
     Scenario scenario = weather().strict().build();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ class ValueSpreadTest {
     assertThat(spread.limit()).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void
       the_first_value_of_a_very_long_run_is_followed_through_its_first_messages_a_chosen_one_through_all()

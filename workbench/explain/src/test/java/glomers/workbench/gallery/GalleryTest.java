@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ class GalleryTest {
     return Gallery.all().stream().flatMap(exhibit -> exhibit.failures().stream());
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("failures")
   void a_wrong_program_fails_in_its_own_way_and_shrinks_to_the_smallest_scenario(

@@ -106,6 +106,7 @@ class InterleavingsTest {
     assertThat(find(program(state, broadcast, read, callback))).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void a_program_with_long_loops_ends_the_search_and_not_the_patience() throws Exception {
     RacingProgram program =

@@ -10,6 +10,7 @@ import glomers.workbench.races.Sharing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class PooledClassesTest {
     assertThat(search.isRefuted).isFalse();
   }
 
+  @Tag("slow")
   @Test
   void an_order_that_breaks_only_pooled_classes_is_not_reported() throws Exception {
     String state = Source.IS_POOLED + " final AtomicInteger inside = new AtomicInteger();";

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class RecordingConverterTest {
         .doesNotContain("partition", "stopped", "in flight", "because");
   }
 
+  @Tag("slow")
   @Test
   void messages_that_go_round_without_end_are_a_storm() throws Exception {
     convert(small().latency(1), answering(1, RecordingConverterTest::relayForEver), false);

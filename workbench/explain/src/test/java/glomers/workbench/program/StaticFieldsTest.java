@@ -38,6 +38,7 @@ class StaticFieldsTest {
 
   @TempDir private Path directory;
 
+  @Tag("slow")
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',

@@ -46,6 +46,7 @@ class MemoryModelTest {
     assertThat(program(state, broadcast, read).accusations(directory)).isEmpty();
   }
 
+  @Tag("slow")
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',

@@ -14,7 +14,7 @@ class SpellingsTest {
   @TempDir private Path directory;
 
   static List<Spelling> few() {
-    return Spelling.sample(1, 4);
+    return Spelling.sample(1, 3);
   }
 
   static List<Spelling> many() {

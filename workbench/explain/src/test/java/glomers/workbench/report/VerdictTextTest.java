@@ -18,9 +18,11 @@ import glomers.workbench.scenario.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class VerdictTextTest {
+  @Tag("slow")
   @Test
   void targets_that_are_met_are_listed_and_those_that_are_missed_with_the_difference() {
     assertThat(targets(settings().topology(Topology.TREE4)))

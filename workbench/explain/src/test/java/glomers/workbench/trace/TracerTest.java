@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -354,6 +355,7 @@ class TracerTest {
             "throws NullPointerException, which is caught");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"3, true", "1000, false"})
   void no_field_is_said_to_lack_the_value_unless_all_were_seen_whole(

@@ -40,6 +40,7 @@ class CrashMistakesTest {
 
   @TempDir private Path directory;
 
+  @Tag("slow")
   @ParameterizedTest(name = "a program that {0} stops at {1}")
   @CsvSource(
       delimiter = '|',
@@ -144,6 +145,7 @@ class CrashMistakesTest {
         .containsSubsequence("n0 sent it to n1", "n0 crashed", "without a sync.", "n1 had it");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void a_batch_must_be_synced_whichever_of_its_values_is_new(GossipingNode.Syncs syncs)
@@ -175,6 +177,7 @@ class CrashMistakesTest {
         .doesNotContain("the stable ones");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 100})
   void a_program_may_sync_many_values_at_once(int millis) throws Exception {

@@ -60,6 +60,7 @@ class FaithfulClimbTest {
         .doesNotContain("threw ArithmeticException");
   }
 
+  @Tag("slow")
   @Test
   void neither_a_remark_nor_a_project_s_test_has_a_failure_of_only_pooled_classes()
       throws Exception {

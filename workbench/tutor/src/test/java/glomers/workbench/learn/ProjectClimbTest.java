@@ -53,6 +53,7 @@ class ProjectClimbTest {
 
   @TempDir private Path directory;
 
+  @Tag("slow")
   @Test
   void a_test_can_skip_a_step_that_asks_for_more_than_the_challenge() throws Exception {
     Files.writeString(directory.resolve("pom.xml"), "<challenge>3b</challenge>");

@@ -36,6 +36,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Help.Ansi;
@@ -88,6 +89,7 @@ class LoopTest {
     assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
   }
 
+  @Tag("slow")
   @Test
   void processes_that_survive_crashes_are_told_that_a_missing_fsync_does_not_show()
       throws Exception {
@@ -105,6 +107,7 @@ class LoopTest {
     end.get(1, TimeUnit.MINUTES);
   }
 
+  @Tag("slow")
   @Test
   void a_save_that_is_not_built_is_not_ignored() throws Exception {
     Path code = Files.writeString(directory.resolve("main.go"), "package main\n");
@@ -183,6 +186,7 @@ class LoopTest {
     assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.FAILED);
   }
 
+  @Tag("slow")
   @Test
   void the_solution_is_shown_only_after_a_question() throws Exception {
     Path solution = Files.writeString(directory.resolve("solution"), "implements NodeProgram 3a\n");
@@ -201,6 +205,7 @@ class LoopTest {
     end.get(1, TimeUnit.MINUTES);
   }
 
+  @Tag("slow")
   @Test
   void a_save_or_another_key_answers_the_question_too() throws Exception {
     Path solution = Files.writeString(directory.resolve("solution"), "implements NodeProgram 3a\n");
@@ -223,6 +228,7 @@ class LoopTest {
     assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
   }
 
+  @Tag("slow")
   @Test
   void a_key_goes_on_when_all_steps_pass() throws Exception {
     Loop loop = loop(Optional.empty());
@@ -238,6 +244,7 @@ class LoopTest {
     assertThat(keys).as("the next loop's").containsExactly('h');
   }
 
+  @Tag("slow")
   @Test
   void a_key_skips_a_step_that_asks_for_more_than_the_challenge() throws Exception {
     save("answers a client only once for each value");
@@ -267,6 +274,7 @@ class LoopTest {
     nextEnd.get(1, TimeUnit.MINUTES);
   }
 
+  @Tag("slow")
   @Test
   void q_interrupts_the_runs_beyond_the_challenge_and_the_verdict_stands() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
