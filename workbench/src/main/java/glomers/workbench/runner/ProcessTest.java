@@ -106,7 +106,7 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
         ProgressLine line =
             logs.any()
                 ? ProgressLine.none()
-                : ProgressLine.of(system.name(), " s", seconds(scenario))) {
+                : ProgressLine.of(system.title(), " s", seconds(scenario))) {
       loop.at(1, WarmUp::run); // after the start of the nodes' processes, while they initialize
       TestRun test =
           new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, history, logs.journal(journal));

@@ -107,6 +107,6 @@ public record StoredRun(
 
   /** The same without the seed. */
   public static String settings(SystemUnderTest system, Scenario scenario) {
-    return system.name() + ": " + ScenarioText.settings(scenario);
+    return system.title() + ": " + ScenarioText.settings(scenario);
   }
 }

@@ -41,11 +41,11 @@ public record ExhaustiveRun(SystemUnderTest system, Supplier<NodeProgram> node, 
     ExplorationResult explored;
     long begin = System.nanoTime();
     try {
-      String title = system.name() + ": " + ExplorationText.bound(exploration.bound());
+      String title = system.title() + ": " + ExplorationText.bound(exploration.bound());
       output.say(Lines.wrapped(title));
       try (ProgressLine line =
           ProgressLine.of(
-              system.name() + " exhaustively",
+              system.title() + " exhaustively",
               bar -> bar.setUnit(" states", 1).setInitialMax(-1).showSpeed().hideEta())) {
         explored = exploration.onProgress(states -> line.show(states, "")).run();
         if (explored.verdict() == Verdict.INVALID && LoadedProgram.stopPooling(node)) {
@@ -83,7 +83,7 @@ public record ExhaustiveRun(SystemUnderTest system, Supplier<NodeProgram> node, 
     directory.writeResults(results);
     CounterexamplePage.write(
         directory.counterexample(),
-        system.name() + ": " + ExplorationText.bound(explored.bound()),
+        system.title() + ": " + ExplorationText.bound(explored.bound()),
         explored,
         Recording.of(directory.messages(), explored.counterexample().get().run()),
         results);

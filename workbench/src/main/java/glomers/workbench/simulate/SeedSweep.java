@@ -39,7 +39,7 @@ public record SeedSweep(
     SweepRunner runner = new SweepRunner(seeds, output, stop);
     boolean stopped =
         runner.run(
-            system.name(),
+            system.title(),
             StoredRun.settings(system, scenario),
             this::simulate,
             result -> {

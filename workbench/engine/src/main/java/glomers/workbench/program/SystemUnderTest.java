@@ -4,6 +4,7 @@ import glomers.common.node.NodeProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -101,6 +102,18 @@ public record SystemUnderTest(String name, String label, Origin origin, List<Str
   /** The same program under another label. */
   public SystemUnderTest withLabel(String label) {
     return new SystemUnderTest(name, label, origin, args);
+  }
+
+  /** Returns the name for a run's heading: that of the variant, if the arguments select one. */
+  public String title() {
+    List<String> split = args.stream().flatMap(arg -> Stream.of(arg.split("=", 2))).toList();
+    List<String> variants =
+        OurProgram.parts().stream()
+            .filter(it -> isPart() && it.baseName().equals(name))
+            .filter(it -> Collections.indexOfSubList(split, it.args()) >= 0)
+            .map(OurProgram::name)
+            .toList();
+    return variants.size() == 1 ? variants.get(0) : name;
   }
 
   /** Whether it is a part of this workbook. */
