@@ -39,13 +39,19 @@ final class ScalingTable<P> {
   /**
    * A column.
    *
+   * @param key its name in JSON
    * @param decimals number of decimals that are shown
    * @param hasExponent whether its growth exponent is meaningful
    * @param figure computes a cell; NaN where there is no figure
    */
-  record Column<P>(String label, int decimals, boolean hasExponent, ToDoubleFunction<P> figure) {
+  record Column<P>(
+      String label, String key, int decimals, boolean hasExponent, ToDoubleFunction<P> figure) {
+    Column(String label, int decimals, boolean hasExponent, ToDoubleFunction<P> figure) {
+      this(label, ScalingTable.key(label), decimals, hasExponent, figure);
+    }
+
     Column<P> withoutExponent() {
-      return new Column<>(label, decimals, false, figure);
+      return new Column<>(label, key, decimals, false, figure);
     }
   }
 
@@ -108,8 +114,7 @@ final class ScalingTable<P> {
             map.put(key(variable), (long) row.x);
             for (int i = 0; i < columns.size(); i++) {
               map.put(
-                  key(columns.get(i).label),
-                  Figures.json(row.figures.get(i), columns.get(i).decimals));
+                  columns.get(i).key, Figures.json(row.figures.get(i), columns.get(i).decimals));
             }
             list.add(map);
           }

@@ -39,9 +39,9 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
           true,
           it -> it.net().servers().sent() / (it.scenario().timeLimitNanos() / 1e9));
   private static final Column<Outcome> HALF =
-      new Column<>("half ms", 0, true, outcome -> latency(outcome, "0.5"));
+      new Column<>("median delay ms", "half-ms", 0, true, outcome -> latency(outcome, "0.5"));
   private static final Column<Outcome> ALL =
-      new Column<>("all ms", 0, true, outcome -> latency(outcome, "1"));
+      new Column<>("longest delay ms", "all-ms", 0, true, outcome -> latency(outcome, "1"));
 
   private static final long SEED = 1;
   private static final long LATENCY_MILLIS = 100;

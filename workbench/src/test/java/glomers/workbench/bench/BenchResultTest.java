@@ -90,7 +90,7 @@ class BenchResultTest {
             "nodes",
             List.of(
                 new Column<>("per node\u00b2", 1, true, figures -> figures[0]),
-                new Column<>("ms", 0, false, figures -> figures[1])));
+                new Column<>("ms", "half-ms", 0, false, figures -> figures[1])));
     table.add("flood", 5, new double[] {25, 3});
     table.add("flood", 100, new double[] {10_000, Double.NaN});
     assertThat(table.text())
@@ -103,7 +103,7 @@ class BenchResultTest {
                 power of nodes              2.00
             """);
     assertThat(Results.json(Map.of("key", table.toList())))
-        .contains("\"program\" : \"flood\"", "\"per-node2\" : 25.0", "\"ms\" : null");
+        .contains("\"program\" : \"flood\"", "\"per-node2\" : 25.0", "\"half-ms\" : null");
   }
 
   private BenchResult result(boolean reportsMemory) {
