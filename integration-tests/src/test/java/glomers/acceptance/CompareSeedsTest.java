@@ -40,7 +40,7 @@ class CompareSeedsTest {
     String row =
         String.format(
             Locale.ROOT,
-            "3c origin 4 of 4 %.0f %.0f %.1f\n",
+            "3c origin 4 of 4 %.0f ms %.0f ms %.1f\n",
             median(runs, it -> it.at("/workload/stable-latencies/0.5").asDouble()),
             median(runs, it -> it.at("/workload/stable-latencies/1").asDouble()),
             median(
@@ -103,6 +103,24 @@ class CompareSeedsTest {
         .contains(
             "\"node\":\"3b\",\"missing-count\":35,\"half-ms\":null,\"all-ms\":null,\"msgs-per-value\":4.0");
     assertThat(whole.get(3).get("all-ms").asInt()).isEqualTo(2628);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3c-origin, 3c-origin",
+    "3c-flood, 3c-flood",
+    "3c -- --relay origin, 3c-origin",
+    "3c -- --relay=origin, 3c-origin",
+    "3c, 3c"
+  })
+  void the_heading_names_the_variant_and_the_store_does_not(String program, String heading)
+      throws Exception {
+    for (String seeds : List.of("--seed 1 ", "--seeds 1 ")) {
+      String command = "simulate --no-report --time-limit 1 " + seeds + program;
+      assertThat(CommandRun.of(directory, command.split(" ", -1)).output())
+          .startsWith(heading + ": 5 nodes");
+    }
+    assertThat(directory.resolve("store/simulated-3c")).isDirectory();
   }
 
   @Test

@@ -158,10 +158,11 @@ class CompareTest {
             "2");
     assertThat(run.output())
         .contains(
-            " passes 3a; fails 3b 3c 3d; not written for 3b 3c 3d\n",
-            " passes 3a 3b; fails 3c; not written for 3c\n",
+            "\na fails 3b, 3c and 3d, which the verdict leaves out",
+            "\nb fails 3c, which the verdict leaves out",
+            "Costs in challenge 3b (5 nodes), with seed 2:",
             "The verdict covers your programs: 4 of 4 valid\n")
-        .containsPattern("\nb +invalid ")
+        .containsPattern("\n  a +valid( +\\d+ missing){3}\n  b +valid +valid +\\d+ missing +valid")
         .doesNotContain("chapter 1");
     assertThat(run.status()).isZero();
   }
@@ -180,7 +181,8 @@ class CompareTest {
             "--program",
             project("unnamed", "", "3b"));
     assertThat(run.output())
-        .contains("7 of 11 valid, and 4 not: b at 3b, c at 3c, unnamed at 3c, b at 3d\n");
+        .containsIgnoringWhitespaces(
+            "7 of 11 valid, and 4 not: b at 3b, c at 3c, unnamed at 3c, b at 3d\n");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -233,10 +235,10 @@ class CompareTest {
     CommandRun run = compare("3b-topology", "crash-group", "--no-report");
     assertThat(run.output())
         .contains(
-            "\nChallenge crash: ",
-            "\n3b-topology invalid ",
-            "once    passes 3a 3b; fails 3c crash as intended",
+            "\nCosts in challenge crash ",
+            "\n3b-topology fails challenge 3c as intended: ",
             "8 of 8 valid")
+        .containsPattern("3b-topology\\s+valid +valid +\\d+ missing +valid, .* \\d+ missing\n")
         .doesNotContain("your", "disk", "pom.xml");
     assertThat(run.status()).isZero();
   }
@@ -247,8 +249,8 @@ class CompareTest {
       throws Exception {
     CommandRun run = compare(project("a", "3a", "3b"), "3c-origin", "--no-report");
     assertThat(run.output())
-        .contains(
-            " passes 3a 3b; fails 3c; not written for 3c\n",
+        .containsIgnoringWhitespaces(
+            "a valid valid 35 missing valid",
             "a fails 3c, which the verdict leaves out because its pom.xml names 3a. To judge it in 3c, add --challenge 3c.\n",
             "1 of 1 valid");
     assertThat(run.status()).isZero();

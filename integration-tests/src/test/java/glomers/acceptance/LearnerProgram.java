@@ -20,6 +20,11 @@ public enum LearnerProgram {
       "tell(node.peers(), got);",
       "values.addAll(got); tell(node.peers().stream().filter(it -> !it.equals(request.src())).toList(), got);",
       ""),
+  /** Its runs are aborted after some values have become stable. */
+  STORMS_LATER(
+      "tell(node.peers(), got);",
+      "values.addAll(got); if (values.size() > 10) tell(node.peers(), got);",
+      ""),
   INVENTS_ON_N1(
       "tell(node.peers(), got);",
       "values.addAll(got);",

@@ -36,6 +36,26 @@ class MissingValuesTest {
     assertThat(results.at("/workload/valid?").asBoolean()).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({"1..1, 35", "283..283, 7"})
+  void a_sweep_counts_missing_values_even_if_none_is_lost(String seeds, int missing)
+      throws Exception {
+    assertThat(run("simulate 3b --challenge 3c --no-report --seeds " + seeds).output())
+        .containsPattern("invalid: " + missing + " of \\d+ values missing");
+  }
+
+  @Test
+  @Tag("slow")
+  void an_aborted_run_has_no_latency_and_no_missing_values_except_in_json() throws Exception {
+    LearnerProgram.STORMS_LATER.writeTo(directory);
+    String compare = "compare mine 3b --challenge 3b --no-report";
+
+    assertThat(run(compare).output()).containsPattern("mine +invalid +- +- +- ");
+    assertThat(run(compare + " --seeds 1").output()).containsPattern("mine +0 of 1 +- +- ");
+    assertThat(run(compare + " --seeds 1 --json").output())
+        .contains("\"node\":\"mine\",\"missing-count\":0,\"half-ms\":0,\"all-ms\":0");
+  }
+
   @Test
   void nodes_that_still_send_may_have_needed_more_time() throws Exception {
     LearnerProgram.SKIPS_N1.writeTo(directory);
@@ -88,7 +108,8 @@ class MissingValuesTest {
     LearnerProgram.SKIPS_N1.writeTo(directory);
 
     assertThat(run("compare mine 3a --no-report").output())
-        .contains("2 not: mine at 3b, mine at 3c", "checker would have passed mine at 3b");
+        .containsIgnoringWhitespaces(
+            "2 not: mine at 3b, mine at 3c", "checker would have passed mine at 3b");
   }
 
   @ParameterizedTest

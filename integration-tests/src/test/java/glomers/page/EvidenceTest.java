@@ -37,6 +37,20 @@ class EvidenceTest {
   }
 
   @Test
+  void an_aborted_run_has_no_latency() throws Exception {
+    LearnerProgram.STORMS_LATER.writeTo(directory);
+
+    try (Browser page = open("compare mine 3b --challenge 3b")) {
+      assertThat(page.texts("[data-cost=all] .number")).containsExactly("-", "0");
+    }
+    try (Browser page = open("simulate mine --challenge 3b --seed 1")) {
+      assertThat(page.count("#stable-latency")).isZero();
+      assertThat(page.texts(".lines dt")).doesNotContain("everywhere");
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
   void a_node_that_forgets_has_a_value_until_the_last_read_that_shows_it() throws Exception {
     LearnerProgram.FORGETS_ON_N1.writeTo(directory);
     String read = ",{\"at\":\"1s\",\"node\":\"n1\",\"read\":true}]}";

@@ -43,6 +43,16 @@ class SpreadTest {
   }
 
   @Test
+  void the_first_command_shows_the_seeds_of_its_costs_below_the_grid() throws Exception {
+    try (Browser page = Browser.open(Report.pageOf(directory, "compare"))) {
+      assertThat(page.count("#scoreboard + #spread #spread-all .seed")).isEqualTo(4 * 30);
+      assertThat(page.texts("#spread .hint").get(0)).contains("5 nodes", "partition");
+      assertThat(page.texts("#one-seed")).containsExactly("The rest of this page shows seed 1.");
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
   void a_strip_says_that_it_leaves_runs_out() throws Exception {
     try (Browser page =
         Browser.open(Report.pageOf(directory, "compare 3a 3b --time-limit 1 --seeds 210"))) {

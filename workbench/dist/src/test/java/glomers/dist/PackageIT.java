@@ -41,7 +41,8 @@ class PackageIT {
   void an_unpacked_package_runs_from_a_link_on_the_path(boolean hasRuntime) throws Exception {
     install(hasRuntime);
     assertThat(run("glomers", "--version")).contains("glomers 1.");
-    assertThat(run("glomers", "compare")).contains("4 of 4 valid");
+    assertThat(run("glomers", "compare"))
+        .contains("Each program passes the challenge that it is written for.");
     assertThat(run("glomers", "test", "3c", "--time-limit", "4"))
         .contains("  to repeat it  glomers test 3c ");
     assertThat(run("glomers", "analyze", "store/latest/history.jsonl"))

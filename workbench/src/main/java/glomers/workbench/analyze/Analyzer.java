@@ -5,7 +5,6 @@ import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Reasons;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explainer;
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -16,6 +15,7 @@ import glomers.workbench.history.Operation;
 import glomers.workbench.maelstrom.MaelstromStore;
 import glomers.workbench.maelstrom.RecordingConverter;
 import glomers.workbench.report.StoredResults;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.text.FileError;
 import java.io.IOException;
@@ -107,7 +107,7 @@ final class Analyzer {
         List.copyOf(findings),
         verdict(findings, failure, strict),
         outcome
-            .map(it -> FinalReads.of(it).missing().size())
+            .map(it -> MissingValues.of(it).size())
             .or(() -> stored.flatMap(StoredResults::missing)),
         run.isPresent()
             ? run.get().explanations()

@@ -40,7 +40,8 @@ import picocli.CommandLine.ParentCommand;
       "The exit status is 0 if the runs that count are valid, and 1 if not. Your own programs count,"
           + " or else those that you name. Unless you choose a scenario, each counts only where its"
           + " challenge applies: one for 3b also in 3a and 3d. If you name none, all runs count in a"
-          + " scenario that you choose, and otherwise each part's run in its own challenge.",
+          + " scenario that you choose, and otherwise each part's run in its own challenge."
+          + " Without --real or --json, our 3c must then also pass the seeds 0 to 29.",
       "The default seed is 1, or the scenario file's, so simulations always give the same output.",
       "With --seeds, all programs run in one scenario. Unless you choose it, it is the latest challenge of"
           + " the programs that count, or else 3c, and programs for an earlier one don't count."

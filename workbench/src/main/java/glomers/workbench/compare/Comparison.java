@@ -1,5 +1,6 @@
 package glomers.workbench.compare;
 
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonPage.Heading;
 import glomers.workbench.compare.ComparisonRuns.Entry;
 import glomers.workbench.compare.ComparisonTable.Row;
@@ -49,6 +50,11 @@ public record Comparison(
     Optional<Challenge> challenge,
     Optional<SeedRange> seeds,
     ScenarioArguments arguments) {
+  /**
+   * The seeds for our parts' costs, because one seed's partitions may hide how the designs differ.
+   */
+  static final SeedRange COST_SEEDS = SeedRange.count(30);
+
   /** Runs the programs, reports the results, and returns the exit status. */
   public int run(Output output, StopSignal stop) throws UserException, InterruptedException {
     boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
@@ -97,35 +103,66 @@ public record Comparison(
     }
     List<Row> counted = planned.select(rows, it -> ExitStatus.counts(it, lineup, isOneScenario));
     ExitStatus status = ExitStatus.ofOneSeed(about(lineup.judged()), counted, lessons);
+    boolean isOfParts = given.isEmpty() && !isOneScenario && !stop.isRequested();
+    Map<ComparedProgram, ProgramSweep> sweeps =
+        isOfParts && !isReal() && !output.json() ? sweep(lineup, output, stop) : Map.of();
+    List<ProgramSweep> failed =
+        ExitStatus.countedInSweep(lineup, isOneScenario).stream()
+            .filter(sweeps::containsKey)
+            .map(sweeps::get)
+            .filter(it -> it.first(Verdict.INVALID).isPresent())
+            .toList();
+    status = isOfParts ? status.ofParts(failed) : status;
+    List<String> notes = lessons.stream().flatMap(Lesson::notes).toList();
     boolean stopped = rows.size() < entries.size() || stop.isRequested();
     Optional<Path> page = Optional.empty();
     if (output.wantsPage() && !stopped) {
-      List<String> notes = lessons.stream().flatMap(Lesson::notes).toList();
       Heading heading = new Heading(status.verdict(), status.text(), notes, command(real, words()));
       page = Optional.of(Store.createComparison(output.store().path()));
-      ComparisonPage.write(page.get(), heading, lineup, runs, Map.of());
+      ComparisonPage.write(page.get(), heading, lineup, runs, sweeps);
     }
     if (output.json()) {
       System.out.println(Results.json(runs.stream().map(ComparedRun::json).toList()));
     } else {
-      print(rows, lessons, status, page, stopped);
+      Paint paint = Paint.stdout();
+      if (isOneScenario) {
+        System.out.print(
+            paint.table(ComparisonTable.of(rows)) + ComparisonTable.LEGEND + Lesson.text(lessons));
+      } else {
+        System.out.print(new Overview(lessons, counted, sweeps).text(paint));
+        notes.stream().map(Overview::wrapped).forEach(System.out::println);
+      }
+      printVerdict(status, failed);
+      printEnd(status, page, sweeps.isEmpty(), stopped);
     }
     output.open(page);
     return status.code();
   }
 
-  private void print(
-      List<Row> rows,
-      List<Lesson> lessons,
-      ExitStatus status,
-      Optional<Path> page,
-      boolean stopped) {
-    Paint paint = Paint.stdout();
-    System.out.print(
-        paint.table(ComparisonTable.of(rows)) + ComparisonTable.LEGEND + Lesson.text(lessons));
+  /** Runs each program with {@link #COST_SEEDS} in the last part's challenge. */
+  private Map<ComparedProgram, ProgramSweep> sweep(Lineup lineup, Output output, StopSignal stop)
+      throws InterruptedException {
+    String id = Challenge.last().id();
+    Map<String, Scenario> last = Map.of(id, scenarios.get(id));
+    Comparison seeded =
+        new Comparison(
+            given, nodeArgs, real, last, false, challenge, Optional.of(COST_SEEDS), arguments);
+    LongFunction<List<Entry>> entries =
+        seed -> seeded.entries(lineup, it -> it.withSeed(seed), List.of());
+    return new SweepComparison(lineup, false, entries, output).runQuietly(COST_SEEDS, stop);
+  }
+
+  private void printVerdict(ExitStatus status, List<ProgramSweep> failed) {
     given.forEach(it -> it.staleness().map(Lines::wrapped).ifPresent(System.out::println));
-    System.out.println(status.text());
-    if (!isReal()) {
+    System.out.println(isOneScenario ? status.text() : Overview.wrapped(status.text()));
+    failed.forEach(
+        it -> it.first(Verdict.INVALID).map(SweepTable::failure).ifPresent(System.out::print));
+  }
+
+  private void printEnd(
+      ExitStatus status, Optional<Path> page, boolean isOneSeed, boolean stopped) {
+    Paint paint = Paint.stdout();
+    if (isOneSeed && !isReal()) {
       System.out.println("One seed may be lucky: --seeds 100 compares the programs over many.");
     }
     page.ifPresent(file -> System.out.println("The page is " + file));

@@ -4,6 +4,7 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.journal.TrafficSeries;
 import glomers.workbench.page.HtmlPage;
 import glomers.workbench.report.ScenarioText;
+import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Targets;
 import java.io.IOException;
@@ -54,6 +55,8 @@ public final class ComparisonPage {
     data.put("panes", lineup.panes().stream().map(lineup.columns()::indexOf).toList());
     data.put("scenarios", scenarios(lineup, runs));
     if (!sweeps.isEmpty()) {
+      boolean isOneScenario = runs.size() == sweeps.size();
+      data.put("swept", isOneScenario ? runs.get(0).row().settings() : Challenge.last().id());
       data.put("sweeps", lineup.columns().stream().map(sweeps::get).map(SweepStrips::of).toList());
     }
     List<String> names = lineup.columns().stream().map(it -> it.system().label()).toList();
@@ -147,6 +150,7 @@ public final class ComparisonPage {
     }
     Map<String, Object> map = new LinkedHashMap<>(run.json());
     map.put("messages", sent);
+    map.put("completed", run.row().outcome().completed());
     map.put("strictFindings", run.row().outcome().strictFindings());
     return map;
   }

@@ -1,6 +1,5 @@
 package glomers.workbench.compare;
 
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
@@ -8,6 +7,7 @@ import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.ScenarioText;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Recovery;
 import glomers.workbench.scenario.Challenge;
@@ -15,23 +15,17 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Line;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A table of outcomes, one line each, at most 80 columns wide; their problems may be longer. */
 public final class ComparisonTable {
-  private static final String ROW = "%s %-7s %7s %7s %7s %7s %6s %7s %8s %s%n";
+  private static final String ROW = "%s %-7s %7s %6s %7s %9s %6s %7s %6s %s%n";
   private static final String HEADS =
-      line(
-          "",
-          "verdict",
-          "missing",
-          "half ms",
-          "all ms",
-          "msgs/op",
-          "/value",
-          "retries",
-          "quiet ms",
-          "");
+      """
+               missing    delay in ms     messages per          ms to
+       verdict  values median longest operation  value retries  quiet
+      """;
 
   /** The room for a name, in characters. A longer name gets a line of its own. */
   private static final int NAME_WIDTH = 9;
@@ -42,12 +36,12 @@ public final class ComparisonTable {
   /** What the columns mean. */
   public static final String LEGEND =
       """
-      missing: values that some node lacks at the end; retries: messages sent again
-      half ms, all ms: median and maximum time until reads showed a value
-      msgs/op, /value: messages between nodes per client request, and per value
-      quiet ms: time until messages stopped; met, missed: targets for cost and speed
+      %s; retries: messages sent again
+      %s
+      quiet: no more messages between nodes; met, missed: targets for cost and speed
 
-      """;
+      """
+          .formatted(RunFigures.MISSING, RunFigures.DELAY);
 
   /** Longest line of a problem, in characters. */
   private static final int WIDTH = 100;
@@ -93,12 +87,12 @@ public final class ComparisonTable {
         Scenario scenario = row.outcome.scenario();
         table.append(title(settings, scenario));
         table.append(", seed ").append(scenario.seed()).append("\n");
-        table.append(" ".repeat(width)).append(HEADS);
+        table.append(HEADS.indent(width));
       }
       table.append(line(row, width));
       String why = why(row);
       if (!why.isEmpty()) {
-        table.append(new Line(INDENT, cut(why)).wrapped()).append("\n");
+        table.append(new Line(INDENT, cut(why, WIDTH - INDENT.length())).wrapped()).append("\n");
       }
     }
     return table.append("\n").toString();
@@ -119,14 +113,18 @@ public final class ComparisonTable {
     return line(
         nameCell(row.name, width),
         outcome.verdict().toString().toLowerCase(Locale.ROOT),
-        figures.missing(),
-        figures.missing() > 0 ? "-" : RunFigures.text(figures.halfMillis(), 0),
-        RunFigures.text(figures.allMillis(), 0),
+        figures.completed() ? figures.missing() : "-",
+        figures.missing() > 0 ? "-" : RunFigures.text(figures.medianDelay(), 0),
+        RunFigures.text(figures.longestDelay(), 0),
         ResultRows.messagesPerOperation(outcome),
         RunFigures.text(figures.messagesPerValue(), 1),
         row.retries.retries() + (row.retries.complete() ? "" : "+"),
         outcome.quiescence().map(quiescence -> quiet(quiescence)).orElse("-"),
-        outcome.targets().map(targets -> targets.status().toString()).orElse(""));
+        outcome
+            .targets()
+            .filter(any -> outcome.completed())
+            .map(targets -> targets.status().toString())
+            .orElse(""));
   }
 
   private static String quiet(Recovery.Quiescence quiescence) {
@@ -141,13 +139,19 @@ public final class ComparisonTable {
    * if there is none.
    */
   public static String why(Row row) {
+    return why(
+        row,
+        missing -> missing(missing) + (threw(row) ? " (finding: exception): " : ": ") + cause(row));
+  }
+
+  private static String why(Row row, Function<List<Long>, String> whyMissing) {
     Outcome outcome = row.outcome;
-    List<Long> missing = FinalReads.of(outcome).missing();
+    List<Long> missing = MissingValues.of(outcome);
     boolean isForValues =
         !outcome.workload().lost().isEmpty()
             || outcome.reason().filter(it -> it.is(FindingKind.NOT_EVERYWHERE)).isPresent();
     if (outcome.completed() && isForValues && !missing.isEmpty()) {
-      return missing(missing) + (threw(row) ? " (finding: exception): " : ": ") + cause(row);
+      return whyMissing.apply(missing);
     }
     List<Finding> findings = outcome.findings();
     return outcome
@@ -155,6 +159,12 @@ public final class ComparisonTable {
         .or(() -> findings.stream().findFirst())
         .map(Finding::message)
         .orElse("");
+  }
+
+  /** Returns a row's problem for the grid, whose cell already counts the missing values. */
+  static String reason(Row row) {
+    return cut(
+        why(row, missing -> cause(row) + (threw(row) ? " (finding: exception)" : "")), 2 * WIDTH);
   }
 
   private static boolean threw(Row row) {
@@ -213,10 +223,9 @@ public final class ComparisonTable {
         : retries.repeated() + (retries.repeated() == 1 ? " was repeated" : " were repeated");
   }
 
-  /** A text in one line, cut to the width of the table. */
-  private static String cut(String text) {
+  /** A text in one line, cut to {@code room} characters. */
+  private static String cut(String text, int room) {
     String line = text.strip().replaceAll("\\s*\n\\s*", " ");
-    int room = WIDTH - INDENT.length();
     return line.length() <= room ? line : line.substring(0, room - 3) + "...";
   }
 

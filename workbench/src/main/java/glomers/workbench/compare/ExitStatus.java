@@ -47,6 +47,27 @@ record ExitStatus(Verdict verdict, String text) {
     return new ExitStatus(verdicts.reduce(Verdict.VALID, Verdict::and), text(about, rows));
   }
 
+  /**
+   * Completes the verdict on our parts in their own challenges.
+   *
+   * @param failed the variants of the last part that were invalid with one of the further seeds
+   */
+  ExitStatus ofParts(List<ProgramSweep> failed) {
+    if (failed.isEmpty()) {
+      return verdict == Verdict.VALID
+          ? new ExitStatus(verdict, "Each program passes the challenge that it is written for.")
+          : this;
+    }
+    String seeds =
+        failed.stream()
+            .map(
+                it ->
+                    "%s fails its own challenge with seed %d."
+                        .formatted(it.name(), it.first(Verdict.INVALID).orElseThrow().seed()))
+            .collect(Collectors.joining(" "));
+    return new ExitStatus(Verdict.INVALID, verdict == Verdict.VALID ? seeds : text + ". " + seeds);
+  }
+
   /** Returns the programs that decide the exit status of {@code --seeds}. There is at least one. */
   static List<ComparedProgram> countedInSweep(Lineup lineup, boolean isOneScenario) {
     List<ComparedProgram> judged = lineup.judged().isEmpty() ? lineup.all() : lineup.judged();

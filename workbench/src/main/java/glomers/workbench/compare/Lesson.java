@@ -4,15 +4,16 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.report.VerdictText;
+import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.TargetsResult.Status;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Lines;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  */
 record Lesson(ComparedProgram program, List<Row> rows) {
   /** The width of the column that describes each program's idea, in characters. */
-  private static final int IDEA_WIDTH = 32;
+  static final int IDEA_WIDTH = 32;
 
   /**
    * The result text for a run that meets its performance targets. It avoids the word "passes":
@@ -33,7 +34,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
       "%s has missing values in 3d, which the verdict leaves out because even correct gossip may be too slow"
           + " for 25 nodes. To judge it in 3d, add --challenge 3d.";
 
-  /** Formats a summary line for each program, followed by any {@link #notes}. */
+  /** Formats each program's result in a single scenario, followed by any {@link #notes}. */
   static String text(List<Lesson> lessons) {
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -48,22 +49,74 @@ record Lesson(ComparedProgram program, List<Row> rows) {
 
   /** Formats the program's summary line, padding its label to {@code width} characters. */
   String line(int width) {
-    Map<String, String> names = new LinkedHashMap<>(); // groups the scenario names by result
-    // Omit a lone scenario's name, which would mislead if flags have changed its settings.
-    for (Row row : rows.stream().filter(this::belongsInSummary).toList()) {
-      names.merge(
-          result(row) + findings(row),
-          rows.size() == 1 ? "" : " " + row.settings(),
-          String::concat);
-    }
-    List<String> results = names.keySet().stream().map(it -> it.formatted(names.get(it))).toList();
-    String idea = program.ours().map(OurProgram::idea).orElse("your program");
-    String others = String.join(" ", uncountedScenarios(verdict -> verdict != Verdict.VALID));
-    return ("%-" + (width + 1 + IDEA_WIDTH) + "s %s%s")
+    return ("%-" + (width + 1 + IDEA_WIDTH) + "s %s")
         .formatted(
-            ("%-" + width + "s %s").formatted(label(), idea),
-            results.isEmpty() ? "did not run" : String.join("; ", results),
-            others.isEmpty() ? "" : "; not written for " + others);
+            ("%-" + width + "s %s").formatted(label(), idea()),
+            rows.isEmpty()
+                ? "did not run"
+                : result(rows.get(0)).formatted("") + findings(rows.get(0)));
+  }
+
+  String idea() {
+    return program.ours().map(OurProgram::idea).orElse("your program");
+  }
+
+  /**
+   * Explains the program's line of the grid: its first failure, and the findings and missed targets
+   * of its valid runs. A failure that counts takes precedence, because it explains the verdict.
+   */
+  Stream<String> reasons() {
+    List<String> reasons = new ArrayList<>();
+    rows.stream()
+        .filter(row -> row.outcome().verdict() != Verdict.VALID)
+        .sorted(
+            Comparator.comparing(
+                row -> isExcused(row) || program.notWrittenFor().contains(row.settings())))
+        .findFirst()
+        .ifPresent(
+            row ->
+                reasons.add(
+                    sentence(
+                        row,
+                        row.outcome().verdict() == Verdict.INVALID
+                            ? result(row)
+                            : "has no verdict in%s",
+                        ComparisonTable.reason(row))));
+    Set<String> reported = new LinkedHashSet<>();
+    for (Row row : rows) {
+      List<String> kinds = row.outcome().strictFindings();
+      if (reported.addAll(kinds)) {
+        reasons.add(sentence(row, "would fail%s with --strict", String.join(", ", kinds)));
+      }
+      row.outcome()
+          .targets()
+          .filter(it -> it.status() != Status.MET && row.outcome().verdict() == Verdict.VALID)
+          .ifPresent(
+              it ->
+                  reasons.add(
+                      sentence(
+                          row,
+                          (it.status() == Status.MISSED ? "misses" : "may miss")
+                              + " the targets of%s",
+                          String.join("; ", it.reasons()))));
+    }
+    return reasons.stream();
+  }
+
+  /** Formats a reason. The challenge replaces the {@code %s} in {@code predicate}. */
+  private String sentence(Row row, String predicate, String why) {
+    return label() + " " + predicate.formatted(" challenge " + row.settings()) + ": " + why;
+  }
+
+  /**
+   * Returns the program's run in a scenario as a sweep of one seed, or of none if it did not run.
+   */
+  ProgramSweep runsIn(String scenario) {
+    ProgramSweep sweep = new ProgramSweep(label());
+    rows.stream()
+        .filter(row -> row.settings().equals(scenario))
+        .forEach(row -> sweep.add(SeedResult.of(row.outcome(), ""), RunFigures.of(row.outcome())));
+    return sweep;
   }
 
   /** Returns the runs that don't count although the program's challenge covers their scenario. */
@@ -106,7 +159,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
    * explains why these failures don't count towards the verdict, and how to make them count.
    */
   private Optional<String> uncounted() {
-    List<String> failed = uncountedScenarios(verdict -> verdict == Verdict.INVALID);
+    List<String> failed = uncountedFailures();
     String all = String.join(", ", failed).replaceFirst(", (\\w+)$", " and $1");
     String text =
         "%s fails %s, which the verdict leaves out because its pom.xml names %s."
@@ -116,28 +169,17 @@ record Lesson(ComparedProgram program, List<Row> rows) {
         .map(id -> text.formatted(label(), all, challenge().id(), id));
   }
 
-  /** Returns the scenarios that the user's program need not pass, filtered by their verdict. */
-  private List<String> uncountedScenarios(Predicate<Verdict> verdict) {
+  /** Returns the scenarios that the user's program fails, but need not pass. */
+  private List<String> uncountedFailures() {
     return rows.stream()
-        .filter(row -> !program.isOurs() && verdict.test(row.outcome().verdict()))
+        .filter(row -> !program.isOurs() && row.outcome().verdict() == Verdict.INVALID)
         .map(Row::settings)
         .filter(program.notWrittenFor()::contains)
         .toList();
   }
 
-  private String label() {
+  String label() {
     return program.system().label();
-  }
-
-  /**
-   * Whether the summary line should mention this row. "Meets targets" is omitted for a program that
-   * fails challenge 3c: its performance means little, and the line would be too long.
-   */
-  private boolean belongsInSummary(Row row) {
-    return !(result(row) + findings(row)).equals(MEETS_TARGETS)
-        || rows.stream()
-            .filter(other -> other.outcome().verdict() == Verdict.INVALID)
-            .noneMatch(other -> other.settings().equals(Challenge.C3C.id()));
   }
 
   private String result(Row row) {

@@ -1,7 +1,7 @@
 package glomers.workbench.compare;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.FinalReads;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import java.util.Locale;
 import java.util.Map;
@@ -10,19 +10,41 @@ import java.util.Map;
  * The figures by which a comparison tells runs apart. A latency is infinite if values are missing,
  * and otherwise NaN if no value was stable. Immutable.
  *
- * @param missing the number of {@linkplain FinalReads#missing missing} values
+ * @param missing the number of {@linkplain MissingValues missing} values
  * @param halfMillis the median stable latency
  * @param allMillis the maximum stable latency
+ * @param completed false if the run was aborted; only JSON then has its latencies and missing
+ *     values
  */
 public record RunFigures(
-    int missing, double halfMillis, double allMillis, double messagesPerValue) {
+    int missing, double halfMillis, double allMillis, double messagesPerValue, boolean completed) {
+  static final String MISSING = "missing: values that some node lacks at the end";
+  static final String DELAY =
+      "delay: how long reads still lacked a value after it was acknowledged";
+
   public static RunFigures of(Outcome outcome) {
-    int missing = outcome.verdict() == Verdict.VALID ? 0 : FinalReads.of(outcome).missing().size();
+    int missing = outcome.verdict() == Verdict.VALID ? 0 : MissingValues.of(outcome).size();
     return new RunFigures(
         missing,
         latency(outcome, "0.5", missing),
         latency(outcome, "1", missing),
-        outcome.messagesPerValue());
+        outcome.messagesPerValue(),
+        outcome.completed());
+  }
+
+  /** Returns the median latency for tables and pages; NaN if the run was aborted. */
+  double medianDelay() {
+    return completed ? halfMillis : Double.NaN;
+  }
+
+  /** Returns the maximum latency for tables and pages; NaN if the run was aborted. */
+  double longestDelay() {
+    return completed ? allMillis : Double.NaN;
+  }
+
+  /** Formats a latency with its unit. */
+  static String millis(double latency) {
+    return text(latency, 0) + (Double.isFinite(latency) ? " ms" : "");
   }
 
   private static double latency(Outcome outcome, String quantile, int missing) {

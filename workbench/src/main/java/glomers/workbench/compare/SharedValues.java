@@ -3,9 +3,9 @@ package glomers.workbench.compare;
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.SetFull.Fate;
 import glomers.workbench.checker.SetFull.ValueFate;
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ final class SharedValues {
       Map<Long, ValueFate> ofRun = new LinkedHashMap<>();
       SetFull.fates(outcome.history()).forEach(fate -> ofRun.put(fate.value(), fate));
       fates.add(ofRun);
-      missing.add(new LinkedHashSet<>(FinalReads.of(outcome).missing()));
+      missing.add(new LinkedHashSet<>(MissingValues.of(outcome)));
     }
 
     for (Operation operation : outcomes.get(0).history()) {

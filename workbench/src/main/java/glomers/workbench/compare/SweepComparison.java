@@ -8,6 +8,7 @@ import glomers.workbench.report.Store;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.Simulation;
+import glomers.workbench.run.Sweep;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.StopSignal;
@@ -17,7 +18,6 @@ import glomers.workbench.scenario.SeedRange;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,16 +92,33 @@ final class SweepComparison {
     return runner.conclude(status.verdict(), stopped);
   }
 
-  private List<Measured> simulate(long seed) {
-    List<Measured> runs = new ArrayList<>();
-    for (Entry entry : entries.apply(seed)) {
-      Outcome outcome =
-          Simulation.run(entry.scenario(), nodes.get(entry.program()), entry.system().args());
-      runs.add(
-          new Measured(
-              entry.program(), SeedResult.of(outcome, entry.command()), RunFigures.of(outcome)));
+  /**
+   * Runs all seeds without printing. A program that hangs skips its later seeds; the others
+   * continue. Returns no runs if the user stops it.
+   */
+  Map<ComparedProgram, ProgramSweep> runQuietly(SeedRange seeds, StopSignal stop)
+      throws InterruptedException {
+    for (ComparedProgram program : lineup.all()) {
+      Sweep.runWhile(
+          seeds,
+          seed -> measure(entries.apply(seed).get(lineup.all().indexOf(program))),
+          run -> {
+            sweeps.get(program).add(run.result, run.figures);
+            return !run.result.isHandlerTimeout() && !stop.isRequested();
+          });
     }
-    return runs;
+    return stop.isRequested() ? Map.of() : sweeps;
+  }
+
+  private List<Measured> simulate(long seed) {
+    return entries.apply(seed).stream().map(this::measure).toList();
+  }
+
+  private Measured measure(Entry entry) {
+    Outcome outcome =
+        Simulation.run(entry.scenario(), nodes.get(entry.program()), entry.system().args());
+    return new Measured(
+        entry.program(), SeedResult.of(outcome, entry.command()), RunFigures.of(outcome));
   }
 
   private List<SeedResult> collect(List<Measured> runs) {

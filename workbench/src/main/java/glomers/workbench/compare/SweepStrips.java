@@ -33,7 +33,7 @@ record SweepStrips(int runs, String valid, Strip all, Strip cost) {
     return new SweepStrips(
         sweep.runs().size(),
         sweep.valid(),
-        strip(sweep, RunFigures::allMillis, 0),
+        strip(sweep, RunFigures::longestDelay, 0),
         strip(sweep, RunFigures::messagesPerValue, 1));
   }
 

@@ -7,14 +7,15 @@ import java.util.List;
 
 /** The table of a comparison over many seeds: a row for each program, at most 80 columns wide. */
 public final class SweepTable {
-  private static final String CELLS = " %16s %8s %8s %8s %12s";
+  private static final String CELLS = " %16s %9s %9s %10s %12s";
 
   private static final String LEGEND =
       """
-      Latencies and /value are the medians of all runs.
-      half ms, all ms: time until reads showed half of the values, and all of them
-      never: values were missing at the end; /value: messages between nodes per value
-      """;
+      Delays and messages between nodes are the medians of all runs.
+      %s
+      never: values were missing at the end
+      """
+          .formatted(RunFigures.DELAY);
 
   private SweepTable() {}
 
@@ -23,15 +24,16 @@ public final class SweepTable {
     int width = ComparisonTable.nameWidth(programs.stream().map(ProgramSweep::name));
     String targets = programs.get(0).targetsMet().isPresent() ? "met targets" : "";
     StringBuilder table =
-        new StringBuilder(line("", width, "valid runs", "half ms", "all ms", "/value", targets));
+        new StringBuilder(line("", width, "", "median", "longest", "messages", ""));
+    table.append(line("", width, "valid runs", "delay", "delay", "per value", targets));
     for (ProgramSweep program : programs) {
       table.append(
           line(
               program.name(),
               width,
               program.valid(),
-              RunFigures.text(program.median(RunFigures::halfMillis), 0),
-              RunFigures.text(program.median(RunFigures::allMillis), 0),
+              RunFigures.millis(program.median(RunFigures::medianDelay)),
+              RunFigures.millis(program.median(RunFigures::longestDelay)),
               RunFigures.text(program.median(RunFigures::messagesPerValue), 1),
               program.targetsMet().orElse("")));
       table.append(Row.block(program.summary().remarks()));
@@ -44,7 +46,8 @@ public final class SweepTable {
     return table + "\n" + LEGEND;
   }
 
-  private static String failure(SeedResult run) {
+  /** Formats a failed run's seed and summary, and the command that repeats it. */
+  static String failure(SeedResult run) {
     return new Row("seed " + run.seed(), run.summary())
         + "\n"
         + Row.repeating(run.command())

@@ -15,7 +15,8 @@ import picocli.CommandLine.Help.Ansi.Style;
 /** Colours verdicts and the names of findings. Immutable. */
 public record Paint(Ansi ansi) {
   private static final Pattern CELL =
-      Pattern.compile("(?m)^(.{9,14} )(valid|invalid|unknown)(?= +\\d)");
+      Pattern.compile("(?m)^(.{9,14} )(valid|invalid|unknown)(?= +[\\d-])");
+  private static final Pattern GRID_CELL = Pattern.compile("(valid|invalid|unknown)|\\d+ missing");
 
   /** For STDOUT. */
   public static Paint stdout() {
@@ -60,6 +61,17 @@ public record Paint(Ansi ansi) {
         .replaceAll(
             found ->
                 quoted(found.group(1) + paint(found.group(2), colour(verdict(found.group(2))))));
+  }
+
+  /** Colours the verdicts and the counts of missing values in a line of a grid. */
+  public String cells(String line) {
+    return GRID_CELL
+        .matcher(line)
+        .replaceAll(
+            it ->
+                paint(
+                    it.group(),
+                    colour(it.group(1) == null ? Verdict.INVALID : verdict(it.group()))));
   }
 
   private static String quoted(String text) {

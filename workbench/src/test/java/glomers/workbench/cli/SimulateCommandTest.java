@@ -76,7 +76,7 @@ class SimulateCommandTest {
         .startsWith(
             "relay: 2 nodes, 0.1 s, 2 scheduled operations, latency 1 ms, 1 scheduled fault,")
         .contains("runs          3: 0 valid, 3 invalid, 0 unknown\n")
-        .contains("seed 4        invalid: 1 of 1 values lost")
+        .contains("seed 4        invalid: 1 of 1 values missing")
         .contains(
             "to repeat it  ./glomers simulate relay --scenario s.json --latency 1 --seed 3\n");
   }

@@ -31,9 +31,27 @@ class LessonTest {
     Row passed = row("3b", ScenarioBuilder.of(Challenge.C3B), RelayNode::new);
     Row broken = row("3b", ScenarioBuilder.of(Challenge.C3B), DEAF);
     Row later = row("3c", ScenarioBuilder.of(Challenge.C3C), DEAF);
-    assertThat(line(Challenge.C3B, passed, later)).endsWith(" passes 3b; fails 3c as intended");
-    assertThat(line(Challenge.C3B, broken, later)).endsWith(" fails 3b 3c");
-    assertThat(line(Challenge.C3C, passed, later)).endsWith(" passes 3b; fails 3c");
+    assertThat(reason(Challenge.C3B, passed, later))
+        .startsWith("3b fails challenge 3c as intended: ");
+    assertThat(reason(Challenge.C3B, broken, later)).startsWith("3b fails challenge 3b: ");
+    assertThat(reason(Challenge.C3B, later, broken)).doesNotContain("as intended");
+    assertThat(reason(Challenge.C3C, passed, later)).startsWith("3c fails challenge 3c: ");
+  }
+
+  @Test
+  void a_failure_that_counts_is_explained_instead_of_an_earlier_one_that_does_not() {
+    SystemUnderTest system = SystemUnderTest.executable("mine", Path.of("node"), List.of());
+    ComparedProgram mine =
+        new ComparedProgram(system, Optional.empty(), Optional.of(Challenge.C3B), List.of("3c"));
+    List<Row> rows =
+        List.of(
+            row("3c", ScenarioBuilder.of(Challenge.C3C), DEAF),
+            row("3d", ScenarioBuilder.of(Challenge.C3D), DEAF));
+
+    assertThat(new Lesson(mine, rows).reasons())
+        .singleElement()
+        .asString()
+        .startsWith("mine fails challenge 3d: ");
   }
 
   @Test
@@ -62,9 +80,8 @@ class LessonTest {
     Row brief = row("3d", ScenarioBuilder.of(Challenge.C3D), RelayNode::new);
     assertThat(line(Challenge.C3B, brief)).endsWith(" valid, but targets not judged");
     assertThat(line(Challenge.C3B, met)).endsWith(" meets targets");
-    assertThat(line(Challenge.C3B, passed, met)).endsWith(" passes 3b; meets 3d targets");
-    assertThat(line(Challenge.C3B, passed, failed, met))
-        .endsWith(" passes 3b; fails 3c as intended");
+    assertThat(reason(Challenge.C3B, passed, met)).isEmpty();
+    assertThat(reason(Challenge.C3B, passed, failed, met)).doesNotContain("3d");
   }
 
   @Test
@@ -80,14 +97,21 @@ class LessonTest {
     assertThat(Lesson.text(List.of(own, ours))).startsWith("What each program passes:");
   }
 
-  private static String line(Challenge solves, Row... rows) {
+  private static String line(Challenge solves, Row row) {
+    return lesson(solves, row).line(9);
+  }
+
+  private static String reason(Challenge solves, Row... rows) {
+    return String.join("\n", lesson(solves, rows).reasons().toList());
+  }
+
+  private static Lesson lesson(Challenge solves, Row... rows) {
     return new Lesson(
-            ComparedProgram.ours(
-                SystemUnderTest.part(solves.id(), Path.of("node"), List.of()),
-                OurProgram.solving(solves),
-                Map.of()),
-            List.of(rows))
-        .line(9);
+        ComparedProgram.ours(
+            SystemUnderTest.part(solves.id(), Path.of("node"), List.of()),
+            OurProgram.solving(solves),
+            Map.of()),
+        List.of(rows));
   }
 
   private static Row row(String name, ScenarioBuilder scenario, Supplier<NodeProgram> program) {

@@ -17,8 +17,9 @@ class SweepStripsTest {
       double millis = fails ? Double.POSITIVE_INFINITY : seed == 300 ? 0 : seed + 1;
       Verdict verdict = fails ? Verdict.INVALID : Verdict.VALID;
       sweep.add(
-          new SeedResult(seed, verdict, 1, 0, 0, 0, 0, List.of(), List.of(), Optional.empty(), ""),
-          new RunFigures(fails ? 1 : 0, millis, millis, 0));
+          new SeedResult(
+              seed, verdict, 1, 0, 0, 0, 0, 0, List.of(), List.of(), Optional.empty(), ""),
+          new RunFigures(fails ? 1 : 0, millis, millis, 0, true));
     }
 
     SweepStrips.Strip strip = SweepStrips.of(sweep).all();

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * The result of one run of a sweep. It is small, so that a million fit in memory. Immutable.
  *
  * @param attempts the number of values that were broadcast
+ * @param missing the number of {@link MissingValues}; 0 if the run was aborted
  * @param serverMessages the number of messages between nodes
  * @param affected the number of messages or nodes that faults affected
  * @param findings the kinds of the findings, in order
@@ -25,6 +26,7 @@ public record SeedResult(
     long seed,
     Verdict verdict,
     int attempts,
+    int missing,
     int lost,
     int neverRead,
     long serverMessages,
@@ -39,6 +41,9 @@ public record SeedResult(
         outcome.scenario().seed(),
         outcome.verdict(),
         outcome.workload().attempts(),
+        outcome.completed() && outcome.verdict() != Verdict.VALID
+            ? MissingValues.of(outcome).size()
+            : 0,
         outcome.workload().lost().size(),
         outcome.workload().neverRead().size(),
         outcome.net().servers().sent(),
@@ -57,8 +62,8 @@ public record SeedResult(
   /** A short description of the result. */
   public String summary() {
     String values =
-        lost > 0
-            ? lost + " of " + attempts + " values lost"
+        missing > 0
+            ? missing + " of " + attempts + " values missing"
             : neverRead > 0 ? neverRead + " of " + attempts + " values never read" : "";
     boolean isVacuous =
         verdict == Verdict.UNKNOWN

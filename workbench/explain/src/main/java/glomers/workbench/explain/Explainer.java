@@ -5,6 +5,7 @@ import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ public final class Explainer {
   static List<Explanation> explain(
       Outcome outcome, Optional<TracedRun> traced, Map<Long, List<String>> lateValues)
       throws IOException {
-    List<Long> lost = FinalReads.of(outcome).missing().stream().limit(MOST).toList();
+    List<Long> lost = MissingValues.of(outcome).stream().limit(MOST).toList();
     List<Long> stale =
         outcome.workload().worstStale().stream()
             .map(late -> late.value())

@@ -2,6 +2,7 @@ package glomers.workbench.explain;
 
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.ReadSnapshot;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * What the nodes showed in the final reads of a test, which begin when recovery is over. Immutable.
@@ -18,12 +18,10 @@ public final class FinalReads {
   private final Map<String, ClientCall> last =
       new LinkedHashMap<>(); // by node: a successful read, if there is one
   private final List<String> unread = new ArrayList<>();
-  private final Calls calls;
-  private final List<Long> lost;
+  private final Outcome outcome;
 
   private FinalReads(Outcome outcome, Calls calls) {
-    this.calls = calls;
-    lost = outcome.workload().lost();
+    this.outcome = outcome;
     Map<String, ClientCall> found = new LinkedHashMap<>();
     calls.all().stream()
         .skip(outcome.schedule().invocations().size())
@@ -75,20 +73,9 @@ public final class FinalReads {
     return answered ? end.get().failure() + ", to its last read" : "did not answer its last read";
   }
 
-  /**
-   * The missing values: first the lost ones, and then the other broadcast values that some nodes
-   * showed and others did not. Jepsen's checker calls those stable if the read that began last
-   * shows them.
-   */
+  /** Returns the run's {@link MissingValues}. */
   public List<Long> missing() {
-    Stream<Long> notEverywhere =
-        last.values().stream()
-            .filter(ClientCall::worked)
-            .flatMap(read -> read.shown().stream())
-            .distinct()
-            .filter(value -> !lacking(value).isEmpty() && !calls.broadcastsOf(value).isEmpty())
-            .sorted();
-    return Stream.concat(lost.stream(), notEverywhere).distinct().toList();
+    return MissingValues.of(outcome);
   }
 
   /** When the final reads began. There must be at least one. */

@@ -7,6 +7,7 @@ import glomers.workbench.journal.LoggedRun;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.journal.Tee;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -115,7 +116,7 @@ public final class Recording {
 
   /** Whether values are missing, and all of them are known to be only late. */
   public boolean isOnlyLate() {
-    return !lateValues.isEmpty() && lateValues.size() == FinalReads.of(outcome).missing().size();
+    return !lateValues.isEmpty() && lateValues.size() == MissingValues.of(outcome).size();
   }
 
   /** The explanations of lost and stale values. */

@@ -4,6 +4,7 @@ import glomers.workbench.explain.Possession.Holding;
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.Crashes;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,8 +48,7 @@ public record TracedRun(
   public static Optional<TracedRun> of(Outcome outcome, Path journal) throws IOException {
     boolean toExplain =
         outcome.completed()
-            && !(outcome.workload().worstStale().isEmpty()
-                && FinalReads.of(outcome).missing().isEmpty());
+            && !(outcome.workload().worstStale().isEmpty() && MissingValues.of(outcome).isEmpty());
     return of(outcome, journal, toExplain ? Long.MAX_VALUE : MAX_MESSAGES);
   }
 

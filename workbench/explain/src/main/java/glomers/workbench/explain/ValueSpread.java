@@ -6,6 +6,7 @@ import glomers.workbench.history.Operation.Type;
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.InjectedFault;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -122,7 +123,7 @@ public record ValueSpread(
   }
 
   static Optional<Long> mostTelling(Outcome outcome) {
-    return FinalReads.of(outcome).missing().stream()
+    return MissingValues.of(outcome).stream()
         .findFirst()
         .or(() -> mostStale(outcome))
         .or(

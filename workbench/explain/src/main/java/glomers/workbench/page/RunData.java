@@ -1,6 +1,5 @@
 package glomers.workbench.page;
 
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
@@ -9,6 +8,7 @@ import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.journal.TrafficSeries;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.report.Row;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Link;
 import glomers.workbench.scenario.Scenario;
@@ -153,7 +153,7 @@ public final class RunData {
   /** The values whose messages a page keeps first: missing ones, stale ones, and the first one. */
   static Set<Long> telling(Outcome outcome, int most) {
     Set<Long> values = new LinkedHashSet<>();
-    FinalReads.of(outcome).missing().stream().limit(most).forEach(values::add);
+    MissingValues.of(outcome).stream().limit(most).forEach(values::add);
     outcome.workload().worstStale().stream()
         .limit(most)
         .forEach(stale -> values.add(stale.value()));

@@ -56,6 +56,7 @@ public final class RunPage {
     data.put("title", title);
     data.put("lines", RunData.lines(ResultRows.of(outcome)));
     VerdictText.checkersLuck(outcome, "this run").ifPresent(text -> data.put("remark", text));
+    data.put("aborted", !outcome.completed());
     data.put("links", links);
     data.put("results", results);
     data.put("nodes", nodes);

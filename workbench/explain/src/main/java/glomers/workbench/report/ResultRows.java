@@ -3,11 +3,11 @@ package glomers.workbench.report;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.Stats;
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Lateness;
 import glomers.workbench.network.NetworkStats;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Recovery;
 import glomers.workbench.run.TargetsResult;
@@ -101,7 +101,7 @@ public final class ResultRows {
    */
   private static String missing(Outcome outcome) {
     long count =
-        FinalReads.of(outcome).missing().stream()
+        MissingValues.of(outcome).stream()
             .filter(value -> !outcome.workload().lost().contains(value))
             .filter(value -> !outcome.workload().neverRead().contains(value))
             .count();

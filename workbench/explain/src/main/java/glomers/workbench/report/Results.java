@@ -3,11 +3,11 @@ package glomers.workbench.report;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explanation;
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Lateness;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Recovery;
 import glomers.workbench.run.TargetsResult;
@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * the workbench's own.
  */
 public final class Results {
-  /** The key for the number of {@linkplain FinalReads#missing missing} values. */
+  /** The key for the number of {@linkplain MissingValues missing} values. */
   public static final String MISSING_COUNT = "missing-count";
 
   private static final JsonMapper JSON =
@@ -53,7 +53,7 @@ public final class Results {
     results.put("net", MaelstromResults.net(outcome.net(), outcome.stats().invoked()));
     results.put("workload", MaelstromResults.workload(outcome.workload()));
     results.put("valid?", outcome.verdict().toJson());
-    results.put(MISSING_COUNT, FinalReads.of(outcome).missing().size());
+    results.put(MISSING_COUNT, MissingValues.of(outcome).size());
     results.put("seed", outcome.scenario().seed());
     results.put("command", command);
     results.put("nemesis", nemesis(outcome));

@@ -8,10 +8,11 @@
 //              last three are missing
 //   panes      the indices of the two programs whose code is shown first
 //   scenarios  {name, settings, seed, nodes, targets, runs, journeys}; nodes is their number; runs are what --json prints, one a program, and "messages" with the number of
-//              messages of each kind, and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
+//              messages of each kind, "completed" (false if aborted), and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
 //              journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
 //              the values and no others
 //   sweeps     for each program, its runs with many seeds, as spread.js describes them; missing if there is only one seed
+//   swept      the name of the scenario of the sweeps
 import { commandLine, h } from "glomers/dom";
 import { soon } from "glomers/parts";
 import { verdictOf } from "glomers/verdict";
@@ -23,6 +24,7 @@ import { spread } from "glomers/spread";
 
 const data = JSON.parse(document.getElementById("data").textContent);
 const names = data.programs.map((program) => program.label);
+const isOneScenario = data.scenarios.length === 1;
 
 function heading(sections) {
   const [type, word] = verdictOf(data["valid?"]);
@@ -39,7 +41,7 @@ function heading(sections) {
 
 function oneSeed() {
   const why = data["valid?"] === true ? "the first seed" : `the first seed that makes the verdict ${verdictOf(data["valid?"])[0]}`;
-  return h("p", { id: "one-seed" }, "The rest of this page shows ", h("strong", {}, `seed ${data.scenarios[0].seed}`), `, ${why}.`);
+  return h("p", { id: "one-seed" }, "The rest of this page shows ", h("strong", {}, `seed ${data.scenarios[0].seed}`), isOneScenario ? `, ${why}.` : ".");
 }
 
 const value = sameValue(data);
@@ -48,6 +50,8 @@ const sections = [...(value ? [value.element] : []), costs(data), code(data)];
 if (data.programs.some(({ isOurs }) => !isOurs) && data["valid?"] === true) {
   sections.reverse();
 }
-const overview = data.sweeps ? [spread(names, data.sweeps, data.scenarios[0].settings), oneSeed()] : [];
-document.getElementById("page").append(heading(sections), ...overview, scoreboard(data), ...sections);
+const title = isOneScenario ? "All seeds" : `Challenge ${data.swept} with many seeds`;
+const seeds = data.sweeps ? [spread(names, data.sweeps, data.scenarios.find(({ name }) => name === data.swept).settings, title), oneSeed()] : [];
+const overview = isOneScenario ? [...seeds, scoreboard(data)] : [scoreboard(data), ...seeds];
+document.getElementById("page").append(heading(sections), ...overview, ...sections);
 soon(() => value?.draw());

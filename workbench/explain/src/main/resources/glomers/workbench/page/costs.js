@@ -13,10 +13,10 @@ const KINDS = [
 
 /** The kinds of costs: a name, the number of a run (null if it has none, Infinity for without end), its text, the text for none, and the target. */
 export const COSTS = [
-  { id: "msgs-per-op", name: "Messages an operation", of: (run) => run.results.net.servers["msgs-per-op"] ?? null, text: one, target: "msgs-per-op-under" },
-  { id: "msgs-per-value", name: "Messages a value", of: perValue, text: one, parts: true },
-  { id: "half", name: "Stable latency of half of the values, ms", of: (run) => latency(run, "0.5"), text: whole, target: "median-ms-under" },
-  { id: "all", name: "Stable latency of all values, ms", of: (run) => latency(run, "1"), text: whole, target: "max-ms-under", none: (run) => (hasMissing(run) ? "never" : "-") },
+  { id: "msgs-per-op", name: "Messages per operation", of: (run) => run.results.net.servers["msgs-per-op"] ?? null, text: one, target: "msgs-per-op-under" },
+  { id: "msgs-per-value", name: "Messages per value", of: perValue, text: one, parts: true },
+  { id: "half", name: "Median delay, ms", of: (run) => latency(run, "0.5"), text: whole, target: "median-ms-under" },
+  { id: "all", name: "Longest delay, ms", of: (run) => latency(run, "1"), text: whole, target: "max-ms-under", none: (run) => (hasMissing(run) ? "never" : "-") },
   { id: "retries", name: "Retries", of: (run) => run.retries, text: (retries, run) => whole(retries) + (run["retries-complete?"] ? "" : "+") },
   { id: "quiet", name: "Time to quiet, ms", of: quiet, text: (ms) => (ms === Infinity ? "never" : whole(ms)) },
 ];
@@ -27,11 +27,11 @@ function perValue(run) {
 }
 
 function hasMissing(run) {
-  return run.results["missing-count"] > 0;
+  return run.completed && run.results["missing-count"] > 0;
 }
 
 function latency(run, quantile) {
-  return hasMissing(run) ? null : (run.results.workload["stable-latencies"]?.[quantile] ?? null);
+  return !run.completed || hasMissing(run) ? null : (run.results.workload["stable-latencies"]?.[quantile] ?? null);
 }
 
 function quiet(run) {
@@ -46,7 +46,7 @@ export function costs({ programs, scenarios }) {
     h(
       "p",
       { class: "hint" },
-      "The bars of a row have the same scale. Messages are those between nodes. Stable latency is how long some reads still lacked a value after it was acknowledged; ",
+      "The bars of a row have the same scale. Messages are those between nodes. A value's delay, or stable latency, is how long reads still lacked it after it was acknowledged; ",
       "time to quiet is from the last request and fault to the last message between nodes.",
     ),
     legendOf([...KINDS, ["goal", "the challenge's target"]]),
@@ -96,7 +96,7 @@ function nothing(runs) {
 
 /** Why a verdict is not valid, and which targets were missed. */
 function whys(run) {
-  const texts = [run.why === "" ? null : run.why, run.results.targets && run.results.targets["met?"] !== true && !hasMissing(run) ? `targets ${run.results.targets.status}: ${run.results.targets.reasons.join("; ")}` : null];
+  const texts = [run.why === "" ? null : run.why, run.completed && run.results.targets && run.results.targets["met?"] !== true && !hasMissing(run) ? `targets ${run.results.targets.status}: ${run.results.targets.reasons.join("; ")}` : null];
   return texts.filter((text) => text !== null).map((text) => h("li", { class: "said" }, h("strong", {}, `${run.node}: `), text));
 }
 

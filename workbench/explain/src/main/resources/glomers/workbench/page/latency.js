@@ -45,7 +45,7 @@ export function operationLatency(run, selection) {
   });
 }
 
-/** How long it took until all reads showed a value. */
+/** How long reads still lacked each value. */
 export function stableLatency(run, selection) {
   const { columns } = run.values;
   const rows = d3.range(run.values.count).filter((i) => columns.known[i] >= 0 && columns.latency[i] >= 0);
@@ -54,7 +54,7 @@ export function stableLatency(run, selection) {
   const quantiles = run.results.workload["stable-latencies"] ?? {};
   return new Chart(run, selection, {
     id: "stable-latency",
-    title: "How long it took until every read showed a value",
+    title: "How long reads still lacked a value",
     height: 130,
     legend: FATES.filter((fate, f) => rows.some((i) => columns.fate[i] === f)).map((fate) => [fate.replace(" ", "-"), fate]),
     label: () => `Stable latency of ${rows.length} values over time, at most ${millis(most)}.`,

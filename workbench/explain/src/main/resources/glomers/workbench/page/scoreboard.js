@@ -7,7 +7,7 @@ export function scoreboard({ programs, scenarios }) {
   return section(
     "scoreboard",
     "Right or wrong",
-    h("p", { class: "hint" }, "Each row is a challenge, and each column is a program."),
+    h("p", { class: "hint" }, `Each row is a challenge, and each column is a program. The seed is ${scenarios[0].seed}.`),
     h(
       "div",
       { class: "wide", tabindex: 0, role: "region", "aria-label": "The verdict on each program in each scenario" },
@@ -32,8 +32,7 @@ export function blockId(scenario) {
 
 function cell(run, isNotWrittenFor) {
   const [type, word] = verdictOf(run.results["valid?"]);
-  const missing = run.results["missing-count"];
-  const { targets } = run.results;
+  const { targets, "missing-count": missing } = run.completed ? run.results : {};
   return h(
     "td",
     { class: type },

@@ -18,20 +18,20 @@ const [AXIS_END, BEYOND] = [78, 94];
 /** Multiples of these two numbers scatter the dots evenly, and in the same way each time. */
 const SCATTER = [0.7549, 0.5698];
 
-/** @type {(names: string[], sweeps: Sweep[], settings: string) => HTMLElement} */
-export function spread(names, sweeps, settings) {
+/** @type {(names: string[], sweeps: Sweep[], settings: string, title: string) => HTMLElement} */
+export function spread(names, sweeps, settings, title) {
   const { runs, all } = sweeps[0];
   const some = `Each strip shows ${all.dots.length} of ${runs} runs, including the extremes and the first failures. The medians use all runs.`;
   return section(
     "spread",
-    "All seeds",
+    title,
     h("p", { class: "hint" }, `Each dot is a run with ${settings}. Point at it to see its seed. `, all.dots.length < runs ? some : null),
     legendOf([["seed valid", "valid"], ["seed invalid", "invalid"], ["seed unknown", "unknown"], ["median", "median"]]),
     h(
       "div",
       { class: "blocks" },
-      chart("all", "all ms: time until reads showed all values", names, sweeps),
-      chart("cost", "/value: messages between nodes per value", names, sweeps),
+      chart("all", "Longest delay: how long reads still lacked a value, in ms", names, sweeps),
+      chart("cost", "Messages between nodes per value", names, sweeps),
     ),
   );
 }

@@ -13,7 +13,7 @@ const TRACK = 13;
 
 export function timeline(run, selection) {
   const charts = [knowledge, stableLatency, operationLatency, traffic]
-    .filter((make) => (make !== traffic || run.traffic) && (make !== knowledge || run.values.areTraced))
+    .filter((make) => (make !== traffic || run.traffic) && (make !== knowledge || run.values.areTraced) && (make !== stableLatency || !run.isAborted))
     .map((make) => make(run, selection));
   const strip = h("div", { class: "strip" });
   const window = h("output", { class: "window" });

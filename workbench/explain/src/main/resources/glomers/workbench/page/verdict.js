@@ -41,9 +41,9 @@ function links(run) {
 }
 
 /** How many values are in the final read of every node, if several nodes have one. */
-function everywhere({ nodes, values, faults }) {
+function everywhere({ nodes, values, faults, isAborted }) {
   const read = d3.range(nodes.length).filter((n) => values.areTraced && !values.columns.unread.includes(n));
-  if (read.length < 2) {
+  if (read.length < 2 || isAborted) {
     return [];
   }
   const reached = values.columns.value.filter((value) => read.every((n) => values.since(n, value) < Infinity)).length;

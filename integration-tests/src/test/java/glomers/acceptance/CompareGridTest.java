@@ -1,0 +1,79 @@
+package glomers.acceptance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.docs.BrokenPart;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A comparison over several challenges prints one grid, and one table of costs. */
+@Tag("slow")
+class CompareGridTest {
+  @TempDir private Path directory;
+
+  @Test
+  void the_first_command_shows_on_one_screen_what_flooding_costs_and_buys() throws Exception {
+    CommandRun run = CommandRun.of(directory, "compare");
+
+    assertThat(run.output().lines()).hasSizeLessThanOrEqualTo(32).allMatch(it -> it.length() <= 80);
+    assertThat(run.output().replaceAll("\\s+", " "))
+        .contains(
+            "3b valid valid 35 missing valid, targets met",
+            "3b fails challenge 3c as intended: 53 messages were stopped",
+            "3c flood misses the targets of challenge 3d: 558.0 messages",
+            "3c flood 30 of 30 70.6 0 ms 6212 ms 3c origin 30 of 30 22.7 1889 ms 10934 ms",
+            "Each program passes the challenge that it is written for.")
+        .containsOnlyOnce("3a fails")
+        .doesNotContain("lucky");
+    assertThat(run.status()).isZero();
+  }
+
+  @Test
+  void a_3c_that_fails_only_with_other_seeds_is_invalid_except_in_json() throws Exception {
+    Path source = BrokenPart.source(Path.of("part-3c.md"));
+    String givesUp =
+        Files.readString(source)
+            .replace(
+                "unacked.add(new Pending(value, peer));",
+                "unacked.add(new Pending(value, peer));"
+                    + " node.runLater(Duration.ofSeconds(8), () -> unacked.remove(new Pending(value, peer)));");
+    Path copy = Files.writeString(directory.resolve(source.getFileName()), givesUp);
+    String path = directory + File.pathSeparator + System.getProperty("java.class.path");
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-cp", path, "-d", directory.toString(), copy.toString()))
+        .isZero();
+
+    CommandRun run = launch(path, "compare", "--seed", "1");
+
+    assertThat(run.output().replaceAll("\\s+", " "))
+        .contains(
+            "3c origin valid valid valid",
+            "3c origin fails its own challenge with seed 0.",
+            "--seed 0 -- --relay origin",
+            "Analysis invalid!")
+        .doesNotContain("Each program passes");
+    assertThat(run.status()).isEqualTo(1);
+    assertThat(directory.resolve("store/comparison/latest/comparison.html"))
+        .content(UTF_8)
+        .containsPattern("\"valid\\?\":false,\"text\":\"3c \\w+ fails its own challenge");
+    assertThat(launch(path, "compare", "--json", "--no-report").status()).isZero();
+  }
+
+  private CommandRun launch(String classPath, String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(CommandRun.command(classPath, Part.HOME));
+    command.addAll(List.of(arguments));
+    Process process =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    return new CommandRun(process.waitFor(), output);
+  }
+}
