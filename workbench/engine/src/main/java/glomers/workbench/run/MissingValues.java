@@ -1,7 +1,6 @@
 package glomers.workbench.run;
 
 import glomers.workbench.history.Operation;
-import glomers.workbench.history.Operation.Type;
 import glomers.workbench.history.ReadSnapshot;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -22,7 +21,7 @@ public final class MissingValues {
     Collection<ReadSnapshot> reads = finalReads(outcome);
     Stream<Long> notEverywhere =
         outcome.history().stream()
-            .filter(it -> it.byClient() && it.type() == Type.INVOKE && it.isBroadcast())
+            .filter(it -> it.byClient() && it.type() == Operation.Type.INVOKE && it.isBroadcast())
             .map(Operation::broadcastValue)
             .filter(value -> reads.stream().anyMatch(read -> read.contains(value)))
             .filter(value -> !reads.stream().allMatch(read -> read.contains(value)))
@@ -36,9 +35,11 @@ public final class MissingValues {
     TreeMap<Integer, Operation> reads = new TreeMap<>(); // by that number
     int invocations = 0;
     for (Operation it : outcome.history().stream().filter(Operation::byClient).toList()) {
-      if (it.type() == Type.INVOKE) {
+      if (it.type() == Operation.Type.INVOKE) {
         pending.put(it.process(), invocations++);
-      } else if (it.type() == Type.OK && !it.isBroadcast() && pending.containsKey(it.process())) {
+      } else if (it.type() == Operation.Type.OK
+          && !it.isBroadcast()
+          && pending.containsKey(it.process())) {
         reads.put(pending.remove(it.process()), it);
       }
     }
