@@ -46,6 +46,7 @@ final class OurSource {
       if (name.equals(oldClass)) {
         text = withDefault(withTask(text, task), ours.args());
         text = text.replaceFirst("(String name\\(\\) \\{\\s+return )\".*\"", "$1\"broadcast\"");
+        text = text.replaceFirst("\"[\\w-]+ takes no arguments", "name() + \" takes no arguments");
         files.put(JavaProject.source(NewProject.CLASS), program.hasMain() ? text : withMain(text));
       } else if (!name.equals("Main")) { // a reader may have added classes to a part
         files.put(JavaProject.source("broadcast." + name), text);
