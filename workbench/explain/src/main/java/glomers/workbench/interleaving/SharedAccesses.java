@@ -200,7 +200,7 @@ final class SharedAccesses {
             && HOLDS_LOCK.matcher(call.effects().name()).matches());
   }
 
-  /** Reports a library call as a scheduling point, if it accesses mutable state. */
+  /** Reports a library call as a scheduling point, if it accesses mutable state or makes a copy. */
   private void reach(ControlledThread current, LibraryCall call, int site) {
     List<PendingAccess> accesses =
         call.operands().stream()
@@ -209,9 +209,9 @@ final class SharedAccesses {
                     operand.use() != Use.UNKNOWN || !ThreadSafety.of(operand.state()).needsLock())
             .map(operand -> accessTo(operand, call))
             .toList();
-    if (!accesses.isEmpty()) {
+    if (!accesses.isEmpty() || call.effects().isConstructor()) {
       points.reach(current, accesses, site);
-      if (accesses.get(0).writes() && current.isAt(site)) {
+      if (!accesses.isEmpty() && accesses.get(0).writes() && current.isAt(site)) {
         referenceSources.onModify(current, call.arguments()[0]);
       }
     } else if (call.effects().sendsOrSetsTimer()) {
