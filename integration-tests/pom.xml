@@ -14,6 +14,10 @@
   <name>integration-tests</name>
   <description>The tests that need the parts and the workbench</description>
 
+  <properties>
+    <argLine>${integration.tests}</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>glomers</groupId>

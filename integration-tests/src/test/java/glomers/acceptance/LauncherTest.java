@@ -193,7 +193,7 @@ class LauncherTest {
         touch common/target/common.jar part-3a/target/part-3a.jar 'target/classes/{{class}}.class'
         cp "$0/common/node.sh" common
         cp "$0/part-3a/node" part-3a
-        cp "$0/workbench/src/main/resources/glomers/workbench/project/node" .
+        cp "$0/workbench/tutor/src/main/resources/glomers/workbench/project/node" .
         for node in part-3a/node node; do env LC_ALL= LC_CTYPE= LANG=xx_XX.UTF-8 sh $node; done
         """;
     assertThat(start("bash", "-c", runBoth, Part.HOME.toString()).output().lines())

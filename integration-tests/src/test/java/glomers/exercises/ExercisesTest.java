@@ -154,6 +154,7 @@ class ExercisesTest {
   }
 
   @Tag("slow")
+  @Tag("slow")
   @Test
   void batches_meet_the_targets_of_3e() {
     Scenario scenario = ScenarioBuilder.of(Challenge.C3E).seed(1).build();

@@ -50,6 +50,7 @@ class ValuesInStoreTest {
         .containsOnly(Verdict.VALID);
   }
 
+  @Tag("slow")
   @Test
   void with_a_store_that_shows_old_values_it_is_wrong() throws Exception {
     Scenario scenario = ScenarioBuilder.of(Challenge.C3B).seed(0).build();
@@ -64,6 +65,7 @@ class ValuesInStoreTest {
         .anyMatch(line -> line.contains("Unlike lin-kv, seq-kv may show an old value."));
   }
 
+  @Tag("slow")
   @Test
   void on_seq_kv_about_half_of_the_runs_lose_a_value_as_under_maelstrom() {
     assertThat(

@@ -49,6 +49,7 @@ class BenchTest {
     assertThat(plain.path("ratio-to-first").path("p50-us").asDouble()).isEqualTo(1);
   }
 
+  @Tag("slow")
   @Test
   void nothing_is_left_out() throws Exception {
     JsonNode json = bench(system("none"));

@@ -54,6 +54,7 @@ class ReportFlagsTest {
         .contains("\"seed\":" + seed + ",");
   }
 
+  @Tag("slow")
   @Test
   void the_page_is_opened_in_the_browser() throws Exception {
     Path pipe = directory.resolve("pipe");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.workbench.correct.Scripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ class StartableProgramTest {
 
   @TempDir private Path directory;
 
+  @Tag("slow")
   @Test
   void a_linked_java_source_without_an_interpreter_runs_beside_its_own_files() throws Exception {
     Path own = Files.createDirectory(directory.resolve("own"));

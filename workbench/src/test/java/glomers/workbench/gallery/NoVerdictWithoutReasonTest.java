@@ -42,6 +42,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,7 @@ class NoVerdictWithoutReasonTest {
     return runs.stream();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("runs")
   void a_test_that_is_not_valid_says_why_in_its_block_in_a_sweep_and_in_a_comparison(Run run)
@@ -163,6 +165,7 @@ class NoVerdictWithoutReasonTest {
         .isEqualTo(Verdict.UNKNOWN);
   }
 
+  @Tag("slow")
   @Test
   void most_of_these_tests_are_not_valid() {
     assertThat(

@@ -290,6 +290,7 @@ class NewProjectTest {
     return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "Outbox.java, 30, 40, ''",

@@ -66,6 +66,7 @@ class SimulatedCorrectProgramsTest {
   }
 
   /** The pause is longer than the clients' timeout. */
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("programs")
   void nothing_is_found_when_a_node_is_paused(CorrectProgram program) {

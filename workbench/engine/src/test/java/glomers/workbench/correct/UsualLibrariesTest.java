@@ -11,12 +11,14 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The habits of the usual libraries bring a correct program no finding. */
 class UsualLibrariesTest {
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 2 * 6})
   void nothing_is_found_whatever_the_network_does_and_however_many_clients_there_are(

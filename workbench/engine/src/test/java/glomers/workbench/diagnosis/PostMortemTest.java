@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class PostMortemTest {
     assertThat(found.get("n0").isCertain()).isTrue();
   }
 
+  @Tag("slow")
   @Test
   void a_process_that_a_program_started_is_told_from_the_program_of_a_launcher() throws Exception {
     Scripts.assumePython();

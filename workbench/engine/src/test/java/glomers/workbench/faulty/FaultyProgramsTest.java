@@ -190,6 +190,7 @@ class FaultyProgramsTest {
     assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
   }
 
+  @Tag("slow")
   @Test
   void a_program_without_a_fault_has_no_finding() throws Exception {
     Outcome outcome = run(javaCommand("none"));

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -78,6 +79,7 @@ class ResultsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void targets_have_the_reasons_why_they_were_missed_or_not_judged() {
     JsonNode missed =

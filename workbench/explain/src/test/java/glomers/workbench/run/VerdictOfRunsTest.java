@@ -20,6 +20,7 @@ import glomers.workbench.scenario.ScheduledOperation;
 import glomers.workbench.scenario.Topology;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class VerdictOfRunsTest {
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void every_fault_affects_something_begins_in_the_first_half_and_ends_with_the_operations(

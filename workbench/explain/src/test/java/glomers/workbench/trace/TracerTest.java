@@ -234,6 +234,7 @@ class TracerTest {
         .contains("sets timer due at 0.100 s", "mistake: none -> timer#99");
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

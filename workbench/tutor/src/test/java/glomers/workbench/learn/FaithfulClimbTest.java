@@ -87,6 +87,7 @@ class FaithfulClimbTest {
     assertThat(failure(climb(broadcast, PACE)).got()).contains("threw NoClassDefFoundError");
   }
 
+  @Tag("slow")
   @Test
   void a_program_that_asks_for_the_lock_of_its_class_has_its_race_found() throws Exception {
     String members =

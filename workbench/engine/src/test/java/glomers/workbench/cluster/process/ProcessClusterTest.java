@@ -31,6 +31,7 @@ class ProcessClusterTest {
 
   @TempDir Path logs;
 
+  @Tag("slow")
   @Test
   void stop_kills_nodes_and_their_children_even_if_they_ignore_signals_and_are_paused()
       throws Exception {
