@@ -163,8 +163,9 @@ public final class ComparisonTable {
 
   /** Returns a row's problem for the grid, whose cell already counts the missing values. */
   static String reason(Row row) {
-    return cut(
-        why(row, missing -> cause(row) + (threw(row) ? " (finding: exception)" : "")), 2 * WIDTH);
+    String why = why(row, missing -> cause(row) + (threw(row) ? " (finding: exception)" : ""));
+    // Drop a last sentence that was cut short, because its beginning alone can mislead.
+    return cut(why, 2 * WIDTH).replaceFirst("^(.*)\\. .*\\.{3}$", "$1");
   }
 
   private static boolean threw(Row row) {
