@@ -251,7 +251,8 @@ class CompareTest {
     assertThat(run.output())
         .containsIgnoringWhitespaces(
             "a valid valid 35 missing valid",
-            "a fails 3c, which the verdict leaves out because its pom.xml names 3a. To judge it in 3c, add --challenge 3c.\n",
+            "a fails 3c, which the verdict leaves out because its pom.xml names 3a. To judge it in"
+                + " 3c, add --challenge 3c.\n",
             "1 of 1 valid");
     assertThat(run.status()).isZero();
   }
@@ -353,7 +354,7 @@ class CompareTest {
 
   @Test
   void what_makes_no_sense_is_refused_in_a_line() throws Exception {
-    assertRefused("the words after -- are for your own programs", "--", "--relay", "origin");
+    assertRefused("arguments after -- are passed to your own programs", "--", "--relay", "origin");
     assertRefused("does not exist", "--scenario", "nowhere.json");
     assertRefused("--nemesis takes none, or faults", "--nemesis", "rain");
   }

@@ -17,10 +17,10 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "analyze",
     description = {
-      "Judges a stored history again, and explains it.",
-      "If the real Maelstrom's net-journal is beside the history, its messages show why values were"
-          + " lost or stale. Maelstrom's logs show refused lines and exceptions. For a run of ours,"
-          + " it shows the stored verdict and explanations, and names its page."
+      "Checks a stored run again, and explains it.",
+      "For a run of the real Maelstrom, it also reads the net-journal and the logs, to show why"
+          + " values were lost or stale. For a run of the workbench, it prints the stored verdict"
+          + " and explanations, and the path of the page."
     },
     customSynopsis = "glomers analyze HISTORY [--strict] [--json] [--open]",
     footerHeading = "%nExamples:%n",
@@ -37,11 +37,11 @@ final class AnalyzeCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "HISTORY",
       description =
-          "A history.jsonl from the store, a history.edn from the real Maelstrom, or the"
-              + " directory of either.")
+          "A history.jsonl from the store, a history.edn from the real Maelstrom, or the directory"
+              + " that contains it.")
   private Path file;
 
-  @Option(names = "--strict", description = "Let findings make the run invalid.")
+  @Option(names = "--strict", description = "Fail on findings, such as duplicates in a read.")
   private boolean strict;
 
   @Mixin private StoreFlags store;
@@ -49,7 +49,8 @@ final class AnalyzeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws UserException {
     if (!glomers.nodeArgs().isEmpty()) {
-      throw new UsageException("the words after -- are for a node, but analyze runs none");
+      throw new UsageException(
+          "arguments after -- are passed to the nodes, but analyze runs no nodes");
     }
     return new Analysis(file, strict, store.output()).run();
   }

@@ -23,16 +23,16 @@ final class ArgumentErrors {
       Map.ofEntries(
           Map.entry("N", "a whole number, such as 5"),
           Map.entry("N|A..B", "a number of seeds, such as 1000, or a range, such as 5..9"),
-          Map.entry("I/N", "a shard and how many there are, such as 0/4"),
+          Map.entry("I/N", "a shard's index and the number of shards, such as 0/4"),
           Map.entry("ID", "a challenge, such as 3d"),
-          Map.entry("NAME", "a workload, which is broadcast"),
+          Map.entry("NAME", "a workload's name (broadcast)"),
           Map.entry("NODE", "a node's name, such as n1"),
           Map.entry("PROGRAM", ProgramWord.KINDS),
           Map.entry("FILE", "a file"),
           Map.entry("DIR", "a directory"),
           Map.entry("STEP", "the name of a step that can be skipped, such as storm"),
           Map.entry("PAGE", "a page of the manual, such as part-3a"),
-          Map.entry("HISTORY", "a history, or the directory of one, such as store/latest"),
+          Map.entry("HISTORY", "a history file or its directory, such as store/latest"),
           Map.entry("COMMAND", "a command, such as test"));
 
   /** A whole number, which an argument refuses only if it has no room for it. */
@@ -52,7 +52,7 @@ final class ArgumentErrors {
     }
     if (e instanceof MissingParameterException missing && !missing.getMissing().isEmpty()) {
       ArgSpec arg = missing.getMissing().get(0);
-      return name(arg) + " takes " + takes(arg) + ", but none is given";
+      return name(arg) + " takes " + takes(arg) + ", but got nothing";
     }
     return e.getArgSpec() != null && e.getValue() != null
         ? refusal(name(e.getArgSpec()), takes(e.getArgSpec()), e.getValue())
@@ -90,7 +90,8 @@ final class ArgumentErrors {
   static String noCommand(String word, List<String> commands) {
     String advice =
         word.equals("serve") // Maelstrom's command for its results
-            ? ": a run's page needs no server. Open store/latest/report.html, or add --open to a test"
+            ? ": a run's page needs no server. Open store/latest/report.html, or add --open to a"
+                + " test"
             : NearestWord.question(word, commands);
     return "there is no command '" + word + "'" + advice;
   }
@@ -103,7 +104,9 @@ final class ArgumentErrors {
       return message + ". Did you mean " + meant.get() + "?";
     }
     List<String> others = others(flag, all.get());
-    return others.isEmpty() ? message : message + ": it is a flag of " + String.join(", ", others);
+    return others.isEmpty()
+        ? message
+        : message + ". Commands that accept it: " + String.join(", ", others);
   }
 
   /** The commands that have a flag. */

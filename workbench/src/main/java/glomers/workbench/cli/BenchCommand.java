@@ -32,11 +32,10 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "bench",
     description = {
-      "Measures programs side by side, as real processes: start-up, memory, throughput, latency,"
-          + " and what a read costs.",
-      "They take turns, so that other load affects all of them equally. By default, it measures our"
-          + " three parts.",
-      "The exit status is 0, or 1 if a program dies, is silent, or replies wrongly."
+      "Measures the speed and memory use of programs.",
+      "They run as real processes and take turns, so that other load on the machine affects them"
+          + " equally. By default, it measures our three parts.",
+      "The exit status is 1 if a program dies, does not reply, or replies incorrectly."
     },
     customSynopsis = "glomers bench [PROGRAM]... [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
@@ -52,19 +51,17 @@ final class BenchCommand implements Callable<Integer> {
 
   @ParentCommand private Glomers glomers;
 
-  @Option(
-      names = "--quick",
-      description = "Measure briefly, to see that it works. The figures are not reliable.")
+  @Option(names = "--quick", description = "Do a short trial run. The figures are not reliable.")
   private boolean quick;
 
   @Option(
       names = "--growth",
       description =
-          "Measure how our solutions' costs grow with nodes, rate and values instead. This takes"
-              + " minutes.")
+          "Measure how our solutions scale with the node count, the rate and the number of values."
+              + " This takes minutes.")
   private boolean growth;
 
-  @Option(names = "--json", description = "Print the figures as JSON, and nothing else, on STDOUT.")
+  @Option(names = "--json", description = "Print only JSON on STDOUT.")
   private boolean json;
 
   @Mixin private ProgramListFlags programs;

@@ -4,12 +4,12 @@ import glomers.workbench.runner.UsageException;
 import picocli.CommandLine.Option;
 
 /** The {@code --brief} flag, which shortens results so that programs are easy to compare. */
+@HelpSection.In(HelpSection.OUTPUT)
 final class BriefFlag {
   @Option(
       names = "--brief",
       description =
-          "Print only the verdict, what was lost and why, how long values took, and the messages."
-              + " If a small scenario lists its operations, simulate still prints its events and last reads.")
+          "Print a short summary: the verdict, lost values, latencies and message counts.")
   private boolean brief;
 
   /** Reports a usage error if {@code --brief} was given, citing a conflict with {@code other}. */

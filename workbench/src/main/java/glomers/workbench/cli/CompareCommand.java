@@ -29,22 +29,10 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "compare",
     description = {
-      "Runs programs with the settings of challenges 3a to 3d, and shows them side by side.",
-      "It compares the programs that you name; 3c stands for both of its variants. If you name only"
-          + " one, or use only flags, our parts run too. A program for crash adds that challenge.",
-      "It runs in virtual time, so it takes seconds; with an executable file, all programs run as"
-          + " processes. With --scenario, or with a flag that changes"
-          + " the scenario (any but --seed), all programs run in that one scenario instead."
-          + " Settings without a flag then have the values in the row \"none\" below."
-          + " If nodes crash, our program with a disk joins our parts.",
-      "The exit status is 0 if the runs that count are valid, and 1 if not. Your own programs count,"
-          + " or else those that you name. Unless you choose a scenario, each counts only where its"
-          + " challenge applies: one for 3b also in 3a and 3d. If you name none, all runs count in a"
-          + " scenario that you choose, and otherwise each part's run in its own challenge."
-          + " Without --real or --json, our 3c must then also pass the seeds 0 to 29.",
-      "The default seed is 1, or the scenario file's, so simulations always give the same output.",
-      "With --seeds, all programs run in one scenario. Unless you choose it, it is the latest challenge of"
-          + " the programs that count, or else 3c, and programs for an earlier one don't count."
+      "Compares programs side by side in challenges 3a to 3d.",
+      "Our solutions run too, unless you name several programs (3c counts as two). If you choose a"
+          + " scenario with flags such as --nemesis, it replaces the challenges.",
+      "The manual page side-by-side explains which runs decide the exit status."
     },
     customSynopsis = "glomers compare [PROGRAM]... [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
@@ -62,16 +50,16 @@ final class CompareCommand implements Callable<Integer> {
   private static final long SEED = 1;
 
   private static final String NO_PROCESSES =
-      "--seeds needs virtual time, but --real and executable files run as processes: each seed would"
-          + " take its full time, and would not repeat its run."
-          + " To run a process many times, use test --test-count N";
+      "--seeds needs virtual time, so it does not work with --real or an executable file. To test"
+          + " real processes many times, use test --test-count N";
 
+  @HelpSection.In(HelpSection.PROGRAM)
   @Option(names = "--real", description = "Run real processes in real time. This takes minutes.")
   private boolean real;
 
   @Mixin private ProgramListFlags programs;
-  @Mixin private ScenarioFileFlag file;
   @Mixin private ScenarioFlags flags;
+  @Mixin private ScenarioFileFlag file;
   @Mixin private SweepFlags sweep;
   @Mixin private StoreFlags store;
   @ParentCommand private Glomers glomers;
@@ -90,7 +78,8 @@ final class CompareCommand implements Callable<Integer> {
     Map<String, Scenario> scenarios = scenarios();
     List<String> args = glomers.nodeArgs();
     if (!args.isEmpty() && given.stream().allMatch(Ours.class::isInstance)) {
-      throw new UsageException("the words after -- are for your own programs, and you named none");
+      throw new UsageException(
+          "arguments after -- are passed to your own programs, but you named none");
     }
     boolean isOneScenario = file.isGiven() || flags.any();
     Optional<Challenge> chosen = flags.value(Settings.CHALLENGE);

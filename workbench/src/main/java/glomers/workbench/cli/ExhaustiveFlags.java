@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The {@code --exhaustive} flag, and the flags that bound its state space. */
+@HelpSection.In(HelpSection.EXHAUSTIVE)
 final class ExhaustiveFlags {
   private static final String EXHAUSTIVE = "--exhaustive";
 
@@ -38,44 +39,43 @@ final class ExhaustiveFlags {
 
   @Option(
       names = EXHAUSTIVE,
-      description = "Run every schedule of a small state space, by default with 3 nodes.")
+      description =
+          "Try every order of events in a small cluster, by default with 3 nodes. The other flags"
+              + " in this section set its bounds.")
   private boolean exhaustive;
 
   @Option(
       names = "--values",
       paramLabel = "N",
-      description =
-          "With --exhaustive: how many values to broadcast, each at a different node (default: 2).")
+      description = "How many values to broadcast, each at a different node (default: 2).")
   private int values = Bound.DEFAULT.values();
 
   @Option(
       names = "--cuts",
       paramLabel = "N",
-      description = "With --exhaustive: how often to cut the network in two (default: 1).")
+      description = "How many times to split the network (default: 1).")
   private int cuts = Bound.DEFAULT.cuts();
 
   @Option(
       names = "--timers",
       paramLabel = "N",
       description =
-          "With --exhaustive: how many timers, on all nodes together, fire at every possible"
-              + " moment. The others fire in order at the end (default: 1).")
+          "How many timers, in total, to try firing at every possible moment. The rest fire in"
+              + " order at the end (default: 1).")
   private int timers = Bound.DEFAULT.timers();
 
-  @Option(
-      names = "--early-timers",
-      description = "With --exhaustive: let timers fire while messages are in flight.")
+  @Option(names = "--early-timers", description = "Let timers fire while messages are in flight.")
   private boolean earlyTimers;
 
   @Option(
       names = "--overtaking",
-      description = "With --exhaustive: let messages from one node to another overtake each other.")
+      description = "Let messages on the same link overtake each other.")
   private boolean overtaking;
 
   @Option(
       names = "--max-states",
       paramLabel = "N",
-      description = "With --exhaustive: give up after this many states (default: 50000000).")
+      description = "Give up after this many states (default: 50000000).")
   private long maxStates = Bound.DEFAULT.maxStates();
 
   /** Whether {@code --exhaustive} is given. */
@@ -85,7 +85,8 @@ final class ExhaustiveFlags {
       if (exhaustive && !name.equals(EXHAUSTIVE) && !OWN.contains(name) && !SHARED.contains(name)) {
         throw new UsageException(
             name
-                + " and --exhaustive don't go together: --exhaustive runs every schedule, and has no times");
+                + " can't be used with --exhaustive, which tries every order of events instead of"
+                + " simulating one run");
       }
       if (!exhaustive && OWN.contains(name)) {
         throw new UsageException(name + " needs " + EXHAUSTIVE);

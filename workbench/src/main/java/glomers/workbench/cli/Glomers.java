@@ -36,20 +36,22 @@ import picocli.CommandLine.Spec;
     name = "glomers",
     description = "Runs broadcast nodes, breaks their network, and judges what happened.",
     synopsisSubcommandLabel = "COMMAND",
+    optionListHeading = "%nFlags:%n",
+    commandListHeading = "%nCommands:%n",
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers manual",
       "  ./glomers compare",
       "  ./glomers test 3b",
       "  ./glomers help test",
-      "  eval \"$(./glomers generate-completion)\"   # the tab key completes words"
+      "  eval \"$(./glomers generate-completion)\"   # enables tab completion"
     },
     mixinStandardHelpOptions = true)
 public final class Glomers implements Runnable {
 
   private static final UserException CUT_OFF =
       new UserException(
-          "STDOUT can't be written, so the output is incomplete: the disk may be full.");
+          "can't write to STDOUT, so the output is incomplete. The disk may be full.");
   private static final String END_OF_FLAGS = "--";
   private static final List<Class<?>> COMMANDS =
       List.of(
@@ -179,7 +181,7 @@ public final class Glomers implements Runnable {
   @Override
   public void run() {
     List<String> commands = List.copyOf(command.subcommands().keySet());
-    throw new UsageException("give a command: " + String.join(", ", commands));
+    throw new UsageException("choose a command: " + String.join(", ", commands));
   }
 
   /** The command line with all commands. */
@@ -243,7 +245,7 @@ public final class Glomers implements Runnable {
           "glomers: out of memory: this needs more than the "
               + (Runtime.getRuntime().maxMemory() >> 20)
               + " MB that the workbench can use.\n"
-              + "Fewer nodes, a lower --rate or a shorter --time-limit need less. "
+              + "Try fewer nodes, a lower --rate or a shorter --time-limit. "
               + HeapWatch.advice());
       return UserException.INTERNAL_ERROR;
     }

@@ -13,16 +13,13 @@ import picocli.CommandLine.Spec;
 /** {@code glomers help}: prints the help of {@code glomers}, or of one command. */
 @Command(
     name = "help",
-    description = "Shows the help of a command.",
+    description = "Shows help for a command.",
     customSynopsis = "glomers help [COMMAND]",
     helpCommand = true)
 final class HelpCommand implements Runnable {
   @Spec private CommandSpec command;
 
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "COMMAND",
-      description = "Show the help of this command.")
+  @Parameters(arity = "0..1", paramLabel = "COMMAND", description = "The command to explain.")
   private Optional<String> name = Optional.empty();
 
   @Override

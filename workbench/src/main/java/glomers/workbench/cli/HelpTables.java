@@ -22,9 +22,11 @@ final class HelpTables {
 
   private HelpTables() {}
 
-  /** Adds the tables that a command's arguments need to its help. */
+  /** Adds headings to a command's help, and the tables that its arguments need. */
   static void show(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
+    spec.usageMessage().descriptionHeading("%n").parameterListHeading("%nArguments:%n");
+    command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, HelpSection::render);
     if (spec.positionalParameters().stream().anyMatch(it -> it.paramLabel().equals("PROGRAM"))) {
       add(command, "ourPrograms", help -> programs());
     }

@@ -50,11 +50,10 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "learn",
     description = {
-      "Watches your program. Each time you save, it runs the steps to the challenge in order,"
-          + " and explains the first one that fails.",
-      "Keys: h shows a hint, p prints the path of the page that shows the failure, d shows the"
-          + " difference from our solution, n goes on to the next challenge when all steps pass, s"
-          + " skips a step that asks for more than the challenge, r runs the steps again, q quits.",
+      "Tests your program step by step, each time you save.",
+      "It explains the first step that fails. Press h for a hint, p for the path of the results"
+          + " page, d for a diff with our solution, s to skip an optional step, r to rerun, or q to"
+          + " quit. When all steps pass, n starts the next challenge.",
       "The exit status is 0 if all steps pass, 1 if one fails, 2 if the workbench can't tell, and"
           + " 254 if the arguments are wrong."
     },
@@ -78,81 +77,76 @@ final class LearnCommand implements Callable<Integer> {
       paramLabel = "PROGRAM",
       completionCandidates = Completions.OurPrograms.class,
       description =
-          "What to test: "
-              + ProgramWord.KINDS
-              + ", listed below. The command `new` makes such a directory.")
+          "What to test: " + ProgramWord.KINDS + " (listed below). To create a project, use `new`.")
   private Optional<String> program = Optional.empty();
 
+  @HelpSection.In(HelpSection.PROGRAM)
   @Option(
       names = "--bin",
       paramLabel = "FILE",
       description =
-          "Test this program, in any language, as real processes. This takes about a minute"
-              + " (default: none).")
+          "Test this executable file, written in any language. This takes about a minute.")
   private Optional<Path> bin = Optional.empty();
 
+  @HelpSection.In(HelpSection.PROGRAM)
   @Option(
       names = "--build",
       paramLabel = "COMMAND",
-      description =
-          "Build the executable file with this shell command after each save (default: none).")
+      description = "Build the executable file with this shell command after each save.")
   private Optional<String> build = Optional.empty();
 
+  @HelpSection.In(HelpSection.PROGRAM)
   @Option(
       names = "--real",
       description =
-          "Run Java source as real processes in real time, so that it may use threads. This takes"
+          "Run your Java program as real processes, so that it can use threads. This takes"
               + " about a minute.")
   private boolean real;
 
+  @HelpSection.In(HelpSection.STEPS)
   @Option(
       names = "--challenge",
       paramLabel = "ID",
       completionCandidates = Completions.Challenges.class,
       description =
-          "Run the steps to this challenge (default: the one in the program's pom.xml, or"
+          "The challenge to work on (default: the one in the program's pom.xml, or"
               + " ${bundle:last-part}).")
   private Optional<String> challenge = Optional.empty();
 
+  @HelpSection.In(HelpSection.STEPS)
   @Option(
       names = "--skip",
       paramLabel = "STEP",
       completionCandidates = Completions.OptionalSteps.class,
-      description =
-          "Skip this optional step: ${COMPLETION-CANDIDATES}"
-              + " (default: none). Can be repeated.")
+      description = "Skip this optional step: ${COMPLETION-CANDIDATES}" + ". Can be repeated.")
   private List<String> skip = new ArrayList<>();
 
+  @HelpSection.In(HelpSection.OUTPUT)
   @Option(
       names = "--once",
-      description =
-          "Run the steps once, print plain lines, and exit: for scripts, or without a terminal.")
+      description = "Run the steps once, print plain text, and exit. Use this in scripts.")
   private boolean once;
 
+  @HelpSection.In(HelpSection.OUTPUT)
   @Option(
       names = "--repeat",
       paramLabel = "N",
       description = "With --once: repeat this many times, and print the median time (default: 1).")
   private int repeat = 1;
 
-  @Option(
-      names = "--json",
-      description =
-          "With --once: print the result as one JSON object, and nothing else, on STDOUT.")
+  @HelpSection.In(HelpSection.OUTPUT)
+  @Option(names = "--json", description = "With --once: print only a JSON object on STDOUT.")
   private boolean json;
 
-  @Option(
-      names = "--open",
-      description =
-          "Open a page that shows the result of each save, to keep beside your editor. It is"
-              + " index.html in target/learn of your program's directory; for a file or our"
-              + " solution, in store/learn-NAME.")
+  @HelpSection.In(HelpSection.OUTPUT)
+  @Option(names = "--open", description = "Open a page that updates each time you save.")
   private boolean open;
 
+  @HelpSection.In(HelpSection.STEPS)
   @Option(
       names = "--steps",
       description =
-          "List the steps of all challenges, or of your program's or --challenge's, and end.")
+          "List the steps and exit. With PROGRAM or --challenge, list only that challenge's steps.")
   private boolean steps;
 
   private StoreDirectory store; // once it is known
@@ -222,11 +216,13 @@ final class LearnCommand implements Callable<Integer> {
   private void check() {
     if (program.isPresent() == bin.isPresent()) {
       throw new UsageException(
-          bin.isEmpty() ? ProgramWord.NONE : "name one program: by a word, or with --bin FILE");
+          bin.isEmpty()
+              ? ProgramWord.NONE
+              : "specify the program either as an argument or with --bin FILE, not both");
     }
     if (build.isPresent() && !isExecutable()) {
       throw new UsageException(
-          "--build needs the executable file that it makes: a directory with Java source is compiled without it");
+          "--build only works with an executable file. Java source is compiled automatically");
     }
     if (repeat < 1) {
       throw new UsageException("--repeat must be 1 or more, but is " + repeat);

@@ -6,16 +6,15 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Maelstrom's flags that show more of a running test on STDERR. */
+@HelpSection.In(HelpSection.OUTPUT)
 final class LogFlags {
-  @Option(names = "--log-stderr", description = "Copy the nodes' STDERR to STDERR as they write.")
+  @Option(names = "--log-stderr", description = "Show the nodes' logs on STDERR.")
   private boolean stderr;
 
-  @Option(names = "--log-net-send", description = "Show each message on STDERR when it is sent.")
+  @Option(names = "--log-net-send", description = "Show each sent message on STDERR.")
   private boolean netSend;
 
-  @Option(
-      names = "--log-net-recv",
-      description = "Show each message on STDERR when it is received.")
+  @Option(names = "--log-net-recv", description = "Show each received message on STDERR.")
   private boolean netRecv;
 
   /** The given flags, as words. */

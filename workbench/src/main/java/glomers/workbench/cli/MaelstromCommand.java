@@ -23,12 +23,11 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "maelstrom",
     description = {
-      "Tests one of our solutions, or your own program, under the real Maelstrom, with the same"
-          + " settings.",
-      "Our solution runs with its challenge's settings, including the faults: the network of 3c"
-          + " splits now and then. Flags change the settings.",
+      "Tests a program under the real Maelstrom.",
+      "Our solutions run with their challenge's settings, including the faults. Flags override"
+          + " these settings.",
       "Set $MAELSTROM to Maelstrom's executable or its directory, or put maelstrom on the PATH. The"
-          + " exit status is Maelstrom's. At the end, the run is explained as by analyze."
+          + " workbench explains the run, and exits with Maelstrom's status."
     },
     customSynopsis = "glomers maelstrom PROGRAM [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
@@ -44,9 +43,11 @@ final class MaelstromCommand implements Callable<Integer> {
   @Mixin private ProgramFlags program;
   @Mixin private OwnProgramFlag own;
 
+  @HelpSection.In(HelpSection.OUTPUT)
   @Option(names = "--dry-run", description = "Print Maelstrom's command without running it.")
   private boolean dryRun;
 
+  @HelpSection.In(HelpSection.SEARCH)
   @Option(
       names = "--test-count",
       paramLabel = "N",
@@ -56,6 +57,7 @@ final class MaelstromCommand implements Callable<Integer> {
   @Option(names = "--leave-db-running", description = "Leave the nodes running at the end.")
   private boolean leaveRunning;
 
+  @HelpSection.In(HelpSection.OUTPUT)
   @Option(names = "--logging-json", description = "Write Jepsen's log as JSON.")
   private boolean loggingJson;
 
@@ -96,14 +98,15 @@ final class MaelstromCommand implements Callable<Integer> {
   private List<String> notes(Scenario scenario) {
     List<String> notes = new ArrayList<>();
     if (flags.value(Settings.SEED).isPresent()) {
-      notes.add("the real Maelstrom takes no seed: --seed is left out, and each run differs");
+      notes.add("the real Maelstrom takes no seed, so --seed is ignored and each run is different");
     }
     if (flags.value(Settings.NEMESIS_INTERVAL).isPresent() && scenario.faults().isEmpty()) {
-      notes.add("there is no --nemesis: --nemesis-interval is left out");
+      notes.add("--nemesis-interval is ignored because this run has no faults");
     }
     if (scenario.targets().isPresent()) {
       notes.add(
-          "the real Maelstrom does not check targets: see :msgs-per-op and :stable-latencies");
+          "the real Maelstrom does not check targets. See :msgs-per-op and :stable-latencies in its"
+              + " results");
     }
     return notes;
   }

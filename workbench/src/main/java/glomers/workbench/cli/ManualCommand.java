@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "manual",
     description = {
-      "Prints the path of a manual page. If you installed a package, it also opens the page in your"
-          + " browser."
+      "Prints the path of a manual page.",
+      "If you installed a package, it also opens the page in your browser."
     },
     customSynopsis = "glomers manual [PAGE]",
     footerHeading = "%nExamples:%n",

@@ -23,13 +23,13 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "new",
     description = {
-      "Makes a project for your own program: a Java file with empty handlers, a test, a pom.xml"
-          + " that an IDE opens, and a script that runs it as a node.",
-      "It never overwrites a file."
+      "Creates a project for your own program.",
+      "The project contains a Java file with empty handlers, a test, a pom.xml for your IDE, and a"
+          + " script that starts a node. Creating it never overwrites a file."
     },
     customSynopsis = {
       "glomers new ${bundle:tasks} DIR [--from PROGRAM]",
-      "glomers new --update DIR"
+      "       glomers new --update DIR"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -48,32 +48,29 @@ final class NewCommand implements Callable<Integer> {
       paramLabel = "PART",
       completionCandidates = Completions.Tasks.class,
       description =
-          "${bundle:a-task}: the challenge to write a program for. crash is this workbook's own,"
-              + " and not one of fly.io's.")
+          "The challenge to solve: ${bundle:a-task}. The crash challenge is this workbook's own,"
+              + " not one of fly.io's.")
   private Optional<String> challenge = Optional.empty();
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "DIR",
-      description = "The new directory. It must be empty apart from .git, or not exist yet.")
+      description = "The new directory. If it exists, it must be empty apart from .git.")
   private Optional<Path> directory = Optional.empty();
 
   @Option(
       names = "--from",
       paramLabel = "PROGRAM",
       description =
-          "Start from the program in a directory, or from one of ours, such as 3b (default: empty"
-              + " handlers). A project with our library in lib keeps its pom.xml, and your files in"
-              + " src and lib.")
+          "Start with a copy of your program, or of one of our solutions, such as 3b (default:"
+              + " empty handlers).")
   private Optional<Path> from = Optional.empty();
 
   @Option(
       names = "--update",
       paramLabel = "DIR",
-      description =
-          "Give the project in this directory the library of this workbench (default: make"
-              + " a new project).")
+      description = "Update an existing project's copy of our library.")
   private Optional<Path> update = Optional.empty();
 
   @Override
@@ -81,16 +78,18 @@ final class NewCommand implements Callable<Integer> {
     try {
       if (update.isPresent()) {
         if (challenge.isPresent()) {
-          throw new UsageException("--update makes no new project: it takes no other words");
+          throw new UsageException(
+              "--update changes an existing project, so it takes no other arguments");
         }
         String version = new NewProject("", update.get(), Programs.HOME).update();
-        System.out.println(update.get() + ": the library is that of " + version);
+        System.out.println(update.get() + ": updated the library to " + version);
         return 0;
       }
       make(
           challenge.orElseThrow(
-              () -> new UsageException("say for which challenge: " + PartNames.ANY_TASK)),
-          directory.orElseThrow(() -> new UsageException("name the new directory")));
+              () -> new UsageException("choose a challenge: " + PartNames.ANY_TASK)),
+          directory.orElseThrow(
+              () -> new UsageException("specify a directory for the new project")));
       return 0;
     } catch (ProgramException e) {
       throw UserException.badArgument(e.getMessage());

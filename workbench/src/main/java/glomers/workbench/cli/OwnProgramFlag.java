@@ -12,13 +12,13 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The flag for a Java program of the user's own, from its source. */
+@HelpSection.In(HelpSection.PROGRAM)
 final class OwnProgramFlag {
   @Option(
       names = "--program",
       paramLabel = "DIR",
       description =
-          "Test the Java source in this directory. A word beside it names the challenge (default:"
-              + " PROGRAM).")
+          "Test the Java source in this directory. An argument such as 3b selects the challenge.")
   private Optional<Path> directory = Optional.empty();
 
   /** Whether the flag is given. */
@@ -49,7 +49,8 @@ final class OwnProgramFlag {
             challenge ->
                 System.err.println(
                     Lines.wrapped(
-                        "warning: this run has no faults, but the project's challenge does. To add them, use --challenge "
+                        "warning: this run has no faults, but the project's challenge does. To add"
+                            + " them, use --challenge "
                             + challenge.id())));
   }
 }

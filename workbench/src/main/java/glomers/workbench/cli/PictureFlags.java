@@ -7,22 +7,19 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The flags for the picture of a run. */
+@HelpSection.In(HelpSection.OUTPUT)
 final class PictureFlags {
 
   @Option(
       names = "--svg",
       paramLabel = "FILE",
-      description =
-          "Save a copy of messages.svg, the picture of how a value spread, as this file (default:"
-              + " no copy).")
+      description = "Save a picture of how a value spread.")
   private Optional<Path> svg = Optional.empty();
 
   @Option(
       names = "--svg-value",
       paramLabel = "N",
-      description =
-          "The value to draw (default: the first that was lost, or else the most stale one, or else"
-              + " the first).")
+      description = "The value to draw (default: a lost or stale value, if there is one).")
   private Optional<Long> value = Optional.empty();
 
   /** Refuses the flags together with another flag, with which no picture is made. */
@@ -30,7 +27,7 @@ final class PictureFlags {
     if (svg.isPresent() || value.isPresent()) {
       String flag = svg.isPresent() ? "--svg" : "--svg-value";
       throw new UsageException(
-          flag + " and " + other + " don't go together: only a single run has a picture");
+          flag + " can't be used with " + other + ": only a single run has a picture");
     }
   }
 

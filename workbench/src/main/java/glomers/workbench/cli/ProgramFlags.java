@@ -12,20 +12,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The arguments that name the program under test. */
+@HelpSection.In(HelpSection.PROGRAM)
 final class ProgramFlags {
   @Parameters(
       arity = "0..*",
       paramLabel = "PROGRAM",
       completionCandidates = Completions.OurPrograms.class,
-      description = "What to test: " + ProgramWord.KINDS + ", listed below.")
+      description = "What to test: " + ProgramWord.KINDS + " (listed below).")
   private List<String> words = List.of();
 
   @Option(
       names = "--bin",
       paramLabel = "FILE",
       description =
-          "Test this executable file. A word beside it names the challenge, and other words are the"
-              + " node's arguments, as in Maelstrom (default: PROGRAM).")
+          "Test this executable file. An argument such as 3b selects the challenge. Other arguments"
+              + " are passed to the node, as in Maelstrom.")
   private Optional<Path> bin = Optional.empty();
 
   private Optional<String> part() {
@@ -49,7 +50,7 @@ final class ProgramFlags {
   NamedProgram named(OwnProgramFlag own, Path here) {
     if (own.isGiven() && bin.isPresent()) {
       throw new UsageException(
-          "--bin and --program don't go together: each names the program to test");
+          "--bin can't be used with --program: both specify the program to test");
     }
     return own.named(part())
         .or(() -> bin.map(file -> NamedProgram.Executable.ofFlag(file, part())))

@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The arguments that specify the programs for a command that runs more than one. */
+@HelpSection.In(HelpSection.PROGRAM)
 final class ProgramListFlags {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -26,21 +27,19 @@ final class ProgramListFlags {
       index = "0..*",
       paramLabel = "PROGRAM",
       completionCandidates = Completions.OurPrograms.class,
-      description = "The programs, in this order. Each is " + ProgramWord.KINDS + ", listed below.")
+      description = "The programs to run. Each is " + ProgramWord.KINDS + " (listed below).")
   private List<String> words = List.of();
 
   @Option(
       names = "--bin",
       paramLabel = "FILE",
-      description = "Add this program, in any language. Can be repeated (default: none).")
+      description = "Add an executable file. Can be repeated.")
   private List<Path> bins = List.of();
 
   @Option(
       names = "--program",
       paramLabel = "DIR",
-      description =
-          "Add your own Java program, from the source in this directory. Can be repeated"
-              + " (default: none).")
+      description = "Add a directory with Java source. Can be repeated.")
   private List<Path> directories = List.of();
 
   /** Returns the programs from both positional arguments and flags, in command-line order. */

@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The {@code --races} flag, which searches a program for data races and failing interleavings. */
+@HelpSection.In(HelpSection.SEARCH)
 final class RacesFlag {
   private static final String RACES = "--races";
   private static final Set<String> COMPATIBLE_FLAGS = Set.of(RACES, "--program", "--json");
@@ -17,7 +18,8 @@ final class RacesFlag {
 
   @Option(
       names = RACES,
-      description = "Find thread races in the program, and an order of calls that breaks it.")
+      description =
+          "Look for data races, and for an interleaving of threads that breaks the program.")
   private boolean races;
 
   /** Whether {@code --races} was given. Reports a usage error if another flag conflicts with it. */
@@ -25,7 +27,7 @@ final class RacesFlag {
     for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
       if (races && !COMPATIBLE_FLAGS.contains(option.longestName())) {
         throw new UsageException(
-            option.longestName() + " and " + RACES + " don't go together: it makes its own run");
+            option.longestName() + " can't be used with --races, which runs a fixed test");
       }
     }
     return races;

@@ -18,18 +18,17 @@ final class RefusedFlags {
       "is for Maelstrom's transactional workloads: broadcast has no keys and no transactions";
 
   private static final String LOGIN =
-      "is for databases on other machines: Maelstrom's nodes, too, are processes of this one, and"
-          + " nobody logs in";
+      "is for logging in to other machines, but all nodes run on this machine";
 
   private static final String PIPES =
-      "has no meaning here: a node lives on the pipes to the workbench, and ends with it";
+      "has no effect here: nodes always stop when the workbench exits";
 
   private static final String LOG =
-      "is for Jepsen's log, which is not here: --json prints the results as JSON";
+      "is for Jepsen's log, which the workbench does not write. For results as JSON, use --json";
 
-  private static final String NOT_THERE = "is the workbench's: a real Maelstrom has no such flag. ";
+  private static final String NOT_THERE = "is not supported by the real Maelstrom. ";
 
-  private static final String VIRTUAL = NOT_THERE + "It has no virtual time";
+  private static final String VIRTUAL = NOT_THERE + "Use simulate instead";
 
   /** Flags of Maelstrom's test command that have no effect on its broadcast workload either. */
   private static final Map<String, String> MEANINGLESS =
@@ -49,32 +48,34 @@ final class RefusedFlags {
 
   private static final Map<String, String> OF_PROCESSES =
       Map.of(
-          "--test-count", "is for real processes: --seeds simulates many runs",
-          "--log-net-send", "is for real processes: the store has the messages, in messages.jsonl",
-          "--log-net-recv", "is for real processes: the store has the messages, in messages.jsonl");
+          "--test-count", "is for the test command. To simulate many runs, use --seeds",
+          "--log-net-send",
+              "is for the test command. A stored run has its messages in messages.jsonl",
+          "--log-net-recv",
+              "is for the test command. A stored run has its messages in messages.jsonl");
 
   private static final Map<String, String> ONLY_HERE =
       Map.ofEntries(
-          Map.entry("--scenario", NOT_THERE + "It draws operations and faults, each time others"),
+          Map.entry("--scenario", NOT_THERE + "It always picks random operations and faults"),
           Map.entry("--store", NOT_THERE + "Its results are in ./store"),
           Map.entry("--json", NOT_THERE + "Its results are EDN, in store/latest/results.edn"),
-          Map.entry("--seeds", NOT_THERE + "None of its runs is like another"),
-          Map.entry("--shard", NOT_THERE + "None of its runs is like another"),
-          Map.entry("--shrink", NOT_THERE + "None of its runs can be repeated"),
-          Map.entry("--svg", NOT_THERE + "Its picture is messages.svg in its store"),
-          Map.entry("--svg-value", NOT_THERE + "Its picture is messages.svg in its store"),
-          Map.entry("--brief", NOT_THERE + "Its output has its results, whole"),
-          Map.entry("--no-report", NOT_THERE + "Our summary always has a page"),
+          Map.entry("--seeds", NOT_THERE + "It has no seeds"),
+          Map.entry("--shard", NOT_THERE + "It has no seeds"),
+          Map.entry("--shrink", NOT_THERE + "Its runs can't be reproduced"),
+          Map.entry("--svg", NOT_THERE + "It writes messages.svg to its store"),
+          Map.entry("--svg-value", NOT_THERE + "It writes messages.svg to its store"),
+          Map.entry("--brief", NOT_THERE + "It always prints its full results"),
+          Map.entry("--no-report", NOT_THERE + "This command always writes a page"),
           Map.entry("--open", NOT_THERE + "Afterwards, use analyze store/latest --open"),
           Map.entry("--exhaustive", VIRTUAL),
-          Map.entry("--races", NOT_THERE + "It sees messages, and no source"),
+          Map.entry("--races", NOT_THERE + "Use simulate instead"),
           Map.entry("--values", VIRTUAL),
           Map.entry("--cuts", VIRTUAL),
           Map.entry("--timers", VIRTUAL),
           Map.entry("--early-timers", VIRTUAL),
           Map.entry("--overtaking", VIRTUAL),
           Map.entry("--max-states", VIRTUAL),
-          Map.entry("--real", NOT_THERE + "All it runs are processes"));
+          Map.entry("--real", NOT_THERE + "It always runs real processes"));
 
   /** Has no effect: the workbench never logs in to another machine. */
   private static final String NO_SSH = "--no-ssh";

@@ -56,7 +56,7 @@ final class RepeatedFlags {
       long times = command.matchedOptions().stream().filter(option::equals).count();
       if (times > 1 && !option.isMultiValue() && !isMaelstromFlag) {
         throw new ParameterException(
-            command.commandSpec().commandLine(), option.longestName() + " is repeated");
+            command.commandSpec().commandLine(), option.longestName() + " can only be given once");
       }
     }
   }

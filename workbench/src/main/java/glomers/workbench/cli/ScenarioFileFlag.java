@@ -9,11 +9,13 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The flag for a scenario file. It also takes the text of one, as commands to repeat a run do. */
+@HelpSection.In(HelpSection.FAULTS)
 final class ScenarioFileFlag {
   @Option(
       names = "--scenario",
       paramLabel = "FILE",
-      description = "Read the scenario from this file; other flags override it (default: no file).")
+      description =
+          "Read faults, operations and settings from this file. Flags override its settings.")
   private Optional<Source> source = Optional.empty();
 
   /**

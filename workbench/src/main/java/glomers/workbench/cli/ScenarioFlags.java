@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The flags of a scenario: one for each of its {@link Settings}. */
+@HelpSection.In(HelpSection.CLUSTER)
 final class ScenarioFlags {
   /** The one workload of this workbook. */
   private static final String WORKLOAD = "broadcast";
@@ -32,31 +33,30 @@ final class ScenarioFlags {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  @Mixin private CommandSpec challenge = options(List.of(Settings.CHALLENGE));
+  @Mixin
+  private CommandSpec settings =
+      options(Settings.ALL.stream().filter(it -> it != Settings.NODES).toList());
 
-  @Option(
-      names = {"-w", "--workload"},
-      paramLabel = "NAME",
-      description = "What clients do: broadcast is the only choice (default: broadcast).")
-  private String workload = WORKLOAD;
-
-  @Mixin private CommandSpec nodes = options(List.of(Settings.NODE_COUNT, Settings.NODES));
+  // The help lists the rarely used flags for node names together, and last.
+  @Mixin private CommandSpec nodes = options(List.of(Settings.NODES));
 
   @Option(
       names = {"-n", "--node"},
       paramLabel = "NODE",
-      description = "The name of one node; repeat the flag for each node (default: none).")
+      description = "The name of one node. Can be repeated.")
   private List<String> single = List.of();
 
   @Option(
       names = "--nodes-file",
       paramLabel = "FILE",
-      description = "A file with the nodes' names, one on each line (default: none).")
+      description = "A file with the nodes' names, one per line.")
   private Optional<Path> nodesFile = Optional.empty();
 
-  @Mixin
-  private CommandSpec others =
-      options(Settings.ALL.subList(Settings.ALL.indexOf(Settings.NODES) + 1, Settings.ALL.size()));
+  @Option(
+      names = {"-w", "--workload"},
+      paramLabel = "NAME",
+      description = "The workload, which must be broadcast.")
+  private String workload = WORKLOAD;
 
   private long chosenSeed = new SecureRandom().nextInt(1_000_000);
   private boolean hasWarned; // a command may build several scenarios
@@ -114,10 +114,7 @@ final class ScenarioFlags {
   /** Replaces the settings for which a flag is given. */
   private Scenario changed(ScenarioBuilder scenario) {
     if (!workload.equals(WORKLOAD)) {
-      throw new UsageException(
-          "--workload must be broadcast, the only one that this workbench has, but is '"
-              + workload
-              + "'");
+      throw new UsageException("--workload must be broadcast, but is '" + workload + "'");
     }
     Settings.ALL.forEach(setting -> apply(setting, scenario));
     List<String> names = new ArrayList<>(nodesFile.map(this::lines).orElse(List.of()));
@@ -198,7 +195,7 @@ final class ScenarioFlags {
   Scenario over(Scenario file) {
     if (value(Settings.CHALLENGE).isPresent()) {
       throw new UsageException(
-          "--challenge and --scenario don't go together: the file says what the settings are, as in"
+          "--challenge can't be used with --scenario. Set the challenge in the file instead, as in"
               + " \"challenge\": \"3d\"");
     }
     Scenario changed =

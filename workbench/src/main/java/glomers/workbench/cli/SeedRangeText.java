@@ -27,7 +27,7 @@ public final class SeedRangeText {
     Matcher range = RANGE.matcher(text);
     require(
         range.matches(),
-        "must be a number of seeds such as 1000, or the first and the last seed such as 5..9, but"
+        "must be a number of seeds such as 1000, or a range such as 5..9, but"
             + (" is '" + text + "'"));
     return new SeedRange(number(range.group(1)), number(range.group(2)));
   }
@@ -42,7 +42,9 @@ public final class SeedRangeText {
     Matcher shard = SHARD.matcher(text);
     require(
         shard.matches(),
-        "must be a number from 0 and a count, such as 0/4 to 3/4, but is '" + text + "'");
+        "must be a shard's index and the number of shards, such as 0/4 to 3/4, but is '"
+            + text
+            + "'");
     return whole.shard(number(shard.group(1)), number(shard.group(2)));
   }
 

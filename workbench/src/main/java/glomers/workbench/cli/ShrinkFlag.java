@@ -4,6 +4,7 @@ import glomers.workbench.runner.UsageException;
 import picocli.CommandLine.Option;
 
 /** The flag that searches for the smallest scenario that still fails. */
+@HelpSection.In(HelpSection.SEARCH)
 final class ShrinkFlag {
   @Option(
       names = "--shrink",
@@ -17,7 +18,7 @@ final class ShrinkFlag {
   /** Refuses it together with another flag. */
   void refuse(String other) {
     if (shrink) {
-      throw new UsageException("--shrink is for one run, but " + other + " makes many: use --seed");
+      throw new UsageException("--shrink can't be used with " + other + ". Use --seed instead");
     }
   }
 }

@@ -42,10 +42,9 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "simulate",
     description = {
-      "Tests one of our solutions, or your own Java program, in virtual time: the same seed and"
-          + " flags always give the same outcome.",
-      "Our solution runs with its challenge's settings, including the faults: the network of 3c"
-          + " splits now and then. Flags change the settings."
+      "Tests a Java program in virtual time.",
+      "The same seed and flags always give the same outcome. Our solutions run with their"
+          + " challenge's settings, including the faults. Flags override these settings."
     },
     customSynopsis = "glomers simulate PROGRAM [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
@@ -61,7 +60,7 @@ import picocli.CommandLine.ParentCommand;
     mixinStandardHelpOptions = true)
 final class SimulateCommand implements Callable<Integer> {
   private static final String NO_PROGRAM =
-      "say which program to test: a directory with Java source, or one of ours, such as "
+      "specify a program to test: a directory with Java source, or one of our solutions, such as "
           + PartNames.ANY;
 
   @Parameters(
@@ -69,22 +68,23 @@ final class SimulateCommand implements Callable<Integer> {
       paramLabel = "PROGRAM",
       completionCandidates = Completions.OurPrograms.class,
       description =
-          "What to test: a directory with Java source, or one of ours, listed below. A scenario file"
-              + " can also name one of ours.")
+          "What to test: a directory with Java source, or one of our solutions (listed below). You"
+              + " can omit it if the scenario file names one of them.")
   private Optional<String> word = Optional.empty();
 
   @Mixin private OwnProgramFlag own;
-  @Mixin private ScenarioFileFlag file;
-  @Mixin private ShrinkFlag shrink;
-  @Mixin private PictureFlags picture;
   @Mixin private ScenarioFlags flags;
+  @Mixin private ScenarioFileFlag file;
   @Mixin private SweepFlags sweep;
+  @Mixin private ShrinkFlag shrink;
   @Mixin private StoreFlags store;
   @Mixin private BriefFlag brief;
+  @Mixin private PictureFlags picture;
   @Mixin private ExhaustiveFlags exhaustive;
   @Mixin private RacesFlag races;
 
-  @Option(names = "--log-stderr", description = "Copy what the nodes log to STDERR.")
+  @HelpSection.In(HelpSection.OUTPUT)
+  @Option(names = "--log-stderr", description = "Show the nodes' logs on STDERR.")
   private boolean logStderr;
 
   @ParentCommand private Glomers glomers;
@@ -131,7 +131,7 @@ final class SimulateCommand implements Callable<Integer> {
       picture.refuse("--seeds");
       brief.refuse("--seeds");
       if (logStderr) {
-        throw new UsageException("--log-stderr is for one run, but --seeds makes many");
+        throw new UsageException("--log-stderr needs a single run, so use --seed, not --seeds");
       }
       return new SeedSweep(node, system, scenario, seeds.get(), arguments, output)
           .run(glomers.stop());
@@ -150,7 +150,7 @@ final class SimulateCommand implements Callable<Integer> {
     if (named.isPresent() && named.get() instanceof Executable file) {
       file.refuseJavaSource();
       throw new UsageException(
-          "%s is a file, and only a directory with Java source can be simulated. An executable file needs real processes: %s"
+          "%s is a file, and only a directory with Java source can be simulated. To test an executable file, run: %s"
               .formatted(file.name(), file.testCommand()));
     }
     return named;

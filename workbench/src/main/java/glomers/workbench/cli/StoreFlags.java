@@ -10,25 +10,26 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The flags for the results of a run, and for the page that shows it. */
+@HelpSection.In(HelpSection.OUTPUT)
 final class StoreFlags {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
+
+  @Option(names = "--open", description = "Open the results page in a browser.")
+  private boolean open;
+
+  @Option(names = "--json", description = "Print only JSON on STDOUT.")
+  private boolean json;
 
   @Option(
       names = "--store",
       paramLabel = "DIR",
       defaultValue = "store",
-      description = "The directory for the results (default: store).")
+      description = "Where to store the results (default: store).")
   private Path store;
 
-  @Option(names = "--json", description = "Print the results as JSON, and nothing else, on STDOUT.")
-  private boolean json;
-
-  @Option(names = "--no-report", description = "Don't write the page that shows what happened.")
+  @Option(names = "--no-report", description = "Don't write the results page.")
   private boolean noPage;
-
-  @Option(names = "--open", description = "Open the page that shows what happened in a browser.")
-  private boolean open;
 
   /**
    * Refuses {@code --open} if there is no page, or more than one.
@@ -38,10 +39,10 @@ final class StoreFlags {
   void check(Optional<String> many) {
     if (open && noPage) {
       throw new UsageException(
-          "--open and --no-report don't go together: there is no page to open");
+          "--open can't be used with --no-report: there would be no page to open");
     }
     if (open && many.isPresent()) {
-      throw new UsageException("--open is for one run, but " + many.get() + " makes many");
+      throw new UsageException("--open needs a single run, so it can't be used with " + many.get());
     }
   }
 

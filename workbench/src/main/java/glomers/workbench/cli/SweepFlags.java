@@ -8,22 +8,18 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** The flags that run a scenario with many seeds. */
+@HelpSection.In(HelpSection.SEARCH)
 final class SweepFlags {
   @Option(
       names = "--seeds",
       paramLabel = "N|A..B",
-      description = {
-        "Run the seeds 0 to N-1, or A to B, on all processors, and sum them up (default: run one).",
-        "A page shows the first seed that fails. With --json, each run has a line, in the order of the seeds."
-      })
+      description = "Run seeds 0 to N-1, or A to B, in parallel, and summarize the results.")
   private Optional<String> seeds = Optional.empty();
 
   @Option(
       names = "--shard",
       paramLabel = "I/N",
-      description =
-          "With --seeds: run shard I of N, counted from 0. Together, the shards run every seed"
-              + " (default: 0/1).")
+      description = "Split the seeds into N shards, and run only shard I, counting from 0.")
   private Optional<String> shard = Optional.empty();
 
   /** The seeds to run, if a flag gives them. */

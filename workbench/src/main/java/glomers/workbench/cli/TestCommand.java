@@ -20,9 +20,9 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "test",
     description = {
-      "Tests one of our solutions, or your own program, as real processes in real time.",
-      "Our solution runs with its challenge's settings, including the faults: the network of 3c"
-          + " splits now and then. Flags change the settings."
+      "Tests a program as real processes, in real time.",
+      "Our solutions run with their challenge's settings, including the faults. Flags override"
+          + " these settings."
     },
     customSynopsis = "glomers test PROGRAM [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
@@ -41,14 +41,15 @@ final class TestCommand implements Callable<Integer> {
   @Mixin private ProgramFlags program;
   @Mixin private OwnProgramFlag own;
 
+  @HelpSection.In(HelpSection.SEARCH)
   @Option(
       names = "--test-count",
       paramLabel = "N",
-      description = "Run the test this many times, with one seed after another (default: 1).")
+      description = "Run the test this many times, with consecutive seeds (default: 1).")
   private int count = 1;
 
-  @Mixin private ScenarioFileFlag file;
   @Mixin private ScenarioFlags flags;
+  @Mixin private ScenarioFileFlag file;
   @Mixin private StoreFlags store;
   @Mixin private BriefFlag brief;
   @Mixin private LogFlags logs;

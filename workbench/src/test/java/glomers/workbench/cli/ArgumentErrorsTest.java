@@ -25,8 +25,7 @@ class ArgumentErrorsTest {
       "is for Maelstrom's transactional workloads: broadcast has no keys and no transactions";
 
   private static final String MACHINES =
-      "is for databases on other machines: Maelstrom's nodes, too, are processes of this one, and"
-          + " nobody logs in";
+      "is for logging in to other machines, but all nodes run on this machine";
 
   @TempDir private Path directory;
 
@@ -52,17 +51,17 @@ class ArgumentErrorsTest {
           test 3b --tme-limit=5     | test has no flag --tme-limit. Did you mean --time-limit?
           test 3b --time 5          | test has no flag --time. Did you mean --time-limit?
           simulate 3b -seed 5       | simulate has no flag -seed. Did you mean --seed?
-          simulate 3b --bin x       | simulate has no flag --bin: it is a flag of test, compare, learn, bench, maelstrom
+          simulate 3b --bin x       | simulate has no flag --bin. Commands that accept it: test, compare, learn, bench, maelstrom
           test 3b --frequency 5     | test has no flag --frequency
-          test 3b --seed 1 --seed 1 | --seed is repeated
-          test 3b --json --json     | --json is repeated
+          test 3b --seed 1 --seed 1 | --seed can only be given once
+          test 3b --json --json     | --json can only be given once
           test 3b --time-limit abc  | --time-limit takes seconds, such as 20 or 0.5, not 'abc'
           test 3b --time-limit 20d  | --time-limit takes seconds, such as 20 or 0.5, not '20d'
           test 3b --time-limit NaN  | --time-limit takes seconds, such as 20 or 0.5, not 'NaN'
           test 3b --time-limit ''   | --time-limit takes seconds, such as 20 or 0.5, not ''
-          test 3b --time-limit      | --time-limit takes seconds, such as 20 or 0.5, but none is given
-          test 3b --rate --seed 1   | --rate takes operations a second, such as 10 or 0.5, but none is given
-          test 3b --rate fast       | --rate takes operations a second, such as 10 or 0.5, not 'fast'
+          test 3b --time-limit      | --time-limit takes seconds, such as 20 or 0.5, but got nothing
+          test 3b --rate --seed 1   | --rate takes a number of operations per second, such as 10 or 0.5, but got nothing
+          test 3b --rate fast       | --rate takes a number of operations per second, such as 10 or 0.5, not 'fast'
           test 3b --nemesis-interval x | --nemesis-interval takes seconds, such as 20 or 0.5, not 'x'
           test 3b --node-count five | --node-count takes a whole number, such as 5, not 'five'
           test 3b --node-count 2.5  | --node-count takes a whole number, such as 5, not '2.5'
@@ -90,25 +89,25 @@ class ArgumentErrorsTest {
           simulate relay --seeds 99999999999999999999 | --seeds has a number that is too large: 99999999999999999999
           simulate relay --seeds -9000000000000000000..9000000000000000000 | --seeds must have 1000000000 seeds at most
           simulate 3c --exhaustive --values x | --values takes a whole number, such as 5, not 'x'
-          analyze                   | analyze takes a history, or the directory of one, such as store/latest, but none is given
-          analyze ''                | analyze takes a history, or the directory of one, such as store/latest, not ''
-          analyze store -- x        | the words after -- are for a node, but analyze runs none
+          analyze                   | analyze takes a history file or its directory, such as store/latest, but got nothing
+          analyze ''                | analyze takes a history file or its directory, such as store/latest, not ''
+          analyze store -- x        | arguments after -- are passed to the nodes, but analyze runs no nodes
           test @file                | there is no '@file': name {kinds}: {ours}
           simulate relay --seeds 0  | --seeds must have at least one seed, but has 0
-          simulate relay --seeds many | --seeds must be a number of seeds such as 1000, or the first and the last seed such as 5..9, but is 'many'
+          simulate relay --seeds many | --seeds must be a number of seeds such as 1000, or a range such as 5..9, but is 'many'
           simulate relay --seeds 9..5 | --seeds must begin with the smaller seed, but is 9..5
           simulate relay --seeds 5 --seed 3 | use --seed or --seeds, not both
           simulate relay --shard 0/2 | --shard needs --seeds
           simulate relay --seeds 5 --shard 2/2 | --shard counts from 0: 2 shards are 0/2 and so on
-          simulate relay --seeds 5 --shard x | --shard must be a number from 0 and a count, such as 0/4 to 3/4, but is 'x'
+          simulate relay --seeds 5 --shard x | --shard must be a shard's index and the number of shards, such as 0/4 to 3/4, but is 'x'
           simulate relay --seeds 5 --shard 0/6 | --shard can't split 5 seeds into 6: a shard without a seed proves nothing
-          simulate relay --seeds 3 --svg x.svg | --svg and --seeds don't go together: only a single run has a picture
-          simulate relay --open --no-report | --open and --no-report don't go together: there is no page to open
-          test 3a --test-count 3 --open | --open is for one run, but --test-count makes many
+          simulate relay --seeds 3 --svg x.svg | --svg can't be used with --seeds: only a single run has a picture
+          simulate relay --open --no-report | --open can't be used with --no-report: there would be no page to open
+          test 3a --test-count 3 --open | --open needs a single run, so it can't be used with --test-count
           test 3a --test-count 0    | --test-count must be 1 to 10000, but is 0
-          test 3a -w echo           | --workload must be broadcast, the only one that this workbench has, but is 'echo'
-          simulate relay --exhaustive --seed 1 | --seed and --exhaustive don't go together: --exhaustive runs every schedule, and has no times
-          simulate relay --exhaustive --nemesis loss | --nemesis and --exhaustive don't go together: --exhaustive runs every schedule, and has no times
+          test 3a -w echo           | --workload must be broadcast, but is 'echo'
+          simulate relay --exhaustive --seed 1 | --seed can't be used with --exhaustive, which tries every order of events instead of simulating one run
+          simulate relay --exhaustive --nemesis loss | --nemesis can't be used with --exhaustive, which tries every order of events instead of simulating one run
           simulate relay --values 2 | --values needs --exhaustive
           simulate relay --exhaustive --cuts 9 | --cuts must be 0 to 8
           simulate relay --nodes=a,a | --nodes must differ: a appears twice
@@ -123,19 +122,19 @@ class ArgumentErrorsTest {
           test 3a --username root   | --username {machines}
           test 3a --strict-host-key-checking | --strict-host-key-checking {machines}
           maelstrom 3a --ssh-private-key file | --ssh-private-key {machines}
-          test 3a --leave-db-running | --leave-db-running has no meaning here: a node lives on the pipes to the workbench, and ends with it
-          test 3a --logging-json    | --logging-json is for Jepsen's log, which is not here: --json prints the results as JSON
-          simulate 3a --test-count 3 | --test-count is for real processes: --seeds simulates many runs
-          simulate relay --log-stderr --seeds 2 | --log-stderr is for one run, but --seeds makes many
-          compare --log-net-send    | --log-net-send is for real processes: the store has the messages, in messages.jsonl
+          test 3a --leave-db-running | --leave-db-running has no effect here: nodes always stop when the workbench exits
+          test 3a --logging-json    | --logging-json is for Jepsen's log, which the workbench does not write. For results as JSON, use --json
+          simulate 3a --test-count 3 | --test-count is for the test command. To simulate many runs, use --seeds
+          simulate relay --log-stderr --seeds 2 | --log-stderr needs a single run, so use --seed, not --seeds
+          compare --log-net-send    | --log-net-send is for the test command. A stored run has its messages in messages.jsonl
           learn                     | say which program to test: {kinds}, such as 3a, 3b or 3c
-          learn 3a --bin x          | name one program: by a word, or with --bin FILE
+          learn 3a --bin x          | specify the program either as an argument or with --bin FILE, not both
           learn mine --json         | --json needs --once
           learn mine --repeat 2     | --repeat needs --once
           learn mine --once --repeat 0 | --repeat must be 1 or more, but is 0
           learn mine --challenge 3f | there is no challenge '3f': choose one of 3a, 3b, 3c, 3d, 3e, crash
-          test --program mine --bin mine | --bin and --program don't go together: each names the program to test
-          maelstrom --program mine --bin mine | --bin and --program don't go together: each names the program to test
+          test --program mine --bin mine | --bin can't be used with --program: both specify the program to test
+          maelstrom --program mine --bin mine | --bin can't be used with --program: both specify the program to test
           new 3d x                  | there is no '3d': choose one of 3a, 3b, 3c, crash. To run 3c in challenge 3d: 3c --challenge 3d
           bench 3x --quick          | there is no '3x': name {kinds}: {ours}
           bench --growth 3b         | --growth measures our own solutions, and takes no programs
@@ -167,7 +166,7 @@ class ArgumentErrorsTest {
   void without_a_word_the_commands_are_named() throws Exception {
     assertThat(refusal())
         .startsWith(
-            "glomers: give a command: test, simulate, compare, analyze, new, learn, bench,"
+            "glomers: choose a command: test, simulate, compare, analyze, new, learn, bench,"
                 + " maelstrom");
   }
 

@@ -36,8 +36,7 @@ class FullDiskTest {
     assertThat(directory.resolve("stderr"))
         .content()
         .endsWith(
-            "glomers: STDOUT can't be written, so the output is incomplete: the disk may be"
-                + " full.\n");
+            "glomers: can't write to STDOUT, so the output is incomplete. The disk may be full.\n");
   }
 
   private int run(String... args) throws IOException, InterruptedException {

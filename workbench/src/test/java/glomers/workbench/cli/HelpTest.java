@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,11 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The help of the command line. */
 class HelpTest {
+  private static final Set<String> WITHOUT_DEFAULT =
+      Set.of(
+          "--bin --program --build --scenario --node --nodes-file --workload --availability --seeds --shard --svg --skip --update"
+              .split(" "));
+
   @TempDir private Path directory;
 
   @ParameterizedTest
@@ -41,9 +47,9 @@ class HelpTest {
     CommandLine command = command(name);
     for (OptionSpec option : command.getCommandSpec().options()) {
       if (option.arity().max() > 0 && !option.hidden()) {
-        assertThat(String.join(" ", option.description()))
-            .as(option.longestName())
-            .contains("(default: ");
+        assertThat(String.join(" ", option.description()).contains("(default: "))
+            .as("whether " + option.longestName() + " states a default")
+            .isEqualTo(!WITHOUT_DEFAULT.contains(option.longestName()));
       }
     }
     List<String> examples =
@@ -59,10 +65,40 @@ class HelpTest {
   @ValueSource(strings = {"test", "simulate", "maelstrom"})
   void it_says_that_a_part_brings_its_challenges_settings_and_what_these_are(String name) {
     assertThat(command(name).getUsageMessage().replaceAll("\\s+", " "))
-        .contains("Our solution runs with its challenge's settings, including the faults")
+        .contains("Our solutions run with their challenge's settings, including the faults")
         .contains("Our programs: 3a one node", " 3c-batch retry in batches ")
         .contains("none 5 nodes, 10 s, rate 5 3a 1 node, 20 s, rate 10 3b 5 nodes, 20 s, rate 10 ")
         .contains("3c 5 nodes, 20 s, rate 10, partition every 10 s or so 3d 25 nodes, 20 s, ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"test", "simulate", "compare", "learn", "maelstrom"})
+  void a_short_description_is_followed_by_each_flag_once_under_a_heading(String name) {
+    String help = command(name).getUsageMessage();
+
+    assertThat(help.split("\n\n")[1].lines()).hasSizeBetween(1, 6);
+    assertThat(flagsIn(help))
+        .containsExactlyInAnyOrderElementsOf(
+            command(name).getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .map(OptionSpec::longestName)
+                .toList());
+    assertThat(flagsIn(section(help, "Other flags")))
+        .isSubsetOf("--help", "--version", "--leave-db-running");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Program, --program",
+    "Cluster and clients, --challenge --node-count --time-limit --rate",
+    "Faults, --nemesis --nemesis-interval --scenario",
+    "Searching for failures, --seed --seeds",
+    "Exhaustive search, --exhaustive",
+    "Output, --open --json"
+  })
+  void a_section_begins_with_its_most_used_flags(String heading, String flags) {
+    assertThat(flagsIn(section(command("simulate").getUsageMessage(), heading)))
+        .startsWith(flags.split(" "));
   }
 
   @Test
@@ -121,6 +157,19 @@ class HelpTest {
     Process bash = new ProcessBuilder("bash", "-c", shell).redirectErrorStream(true).start();
     assertThat(new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
         .isEqualTo(completed + "\n");
+  }
+
+  private static String section(String help, String heading) {
+    assertThat(help).containsOnlyOnce("\n" + heading + ":\n");
+    return help.split("\n" + heading + ":\n")[1].split("\n\n")[0];
+  }
+
+  private static List<String> flagsIn(String help) {
+    return Pattern.compile("(?m)^  (?:-., |    )(--[a-z-]+)")
+        .matcher(help)
+        .results()
+        .map(it -> it.group(1))
+        .toList();
   }
 
   private static CommandLine command(String name) {

@@ -210,23 +210,23 @@ class MaelstromCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--nemesis=one-way, 'no --nemesis but partition, or none'",
-    "'--nemesis=partition,pause', 'no --nemesis but partition, or none'",
+    "--nemesis=one-way, 'supports only --nemesis partition'",
+    "'--nemesis=partition,pause', 'supports only --nemesis partition'",
     "--nemesis=crash, 'use --challenge 3c, and leave out --nemesis'",
     "--challenge=crash, 'can''t crash nodes. To run the program there, use --challenge 3c'",
     "--repeat-values, no --repeat-values",
     "--strict, no --strict",
-    "--latency-dist=exponential, must have a --latency of 1 or more",
-    "--latency-dist=uniform, must have a --latency of 1 or more",
-    "--scenario=x.json, --scenario is the workbench's",
+    "--latency-dist=exponential, needs a --latency of 1 or more",
+    "--latency-dist=uniform, needs a --latency of 1 or more",
+    "--scenario=x.json, --scenario is not supported by the real Maelstrom",
     "--store=there, Its results are in ./store",
     "--json, Its results are EDN",
-    "--seeds=5, None of its runs is like another",
-    "--shard=0/2, None of its runs is like another",
-    "--shrink, None of its runs can be repeated",
-    "--exhaustive, It has no virtual time",
-    "--real, All it runs are processes",
-    "--time-limit=1.5, whole seconds",
+    "--seeds=5, It has no seeds",
+    "--shard=0/2, It has no seeds",
+    "--shrink, Its runs can't be reproduced",
+    "--exhaustive, Use simulate instead",
+    "--real, It always runs real processes",
+    "--time-limit=1.5, whole number of seconds",
     "--time-limit=0, at least 1",
     "--workload=echo, --workload must be broadcast",
     "--node-count=0, --node-count must be"
@@ -252,7 +252,7 @@ class MaelstromCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--challenge 3d, does not check targets, target",
-    "--nemesis none --nemesis-interval 3, --nemesis-interval is left out, nemesis"
+    "--nemesis none --nemesis-interval 3, --nemesis-interval is ignored, nemesis"
   })
   void other_flags_that_are_left_out_get_a_note(String flags, String note, String word)
       throws Exception {

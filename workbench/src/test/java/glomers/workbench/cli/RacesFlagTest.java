@@ -125,8 +125,8 @@ class RacesFlagTest {
 
   @Test
   void other_flags_are_refused() throws Exception {
-    assertRefused("say which program to test: a directory with Java source");
-    assertRefused("--seed and --races don't go together: ", "--program", "mine", "--seed", "1");
+    assertRefused("specify a program to test: a directory with Java source");
+    assertRefused("--seed can't be used with --races, ", "--program", "mine", "--seed", "1");
     assertRefused("there is no challenge '4a': choose one of 3a, 3b, ", "4a", "--program", "mine");
   }
 

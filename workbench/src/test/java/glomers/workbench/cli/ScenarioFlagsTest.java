@@ -109,11 +109,11 @@ class ScenarioFlagsTest {
       delimiter = '|',
       textBlock =
           """
-          --rate 3             | --rate would have no effect: the operations are written out
-          --repeat-values      | --repeat-values would have no effect: the operations are written out
-          --nemesis loss       | --nemesis would have no effect: the faults are written out
-          --nemesis-interval 3 | --nemesis-interval would have no effect: the faults are written out
-          --challenge 3d       | --challenge and --scenario don't go together
+          --rate 3             | --rate would have no effect: the scenario lists its own operations
+          --repeat-values      | --repeat-values would have no effect: the scenario lists its own operations
+          --nemesis loss       | --nemesis would have no effect: the scenario lists its own faults
+          --nemesis-interval 3 | --nemesis-interval would have no effect: the scenario lists its own faults
+          --challenge 3d       | --challenge can't be used with --scenario
           --node-count 1       | there is no node 'n1': the nodes are n0 to n0
           --concurrency 1      | an operation asks n1, which has no client: there are 1
           --time-limit 0.01    | something is scheduled at 50 ms, after the time limit of 10 ms

@@ -86,7 +86,7 @@ class SimulateCommandTest {
     Files.writeString(directory.resolve("s.json"), "{\"program\": \"relay\", \"operations\": []}");
     CommandLineRun run = simulate("--scenario", "s.json", "--rate", "3");
     assertThat(run.err())
-        .startsWith("glomers: --rate would have no effect: the operations are written out")
+        .startsWith("glomers: --rate would have no effect: the scenario lists its own operations")
         .hasLineCount(2);
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
@@ -106,7 +106,7 @@ class SimulateCommandTest {
     Files.writeString(directory.resolve("s.json"), "{}");
     CommandLineRun run = simulate("--scenario", "s.json");
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
-    assertThat(run.err()).contains("say which program to test");
+    assertThat(run.err()).contains("specify a program to test");
     assertThat(simulate("nobody").err()).contains("there is no 'nobody'").contains("3c-batch");
   }
 

@@ -160,7 +160,7 @@ public final class Setting<T> {
     boolean operations = subject == Subject.OPERATIONS && schedule.operations().isPresent();
     boolean faults = subject == Subject.FAULTS && schedule.faults().isPresent();
     return operations || faults
-        ? Optional.of("the " + (faults ? "faults" : "operations") + " are written out")
+        ? Optional.of("the scenario lists its own " + (faults ? "faults" : "operations"))
         : Optional.empty();
   }
 

@@ -36,8 +36,7 @@ public final class Settings {
           .help(
               "Use the settings of challenge "
                   + Challenge.anyOf(Challenge.all())
-                  + ", listed below (default: the challenge that PROGRAM is written for, or"
-                  + " else the row \"none\").")
+                  + ", listed below (default: the program's challenge, if it has one).")
           .defaultIf(it -> it.targets().isEmpty())
           .notInMaelstrom();
 
@@ -46,7 +45,7 @@ public final class Settings {
           .value(
               it -> (long) it.nodeCount(),
               (builder, count) -> builder.nodes((int) Math.min(count, Integer.MAX_VALUE)))
-          .help("How many nodes to run (default: the challenge's, or else 5).")
+          .help("The number of nodes (default: see below).")
           .defaultIf(it -> !NodeNames.areNumbered(it.nodeIds()))
           .text(it -> count(it.nodeCount(), "node"))
           .forTargets();
@@ -60,7 +59,7 @@ public final class Settings {
   public static final Setting<Long> TIME_LIMIT =
       setting("time-limit", SIZE, Format.SECONDS)
           .value(Scenario::timeLimitNanos, ScenarioBuilder::timeLimit)
-          .help("How long clients send requests (default: the challenge's, or else 10).")
+          .help("How long clients run (default: see below).")
           .defaultIf(
               it ->
                   it.schedule().operations().isPresent()
@@ -70,7 +69,7 @@ public final class Settings {
           .forTargets()
           .maelstromLacks(
               it -> it.timeLimitNanos() == 0 || it.timeLimitNanos() % Scenario.seconds(1) != 0,
-              "'s --time-limit must be whole seconds, and at least 1");
+              "'s --time-limit must be a positive whole number of seconds");
 
   public static final Setting<Double> RATE =
       setting(
@@ -78,14 +77,12 @@ public final class Settings {
               OPERATIONS,
               Format.of(
                       "HZ",
-                      "operations a second, such as 10 or 0.5",
+                      "a number of operations per second, such as 10 or 0.5",
                       Format::decimal,
                       Format::plain)
                   .inFiles("a number", Format::number, rate -> rate))
           .value(Scenario::rate, ScenarioBuilder::rate)
-          .help(
-              "Operations a second, by all clients together (default: the challenge's, or else"
-                  + " 5).")
+          .help("Total operations per second (default: see below).")
           .text(
               it ->
                   it.schedule()
@@ -99,9 +96,7 @@ public final class Settings {
           .value(
               it -> new Clients(it.concurrency(), false),
               (builder, clients) -> builder.concurrency(clients::total))
-          .help(
-              "How many clients send requests at the same time; 4n: four for each node (default:"
-                  + " 1n).")
+          .help("The number of clients; 4n means four per node (default:" + " 1n).")
           .defaultIf(it -> it.concurrency() == it.nodeCount())
           .explicit()
           .simplest(it -> new Clients(1, true))
@@ -110,7 +105,7 @@ public final class Settings {
   public static final Setting<Long> LATENCY =
       setting("latency", SURROUNDINGS, Format.MILLIS)
           .value(it -> it.latency().meanNanos(), ScenarioBuilder::meanLatency)
-          .help("Mean latency between nodes (default: the challenge's, or else 0).")
+          .help("Mean latency between nodes (default: 0, unless the challenge sets it).")
           .defaultIf(it -> it.latency().meanNanos() == 0 && it.targets().isEmpty())
           .explicit()
           .simplest(it -> 0L)
@@ -120,22 +115,22 @@ public final class Settings {
   public static final Setting<Distribution> LATENCY_DIST =
       setting("latency-dist", SURROUNDINGS, Format.oneOf("DIST", List.of(Distribution.values())))
           .value(it -> it.latency().distribution(), ScenarioBuilder::latencies)
-          .help("How latencies are drawn: ${COMPLETION-CANDIDATES} (default: constant).")
+          .help("The latency distribution: ${COMPLETION-CANDIDATES} (default: constant).")
           .defaultIf(it -> it.latency().distribution() == Distribution.CONSTANT)
           .simplest(it -> Distribution.CONSTANT)
           .forTargets()
-          .idleIf(it -> it.latency().meanNanos() == 0, "messages take no time")
+          .idleIf(it -> it.latency().meanNanos() == 0, "the latency is 0")
           .maelstromLacks(
               it ->
                   it.latency().meanNanos() == 0
                       && it.latency().distribution() != Distribution.CONSTANT,
-              "'s --latency-dist, unless it is constant, must have a --latency of 1 or more");
+              " needs a --latency of 1 or more, unless --latency-dist is constant");
 
   public static final Setting<Topology> TOPOLOGY =
       setting("topology", SURROUNDINGS, Format.oneOf("SPEC", List.of(Topology.values())))
           .value(Scenario::topology, ScenarioBuilder::topology)
           .help(
-              "The neighbours that the topology message suggests: ${COMPLETION-CANDIDATES}"
+              "The topology to suggest to the nodes: ${COMPLETION-CANDIDATES}"
                   + " (default: grid).")
           .defaultIf(it -> it.topology() == Topology.GRID)
           .simplest(it -> Topology.GRID)
@@ -154,7 +149,7 @@ public final class Settings {
           .help(
               "The faults to inject, separated by commas: "
                   + Fault.Kind.names()
-                  + "; or none (default: the challenge's, or else none).")
+                  + ", or none (default: see below).")
           .defaultIf(it -> it.faults().isEmpty() && it.schedule().faults().isEmpty())
           .explicit()
           .text(
@@ -165,12 +160,12 @@ public final class Settings {
                       .orElseGet(() -> faults(it)))
           .maelstromLacks(
               it -> !List.of(FaultKind.PARTITION).containsAll(it.faults()),
-              " has no --nemesis but partition, or none");
+              " supports only --nemesis partition");
 
   public static final Setting<Long> NEMESIS_INTERVAL =
       setting("nemesis-interval", FAULTS, Format.SECONDS)
           .value(Scenario::nemesisIntervalNanos, ScenarioBuilder::intervalNanos)
-          .help("Mean length of a fault, and of the time between two faults" + " (default: 10).")
+          .help("The mean duration of faults, and of the gaps between them" + " (default: 10).")
           .defaultIf(
               it ->
                   it.faults().isEmpty()
@@ -192,7 +187,7 @@ public final class Settings {
                       field -> field.equals("total") ? Optional.of(1.0) : Format.number(field),
                       share -> share))
           .value(it -> it.availability().orElse(0.0), ScenarioBuilder::availability)
-          .help("The share of operations that must succeed: total, or 0 to 1 (default: any).")
+          .help("The fraction of operations that must succeed, from 0 to 1, or \"total\" for all.")
           .defaultIf(it -> it.availability().isEmpty())
           .text(it -> "availability " + plain(it.availability().orElseThrow()));
 
@@ -220,22 +215,20 @@ public final class Settings {
   public static final Setting<Boolean> STRICT =
       setting("strict", VERDICT, Format.FLAG)
           .value(Scenario::strict, ScenarioBuilder::strict)
-          .help("Make the test invalid if it has findings, such as duplicates in a read.")
+          .help("Fail on findings, such as duplicates in a read.")
           .defaultIf(it -> !it.strict())
           .text(it -> "strict")
           .notInMaelstrom()
-          .maelstromLacks(Scenario::strict, " has no --strict: it has no findings to judge");
+          .maelstromLacks(Scenario::strict, " has no --strict, because it reports no findings");
 
   public static final Setting<Long> SEED =
       setting("seed", Setting.Subject.SEED, Format.whole(Long.MIN_VALUE, Long.MAX_VALUE))
           .value(Scenario::seed, ScenarioBuilder::seed)
-          .help(
-              "The number that decides every random choice of the workbench (default: a new one; 1"
-                  + " for compare).")
+          .help("The seed for the workbench's random choices (default: random, but 1 for compare).")
           .simplest(it -> 0L)
           .notInMaelstrom();
 
-  /** All settings, in the order in which the command-line help lists them. */
+  /** All settings, in the order in which generated commands list them. */
   public static final List<Setting<?>> ALL = List.copyOf(DECLARED);
 
   /** All settings, in the order in which a scenario file lists them. */
@@ -281,11 +274,11 @@ public final class Settings {
     private static final Format<Clients> FORMAT =
         Format.of(
                 "N|Nn",
-                "a whole number, such as 10, or one for each node, such as 4n",
+                "a whole number, such as 10, or a number per node, such as 4n",
                 Clients::parse,
                 Clients::toString)
             .inFiles(
-                "a number of clients such as 10, or for each node such as \"4n\"",
+                "a number of clients such as 10, or a number per node such as \"4n\"",
                 field -> parse(field.toString()),
                 clients -> (long) clients.number);
 

@@ -184,9 +184,9 @@ class ScenarioFileTest {
           {"latency": "1 0 ms"}                      | latency must be a time such as
           {"seed": 1e30}                             | seed must be a whole number, but is 1
           {"seed": 9223372036854775808}              | seed must be a whole number, but is 9223372036854775808
-          {"operations": [], "rate": 3}              | operations are written out, so there must be no rate
-          {"operations": [], "repeat-values": true}  | operations are written out, so there must be no repeat-values
-          {"faults": [], "nemesis-interval": "2 s"}  | faults are written out, so there must be no nemesis-interval
+          {"operations": [], "rate": 3}              | the scenario lists its own operations, so there must be no rate
+          {"operations": [], "repeat-values": true}  | the scenario lists its own operations, so there must be no repeat-values
+          {"faults": [], "nemesis-interval": "2 s"}  | the scenario lists its own faults, so there must be no nemesis-interval
           {"operations": [{"at": "100000 s", "node": "n0", "read": true}]}            | time-limit must be 0 to 86400 seconds
           {"time-limit": 20}                         | time-limit must be a time such as "0.5 s" or "20 ms", but is 20
           {"time-limit": "20 m"}                     | time-limit must be a time such as
@@ -195,7 +195,7 @@ class ScenarioFileTest {
           {"challenge": "4a"}                        | challenge must be one of 3a, 3b, 3c, 3d, 3e, crash, but is "4a"
           {"concurrency": "n"}                       | concurrency must be a number of clients
           {"nemesis": ["fire"]}                      | nemesis must be a list of partition, one-way
-          {"nemesis": ["loss"], "faults": []}        | faults are written out
+          {"nemesis": ["loss"], "faults": []}        | the scenario lists its own faults
           {"strict": "yes"}                          | strict must be true or false
           {"repeat-values": 2}                       | repeat-values must be true, false, or a fraction
           {"operations": {}}                         | operations must be a list of operations
