@@ -59,7 +59,7 @@ search.addEventListener("input", () => {
     }),
   );
   if (typed !== "" && list.childElementCount === 0) {
-    list.append("No page has these words.");
+    list.append("No pages match your search.");
   }
 });
 

@@ -59,7 +59,8 @@ class CodePanesTest {
       page.select("pick-right", "3c origin");
       assertThat(page.count(MARKS)).isZero();
       assertThat(page.texts(RIGHT + ".difference"))
-          .containsExactly("The same source as 3c flood, started with --relay origin.");
+          .containsExactly(
+              "The source is the same as in 3c flood. This program runs with --relay origin.");
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -82,7 +83,7 @@ class CodePanesTest {
       assertThat(page.texts(".scoreboard td:has(.note)"))
           .singleElement()
           .asString()
-          .matches("Invalid.*not written for it");
+          .matches("Invalid.*not expected to pass");
       assertThat(chosen(page)).containsExactly("mine", "3b");
       assertThat(page.one("#pick-scenario").getDomProperty("value")).isEqualTo("3c");
       assertThat(page.count(MARKS + ", #next-pair, #code b")).isZero();
@@ -94,7 +95,7 @@ class CodePanesTest {
       page.one("#show-differences").click();
       assertThat(page.texts(LEFT + "ins:not(.file) .text")).containsExactly(added, "class Tool {}");
       assertThat(page.texts(LEFT + ".difference"))
-          .containsExactly("2 lines of code new (+) and 0 gone (−) since 3b.");
+          .containsExactly("Compared with 3b: 2 lines of code added, 0 removed.");
       assertEqualLinesShareRows(page);
       assertThat(page.complaints()).isEmpty();
     }
@@ -110,7 +111,8 @@ class CodePanesTest {
       assertThat(page.texts("#pick-value option:checked").get(0))
           .as("the diagram begins with a loss, whatever the order of the columns")
           .contains("lost in anna, ben, 3b, 3a");
-      assertThat(page.texts(LEFT + ".difference")).containsExactly("The same source as 3b.");
+      assertThat(page.texts(LEFT + ".difference"))
+          .containsExactly("The source is the same as in 3b.");
       page.select("pick-right", "3a");
       page.one("#show-differences").click();
       assertThat(page.count(MARKS)).isPositive();
@@ -118,7 +120,7 @@ class CodePanesTest {
       assertThat(page.count(MARKS)).isZero();
       assertThat(page.one("#show-differences").isDisplayed()).isTrue();
       assertThat(page.texts(RIGHT + ".difference"))
-          .containsExactly("The same source as anna, as far as it is shown.");
+          .containsExactly("The source shown here is the same as in anna.");
       assertThat(page.texts("#pick-left [label=Yours] option")).containsExactly("anna", "ben");
     }
   }
@@ -205,9 +207,7 @@ class CodePanesTest {
       assertThat(page.one("#show-differences").isDisplayed()).isFalse();
       page.select("pick-left", "binary");
       assertThat(page.texts("#code .difference"))
-          .containsExactly(
-              "We can't tell which source it was built from, or that source is too long to show.",
-              "");
+          .containsExactly("This program's source could not be found, or is too long to show.", "");
       assertThat(page.count(LEFT + ".line")).isZero();
       assertThat(page.complaints()).isEmpty();
     }

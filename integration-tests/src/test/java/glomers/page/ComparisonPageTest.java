@@ -119,7 +119,7 @@ class ComparisonPageTest {
         .singleElement()
         .asString()
         .startsWith(
-            "3c flood sends the most messages: " + messagesPerValue(inC.get(2)) + " a value");
+            "3c flood sends the most messages: " + messagesPerValue(inC.get(2)) + " per value");
   }
 
   private static String messagesPerValue(JsonNode row) {
@@ -163,16 +163,17 @@ class ComparisonPageTest {
     assertThat(page.texts("#other-faults"))
         .as("partition 1 ends at 10.000 s in 3a, and at 2.334 s in the others")
         .containsExactly(
-            "The faults are not the same in all columns: one that has affected no message lasts"
-                + " longer.");
+            "The faults differ between columns. A fault may be extended if it has not affected any"
+                + " message yet.");
     List<String> partings = page.texts("#parting li");
     assertThat(partings).hasSize(3);
     assertThat(partings.get(1))
         .isEqualTo(
-            "3b and 3c flood begin alike: n2 sends it to n0, n1, n3 and n4 at 0.520 s; partition 1"
-                + " stops all 4. They part at 1.020 s: 3c flood sends it again from n2 to n0, n1,"
-                + " n3 and n4, and 3b does not. In 3b, n0, n1, n3 and n4 never have it; in 3c"
-                + " flood, all nodes have it at 2.520 s.");
+            "3b and 3c flood start the same way: n2 sends the value to n0, n1, n3 and n4 at 0.520"
+                + " s. Partition 1 stops all 4 messages. The programs first differ at 1.020 s: 3c"
+                + " flood resends the value from n2 to n0, n1, n3 and n4, but 3b does not. In 3b,"
+                + " n0, n1, n3 and n4 never get the value. In 3c flood, all nodes have the value at"
+                + " 2.520 s.");
     // All columns have the same place for the same time.
     assertThat(
             IntStream.range(0, PROGRAMS.size())
@@ -187,7 +188,7 @@ class ComparisonPageTest {
         .allMatch(
             place -> place.equals(page.one("#journeys .time:nth-of-type(2)").getDomAttribute("y")));
     page.select("pick-scenario", "3b");
-    assertThat(page.texts("#parting li").get(1)).contains("3b and 3c flood begin alike");
+    assertThat(page.texts("#parting li").get(1)).contains("3b and 3c flood start the same way");
     page.select("pick-scenario", "3d"); // with 25 nodes
     assertThat(page.all("#journeys article"))
         .hasSize(4)
@@ -281,8 +282,8 @@ class ComparisonPageTest {
           const run = (node) => ({ nodes: ["n0", "n1"], messages: from(node), values: { since: () => 5, columns: { unread: [] } }, showsArrival: () => true,
             operations: { count: 1, isRead: () => false, value: () => 7, node: () => node, begin: () => 20_000 } });
           const begin = (node) => sentences(["a", "b"], [run(0), run(node)], 7).slice(0, -1).join(" ");
-          if (begin(1) !== "A client broadcasts it at n0 at 0.020 s in a, and at n1 at 0.020 s in b.") throw new Error(begin(1));
-          if (begin(0).startsWith("A client")) throw new Error(begin(0));
+          if (begin(1) !== "In a, a client sends the value to n0 at 0.020 s. In b, a client sends it to n1 at 0.020 s.") throw new Error(begin(1));
+          if (begin(0).includes("a client")) throw new Error(begin(0));
           """);
     }
   }
@@ -292,7 +293,9 @@ class ComparisonPageTest {
     Path own =
         Files.createDirectories(directory.resolve("mine/src/main/java")).resolve("Mine.java");
     String main =
-        "public static void main(String[] args) { glomers.common.io.StdioNode.main(Mine::new, args); }\n}\n";
+        "public static void main(String[] args) { glomers.common.io.StdioNode.main(Mine::new,"
+            + " args); }\n"
+            + "}\n";
     Files.writeString(
         own,
         Files.readString(MULTI).replace("MultiNodeBroadcast", "Mine").replaceFirst("}\n$", main));
@@ -328,7 +331,7 @@ class ComparisonPageTest {
       assertThat(page.texts("#pick-value option").get(0))
           .contains("lost in 3a, 3b, 3c flood, 3c origin")
           .doesNotContain("never read");
-      assertThat(page.texts("#other-faults").get(0)).endsWith("until its node runs a handler.");
+      assertThat(page.texts("#other-faults").get(0)).endsWith("until the node runs a handler.");
       page.one("#next-pair").click();
       page.one("#next-pair").click();
       assertThat(page.texts("#code option:checked")).containsExactly("3c origin", "disk");

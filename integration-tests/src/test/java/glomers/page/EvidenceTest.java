@@ -25,13 +25,14 @@ class EvidenceTest {
       assertThat(page.count("#diagram line.had")).isEqualTo(1);
       assertThat(page.texts(".frontier .lacked"))
           .hasSize(4)
-          .allMatch(row -> row.contains("not in any read") && !row.contains("No message"));
+          .allMatch(row -> row.contains("not in any read") && !row.contains("Nobody sent"));
       assertThat(page.complaints()).isEmpty();
     }
     try (Browser page = open("compare mine 3b --challenge 3b")) {
       assertThat(page.texts("#parting li").get(0))
           .contains(
-              "In mine, n0, n1, n2 and n4 lack it at the end; in 3b, all nodes have it at 0.340 s");
+              "In mine, n0, n1, n2 and n4 lack the value at the end. In 3b, all nodes have the"
+                  + " value at 0.340 s");
       assertThat(page.count("[data-cost=all] td:first-child .fill")).isZero();
     }
   }
@@ -80,7 +81,7 @@ class EvidenceTest {
   void nodes_that_nobody_reads_are_not_said_to_have_a_value() throws Exception {
     try (Browser page = open("simulate 3b --concurrency 2 --seed 1")) {
       assertThat(page.texts(".lines dd"))
-          .contains("97 of 97 values are on the 2 of 5 nodes that were read at the end");
+          .contains("97 of 97 values are on every node that has a final read (2 of 5 nodes)");
     }
     try (Browser page = open("compare 3b 3c-origin --concurrency 3")) {
       assertThat(page.texts("#parting li").get(0)).contains("n3 and n4 have no final read");
@@ -91,16 +92,16 @@ class EvidenceTest {
   void beyond_its_messages_a_page_gives_no_time_and_no_hops() throws Exception {
     try (Browser page = open("compare 3c --node-count 25 --nemesis partition --seed 6")) {
       assertThat(page.texts("#parting li").get(0))
-          .contains("In 3c flood, all nodes have it at the end");
+          .contains("In 3c flood, all nodes have the value at the end");
     }
     try (Browser page = open("simulate 3c --node-count 25 --nemesis none --seed 1")) {
       page.select("type-value", 0);
       assertThat(page.texts(".spread").get(0))
-          .contains("25 of 25 nodes had it 0 ms later, over at most 1 hop.");
+          .contains("The value reached 25 of 25 nodes within 0 ms, in at most 1 hop.");
       page.select("type-value", 96);
-      assertThat(page.texts(".spread").get(0)).contains("25 of 25 nodes had it.");
+      assertThat(page.texts(".spread").get(0)).contains("The value reached 25 of 25 nodes.");
       assertThat(page.texts(".frontier td")).filteredOn("an unknown time"::equals).hasSize(24);
-      assertThat(page.texts("#knowledge .note").get(0)).contains("later arrivals are not known");
+      assertThat(page.texts("#knowledge .note").get(0)).contains("later arrival times are unknown");
     }
   }
 

@@ -47,9 +47,11 @@ class ReplayTest {
           .forEach(message -> have.add(message.get("dest").asString()));
       assertThat(page.texts("#replay .node.has .name")).containsExactlyElementsOf(have);
       assertThat(words)
-          .contains("0.179 s: n4 sends broadcast with 0 to n0, n1, n2 and n3.")
-          .contains("0.179 s: n0 receives broadcast with 0 from n4: 0 is new to it.")
-          .contains("0.179 s: partition 1 stops broadcast with 0 from n4 to n1: it is lost.");
+          .contains("0.179 s: n4 sends broadcast (value 0) to n0, n1, n2 and n3.")
+          .contains("0.179 s: n0 receives broadcast (value 0) from n4, and now has value 0.")
+          .contains(
+              "0.179 s: partition 1 stops broadcast (value 0) from n4 to n1, so the message is"
+                  + " lost.");
 
       press(page, "Home");
       assertThat(page.count("#replay .node.has")).isZero();
@@ -306,7 +308,7 @@ class ReplayTest {
                   """))
           .isEqualTo(
               Arrays.asList(
-                  "partition 1 stops broadcast with 0 from n4 to n2: it is lost."
+                  "partition 1 stops broadcast (value 0) from n4 to n2, so the message is lost."
                       + " 1 other message was lost just before.",
                   null,
                   false));
@@ -423,7 +425,8 @@ class ReplayTest {
                 assertThat((Long) shown.get(0)).isBetween(50L, 200L);
                 assertThat(shown.get(1)).isEqualTo("20\u202f000 (" + shown.get(0) + " drawn)");
                 assertThat((String) shown.get(2))
-                    .contains("The page has 100\u202f000 of 200\u202f000 messages");
+                    .contains(
+                        "This page includes only 100\u202f000 of the run's 200\u202f000 messages");
               });
       assertThat(page.complaints()).isEmpty();
     }

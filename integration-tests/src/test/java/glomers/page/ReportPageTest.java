@@ -85,7 +85,8 @@ class ReportPageTest {
       assertThat(page.texts("#why summary")).hasSize(results.get("explanations").size() - 1);
       assertThat(String.join(" ", facts)).contains("partition 1 stopped them");
       assertThat(page.texts("#why > p"))
-          .containsExactly("5 more lost values can be followed in the diagram.");
+          .containsExactly(
+              "5 more values were lost. Choose a value in the diagram to see what happened to it.");
       assertThat(results.at("/workload/lost-count").asInt() - 5)
           .isEqualTo(results.get("explanations").size());
       assertThat(page.texts(".lines dd").get(7)).isEqualTo(everywhere(report));

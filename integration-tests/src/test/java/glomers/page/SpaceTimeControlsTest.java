@@ -35,7 +35,7 @@ class SpaceTimeControlsTest {
           .contains("message " + lost.get("id"))
           .contains(lost.get("src").asString() + " → " + lost.get("dest").asString())
           .contains("broadcast")
-          .contains("sent at 0.179 s, lost by " + lost.get("by").asString() + " at 0.179 s")
+          .contains("sent at 0.179 s, lost to " + lost.get("by").asString() + " at 0.179 s")
           .contains(lost.get("body").toString());
     }
   }
@@ -47,7 +47,7 @@ class SpaceTimeControlsTest {
       List<Object> first = ids(page);
       page.one("#diagram .pages button").click();
       assertThat(page.texts("#diagram .note[role=status]").get(0))
-          .startsWith("Drawn: messages 401 to 800 of");
+          .startsWith("Showing messages 401 to 800 of");
       assertThat(ids(page)).hasSize(400).doesNotContainAnyElementsOf(first);
 
       double end =
@@ -119,12 +119,13 @@ class SpaceTimeControlsTest {
     try (Browser page = Browser.open(report.page())) {
       page.select("type-value", value);
       assertThat(page.texts("#diagram .panel .spread").get(0))
-          .contains("5 of 5 nodes had it")
-          .contains(with.size() + " messages carried it: 4 brought it to a node first")
+          .contains("The value reached 5 of 5 nodes")
+          .contains(with.size() + " messages carried the value: 4 delivered it to a new node")
           .containsPattern("and " + lost + " (was|were) lost");
       assertThat(page.count("#diagram line.had")).isEqualTo(5);
       page.select("type-value", 123456789);
-      assertThat(page.texts("#diagram .panel").get(0)).contains("No client broadcast 123456789");
+      assertThat(page.texts("#diagram .panel").get(0))
+          .contains("no record of a client broadcasting 123456789");
       assertThat(page.count("#diagram .message")).isZero();
       assertThat(page.complaints()).isEmpty();
     }

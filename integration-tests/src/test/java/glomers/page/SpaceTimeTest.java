@@ -58,7 +58,7 @@ class SpaceTimeTest {
     try (Browser page = Browser.open(report.page())) {
       page.select("pick-value", 0);
       assertThat(page.texts("#diagram text.what"))
-          .contains("n0 crashed (crash 1)", "n0 came back (crash 1)");
+          .contains("n0 crashed (crash 1)", "n0 restarted (crash 1)");
       assertThat(page.texts("#diagram .frontier .lacked th")).containsExactly("n0");
       assertThat(page.texts("#diagram .frontier .lacked td").get(0))
           .matches("0\\.082 s, from n\\d, until it crashed at 2\\.856 s");
@@ -84,7 +84,7 @@ class SpaceTimeTest {
       assertThat(last).hasSize(5).allMatch(text -> text.endsWith(", 30.000 s"));
       List<String> drawn = page.texts("#diagram text.what.read");
       for (int node = 0; node < 5; node++) {
-        String shows = last.get(node).startsWith("with it") ? "with" : "without";
+        String shows = last.get(node).startsWith("with it") ? "shows" : "lacks";
         assertThat(drawn.subList(drawn.size() - 5, drawn.size()))
             .contains("client to n" + node + ": read " + shows + " 1");
       }
@@ -107,7 +107,8 @@ class SpaceTimeTest {
       assertThat(page.texts("#diagram .frontier td:nth-of-type(2) div"))
           .filteredOn(text -> text.contains(" times"))
           .isNotEmpty()
-          .allMatch(text -> text.matches("n\\d sent it \\d+ times before n\\d had it, from .*"));
+          .allMatch(
+              text -> text.matches("n\\d sent it \\d+ times between .*, before n\\d had it\\. .*"));
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -121,13 +122,13 @@ class SpaceTimeTest {
     try (Browser page = Browser.open(report.page())) {
       page.size(1400, 900);
       assertThat(page.texts("#diagram .what.repeats"))
-          .containsExactly("36 more like this until 19.801 s: partition 2");
+          .containsExactly("36 more lost to partition 2, the last sent at 19.801 s");
       assertThat(page.count("#diagram .message")).isEqualTo(with.size() - 36);
       String arrival = "document.querySelector('#diagram .had[data-node=n3]')";
       assertThat(page.run("return " + arrival + ".getBoundingClientRect().top < 900"))
           .isEqualTo(true);
       page.size(400, 900);
-      assertThat(page.texts("#diagram .more")).containsExactly("✗ 36 more like this");
+      assertThat(page.texts("#diagram .more")).containsExactly("✗ 36 more lost");
       page.select("pick-scale", "time");
       assertThat(page.count("#diagram .message")).isEqualTo(with.size());
       assertThat(page.complaints()).isEmpty();

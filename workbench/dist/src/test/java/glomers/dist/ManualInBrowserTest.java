@@ -149,7 +149,7 @@ class ManualInBrowserTest {
             .findElements(By.cssSelector("search ol"))
             .get(0)
             .getText()
-            .equals("No page has these words.")
+            .equals("No pages match your search.")
         ? List.of()
         : browser.findElements(By.cssSelector("search li")).stream()
             .map(WebElement::getText)

@@ -52,7 +52,7 @@ public final class HtmlPage {
     out.write("<link rel=\"icon\" href=\"data:,\">\n");
     out.write("<title>" + escape(title) + "</title>\n");
     out.write("<style>\n" + resource("page.css") + "</style>\n</head>\n<body>\n");
-    out.write("<noscript>This page is drawn by its script, which is switched off.</noscript>\n");
+    out.write("<noscript>Enable JavaScript to view this page.</noscript>\n");
     out.write("<main id=\"page\"></main>\n");
     out.write("<script type=\"application/json\" id=\"data\">\n");
     try {

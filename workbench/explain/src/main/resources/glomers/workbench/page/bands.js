@@ -33,8 +33,8 @@ function rects(group, faults, x, type) {
 export function describe(fault) {
   const title = fault.detail ? `${fault.name}: ${fault.detail}` : fault.name;
   if (fault.down.length > 0) {
-    const end = fault.open ? "did not come back" : `${fault.back.length < fault.down.length ? "down until" : "came back at"} ${seconds(fault.end)}`;
-    return [title, `crashed at ${seconds(fault.begin)}, ${end}`];
+    const end = fault.open ? "did not restart" : `${fault.back.length < fault.down.length ? "stayed down until" : "restarted at"} ${seconds(fault.end)}`;
+    return [title, `crashed at ${seconds(fault.begin)} and ${end}`];
   }
   return [title, `${seconds(fault.begin)} to ${fault.open ? "the end" : seconds(fault.end)}${fault.affected === undefined ? "" : `, affected ${count(fault.affected, fault.touched)}`}`];
 }

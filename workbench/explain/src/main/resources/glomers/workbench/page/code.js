@@ -87,7 +87,7 @@ function pane(programs, chosen, side, onChange) {
   const show = (/** @type {Program} */ program, /** @type {string} */ sentence, /** @type {HTMLElement[]|undefined} */ lines) => {
     about.replaceChildren(program.isOurs ? "ours " : "yours ", program.file ? h("code", {}, program.file) : "");
     const stale = program.newer?.length ? `The binary is older than ${program.newer.join(", ")}, so this may not be the code that ran. ` : "";
-    said.textContent = lines ? (stale + sentence).trim() : "We can't tell which source it was built from, or that source is too long to show.";
+    said.textContent = lines ? (stale + sentence).trim() : "This program's source could not be found, or is too long to show.";
     listing.replaceChildren(...(lines ?? []));
   };
   return { options, chosen: () => options.findIndex(({ selected }) => selected), show, article: h("article", {}, h("div", {}, h("p", { class: "controls" }, pick, about), said), listing) };
@@ -108,19 +108,19 @@ function difference(older, newer, changes, rows) {
   const isWhole = Boolean(newer.lines?.at(-1)?.[1]); // a long listing ends with a note on what is left out
   if (isWhole && (changes ? changes.length === 0 : JSON.stringify(older.lines) === JSON.stringify(newer.lines))) {
     // The user's programs may differ in files that are not listed, such as those that a script starts.
-    return `The same source as ${older.label}${older.isOurs ? "" : ", as far as it is shown"}${startedWith(newer)}.`;
+    return `The source${older.isOurs ? "" : " shown here"} is the same as in ${older.label}.${startedWith(newer)}`;
   }
   if (rows === null) {
     return "";
   }
   const isCode = (/** @type {Line|undefined} */ line) => line && !line[0] && line[1] > 0 && line[2].trim() !== "";
   const [gone, added] = [0, 1].map((age) => rows.filter((row) => row.isChanged && isCode(row.lines[age])).length);
-  return `${count(added, "line")} of code new (+) and ${gone} gone (−) since ${older.label}${startedWith(newer)}.`;
+  return `Compared with ${older.label}: ${count(added, "line")} of code added, ${gone} removed.${startedWith(newer)}`;
 }
 
 /** @param {Program} program */
 function startedWith({ args }) {
-  return args.length ? `, started with ${args.join(" ")}` : "";
+  return args.length ? ` This program runs with ${args.join(" ")}.` : "";
 }
 
 /**

@@ -46,8 +46,9 @@ export function costs({ programs, scenarios }) {
     h(
       "p",
       { class: "hint" },
-      "The bars of a row have the same scale. Messages are those between nodes. A value's delay, or stable latency, is how long reads still lacked it after it was acknowledged; ",
-      "time to quiet is from the last request and fault to the last message between nodes.",
+      "All bars in a row use the same scale. Only messages between nodes are counted. ",
+      "A value's delay, or stable latency, is how long reads still lacked it after it was acknowledged. ",
+      '"Time to quiet" is how long nodes kept sending each other messages after the last request or fault.',
     ),
     legendOf([...KINDS, ["goal", "the challenge's target"]]),
     h("div", { class: "blocks" }, scenarios.map((scenario) => block(scenario, programs))),
@@ -90,8 +91,8 @@ function isNothing(cost, runs) {
 }
 
 function nothing(runs) {
-  const names = COSTS.filter((cost) => isNothing(cost, runs)).map((cost) => cost.name.charAt(0).toLowerCase() + cost.name.slice(1));
-  return names.length === 0 ? "" : `0 for all: ${names.join("; ")}.`;
+  const names = COSTS.filter((cost) => isNothing(cost, runs)).map((cost) => cost.name.toLowerCase().replace(", ms", ""));
+  return names.length === 0 ? "" : `Costs that are zero for every program are not shown: ${names.join(", ")}.`;
 }
 
 /** Why a verdict is not valid, and which targets were missed. */
@@ -105,17 +106,17 @@ export function costliest({ runs, nodes }) {
   const sorted = runs.filter((run) => perValue(run) > 0).sort((a, b) => perValue(b) - perValue(a));
   const [most, next] = sorted;
   if (most === undefined) {
-    return "No node sends a message to another.";
+    return "No messages are sent between nodes.";
   }
   const each = (kind) => most.messages[kind] / most.results.workload["attempt-count"];
   const enough = nodes - 1;
   const made = [
-    each("first") > 0 ? `${one(each("first"))} are sent for the first time, where ${enough} would be enough` : null,
-    each("retry") > 0 ? `${one(each("retry"))} are sent again` : null,
+    each("first") > 0 ? `${one(each("first"))} are first attempts (${enough} would be enough)` : null,
+    each("retry") > 0 ? `${one(each("retry"))} are retries` : null,
     each("reply") > 0 ? `${one(each("reply"))} are replies` : null,
   ].filter((text) => text !== null);
   const times = next === undefined ? "" : `, ${one(perValue(most) / perValue(next))} times as many as ${next.node}`;
-  return `${most.node} sends the most messages: ${one(perValue(most))} a value${times}. Of them, ${made.join("; ")}.`;
+  return `${most.node} sends the most messages: ${one(perValue(most))} per value${times}. Of these, ${new Intl.ListFormat("en-GB").format(made)}.`;
 }
 
 function rows(cost, { runs, targets }) {

@@ -43,7 +43,7 @@ export function diagram(run, selection) {
   const element = section(
     "diagram",
     "Space-time diagram",
-    h("p", { class: "hint" }, `Each node has a lane, and ${run.steps ? "each step a row" : "time goes down"}. Point at a message, or reach it with Tab and the arrow keys, to read it.`),
+    h("p", { class: "hint" }, `Each node has a lane, and ${run.steps ? "each step has a row" : "time runs downwards"}. To read a message, hover over it, or select it with Tab and the arrow keys.`),
     h(
       "details",
       {},
@@ -54,12 +54,12 @@ export function diagram(run, selection) {
         picker(run, selection),
         choice("Node", "pick-node", [["", "all"], ...run.nodes.map((node, n) => [n, node])], (value) => change({ node: value === "" ? null : Number(value) })),
         choice("Type", "pick-type", [["", "all"], ...typesOf(run).map((type) => [type, type])], (value) => change({ type: value === "" ? null : value })),
-        choice("Operations", "pick-operations", [["", "of the value"], ["all", "all"], ["none", "none"]], (value) =>
+        choice("Operations", "pick-operations", [["", "for this value"], ["all", "all"], ["none", "none"]], (value) =>
           change({ allOperations: value === "all", noOperations: value === "none" }),
         ),
         run.steps
           ? null
-          : choice("Arrows", "pick-scale", [["", "one step each"], ["time", "to a scale of time"]], (value) => {
+          : choice("Spacing", "pick-scale", [["", "one row per event"], ["time", "to scale"]], (value) => {
               view.toScale = value === "time";
               part.change();
             }),
@@ -93,16 +93,16 @@ function choice(name, id, options, onChange) {
 /** What the diagram leaves out. */
 function noteOf(run, { messages, matching, repeats, stretch }, { skip }) {
   if (!run.messages) {
-    return "Nothing is known about messages, so the diagram shows only operations and faults.";
+    return "This run's messages are not available, so the diagram shows only operations and faults.";
   }
   const more = d3.sum(repeats, (alike) => alike.count);
   const drawn = messages.length < matching
-    ? `Drawn: messages ${whole(skip + 1)} to ${whole(skip + messages.length)} of ${whole(matching)} that match, from ${run.clock(stretch[0])} to ${run.clock(stretch[1])}; at most ${MOST_MESSAGES} are drawn at once.`
+    ? `Showing messages ${whole(skip + 1)} to ${whole(skip + messages.length)} of the ${whole(matching)} that match (${run.clock(stretch[0])} to ${run.clock(stretch[1])}). At most ${MOST_MESSAGES} messages are drawn at once.`
     : more > 0
-      ? `Drawn: ${whole(matching)} of the ${whole(matching + more)} messages that match. The others were lost like these; to a scale of time, all are drawn.`
-      : `Drawn: ${matching > 1 ? `all ${whole(matching)} messages that match` : matching === 1 ? "the one message that matches" : "no message matches"}.`;
+      ? `Showing ${whole(matching)} of the ${whole(matching + more)} messages that match. Repeated losses on the same link are hidden.${run.steps ? "" : ' To see them, set Spacing to "to scale".'}`
+      : matching > 1 ? `Showing all ${whole(matching)} messages that match.` : matching === 1 ? "Showing the only message that matches." : "No messages match.";
   const { count, total } = run.messages;
-  return count < total ? `${drawn} The page has ${whole(count)} of the run's ${whole(total)} messages between nodes.` : drawn;
+  return count < total ? `${drawn} This page includes only ${whole(count)} of the run's ${whole(total)} messages between nodes.` : drawn;
 }
 
 function pageButtons({ messages, matching }, wanted, turnTo) {

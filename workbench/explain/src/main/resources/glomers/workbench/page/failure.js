@@ -80,7 +80,7 @@ export function smallest(data) {
  * @param {boolean} isDrawn
  */
 export function words(lines = [], isDrawn) {
-  return [lines.length > 0 ? h("details", { open: !isDrawn }, h("summary", {}, "The failure in words"), h("pre", {}, lines.join("\n"))) : null];
+  return [lines.length > 0 ? h("details", { open: !isDrawn }, h("summary", {}, "Description of the failure"), h("pre", {}, lines.join("\n"))) : null];
 }
 
 /**
@@ -90,6 +90,6 @@ export function words(lines = [], isDrawn) {
 export function repeat(command, page) {
   return [
     command ? commandLine(command, "To repeat it") : null,
-    page ? h("p", { class: "all-about" }, h("a", { href: page.replace(/.*[\\/]/, "") }, "All about this run")) : null,
+    page ? h("p", { class: "all-about" }, h("a", { href: page.replace(/.*[\\/]/, "") }, "Full report of this run")) : null,
   ];
 }

@@ -65,11 +65,13 @@ function tries(run, value, { node, had }) {
   return [...bySource.values()];
 }
 
-/** Tries on one link in words: such as "n4 sent it once, at 0.179 s: stopped by partition 1 (0.000 s to 5.921 s)". Several are counted until the node had it. */
+/** Tries on one link in words: such as "n4 sent it once, at 0.179 s. That message was stopped by partition 1.". Several are counted until the node had it. */
 export function tryText(run, { from, count: times, first, last, stoppedBy }, { name, had }) {
-  const when = times === 1 ? `once, at ${run.clock(first)}` : `${times} times${had === Infinity ? "" : ` before ${name} had it`}, from ${run.clock(first)} to ${run.clock(last)}`;
-  const causes = [...stoppedBy].map(([by, number]) => `${by}${during(run, by)}${stoppedBy.size > 1 ? `: ${number}` : ""}`);
-  return `${from} sent it ${when}: stopped by ${causes.join(", ")}`;
+  const when = times === 1 ? `once, at ${run.clock(first)}` : `${times} times between ${run.clock(first)} and ${run.clock(last)}${had === Infinity ? "" : `, before ${name} had it`}`;
+  const causes = [...stoppedBy].map(
+    ([by, number]) => `${stoppedBy.size > 1 ? count(number, "message") : times === 1 ? "That message" : "Those messages"} ${number === 1 ? "was" : "were"} stopped by ${by}${during(run, by)}`,
+  );
+  return `${from} sent it ${when}. ${causes.join(", and ")}.`;
 }
 
 function during(run, name) {
@@ -90,13 +92,13 @@ export function neverText(run, value, { name, node, tries: failed }) {
     return null;
   }
   if (failed.length === 0) {
-    return `No message with it was sent to ${name}.`;
+    return `Nobody sent the value to ${name}.`;
   }
   const last = Math.max(...failed.map((each) => each.last));
   const stops = failed.flatMap((each) => [...each.stoppedBy.keys()]);
   const over = run.faults.filter((fault) => stops.includes(fault.name) && !fault.open && fault.end > last);
-  const ended = over.map((fault) => `${fault.name} ended at ${run.clock(fault.end)}`).join(", ");
-  return `No message with it was sent to ${name} after ${run.clock(last)}${ended ? `, and ${ended}` : ""}.`;
+  const ended = over.map((fault) => `${fault.name} ended at ${run.clock(fault.end)}`).join(" and ");
+  return `Nobody sent the value to ${name} after ${run.clock(last)}${ended ? `, even though ${ended}` : ""}.`;
 }
 
 /** How the value spread, in one line. */
@@ -104,9 +106,9 @@ export function spreadText(run, value, nodes) {
   const asked = nodes.filter((each) => each.from === "a client").map((each) => each.name);
   const holders = nodes.filter((each) => each.had < Infinity);
   const begun = run.values.begun(value);
-  const parts = [asked.length > 0 ? `${asked.join(", ")} had it from a client at ${run.clock(begun)}.` : "No node had it from a client, as far as the page shows."];
+  const parts = [asked.length > 0 ? `${asked.join(", ")} got the value from a client at ${run.clock(begun)}.` : "This page does not show which node got the value from a client."];
   const last = Math.max(...holders.map((each) => each.had));
-  const within = run.steps ? `by ${run.clock(last)}` : `${millis(Math.max(0, last - begun))} later`;
+  const within = run.steps ? `by ${run.clock(last)}` : `within ${millis(Math.max(0, last - begun))}`;
   const m = run.messages;
   if (holders.length > 1 && m) {
     const all = m.of(value);
@@ -114,8 +116,8 @@ export function spreadText(run, value, nodes) {
     const lost = all.filter((i) => m.lostBy(i) !== null).length;
     const hops = Math.max(...nodes.map((each) => each.hops));
     const isTraced = holders.every(({ from }) => from === "a client" || (from !== null && nodes[from].had < Infinity));
-    parts.push(`${holders.length} of ${nodes.length} nodes had it${isTraced ? ` ${within}, over at most ${count(hops, "hop")}` : ""}.`);
-    parts.push(`${count(all.length, "message")}${m.hasAllOf(value) ? "" : " on this page"} carried it: ${brought} brought it to a node first, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
+    parts.push(`The value reached ${holders.length} of ${nodes.length} nodes${isTraced ? ` ${within}, in at most ${count(hops, "hop")}` : ""}.`);
+    parts.push(`${count(all.length, "message")}${m.hasAllOf(value) ? "" : " on this page"} carried the value: ${brought} delivered it to a new node, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
   }
   return parts.join(" ");
 }

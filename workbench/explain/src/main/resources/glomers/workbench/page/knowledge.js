@@ -1,6 +1,6 @@
 // Who knows what when: for each node over time, how many values it lacks that another node has; or for one value, who has it.
 import { tooltip } from "glomers/dom";
-import { seconds } from "glomers/format";
+import { count, seconds } from "glomers/format";
 import { heldText } from "glomers/words";
 import { Chart } from "glomers/chart";
 
@@ -19,7 +19,7 @@ export function knowledge(run, selection) {
     title: "Who knows what when",
     height: Math.max(2, nodes.length) * ROW,
     followsValue: true,
-    label: () => `For each of ${nodes.length} nodes over time, how many values it lacks that another node has.`,
+    label: () => "Chart of how many values each node lacks over time, compared with the other nodes.",
     draw(chart) {
       const y = d3.scaleBand(nodes, [0, nodes.length * ROW]).paddingInner(0.35);
       chart.y(y, (node) => node);
@@ -42,8 +42,8 @@ export function knowledge(run, selection) {
         `${nodes[n]} at ${seconds(time)}`,
         isUnknown(time) ? "not known" : `has ${has[n](time)} of ${anywhere(time)} values, lacks ${lacks(n, time)}`,
       ]);
-      const part = values.count < values.total ? ` ${values.count} of ${values.total} values are counted.` : "";
-      chart.note.textContent = `The stronger the colour, the more values a node lacks that another node has; at most ${most}.${part}${unknownText(run)} Choose a value in the diagram to see only that one.`;
+      const part = values.count < values.total ? ` The chart covers only ${values.count} of the ${values.total} values.` : "";
+      chart.note.textContent = `The stronger the colour, the further a node lags behind the others (by at most ${count(most, "value")}).${part}${unknownText(run)} Choose a value in the diagram to see only that value.`;
     },
   });
 }
@@ -112,12 +112,12 @@ function one(chart, y, run, value) {
     .attr("width", ({ from, until }) => Math.max(0, chart.x(until) - chart.x(from)))
     .attr("y", ({ node }) => y(node))
     .attr("height", y.bandwidth());
-  listen(chart, y, nodes, (n) => [values.had(n, value) === Infinity ? `No read of ${nodes[n]} showed ${value}` : `${nodes[n]} had ${value} at ${heldText(run, n, value)}`]);
-  chart.note.textContent = `A bar lasts as long as the records show that a node has value ${value}.${unknownText(run)}`;
+  listen(chart, y, nodes, (n) => [values.had(n, value) === Infinity ? `No read from ${nodes[n]} showed value ${value}` : `${nodes[n]} had value ${value} from ${heldText(run, n, value)}`]);
+  chart.note.textContent = `Each bar shows when a node is known to have had value ${value}.${unknownText(run)}`;
 }
 
 function unknownText({ followed }) {
-  return followed === undefined ? "" : ` The messages after ${seconds(followed)} are left out, so later arrivals are not known.`;
+  return followed === undefined ? "" : ` Messages after ${seconds(followed)} are not included, so later arrival times are unknown.`;
 }
 
 function listen(chart, y, nodes, describe) {

@@ -22,7 +22,7 @@ export function operationLatency(run, selection) {
     title: "How long clients waited for a reply",
     height: 130,
     legend: KINDS.filter(([kind]) => present.has(kind)).map(([kind, type]) => [type, kind]),
-    label: () => `Latency of ${operations.count} operations over time, at most ${millis(most)}.`,
+    label: () => `Latency of ${operations.count} operations over time. The maximum is ${millis(most)}.`,
     draw(chart) {
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
@@ -39,7 +39,7 @@ export function operationLatency(run, selection) {
         operations.count < operations.total ? `Only the first ${operations.count} of ${operations.total} operations are shown.` : "";
       nearest(chart, operations.count, (i) => [operations.begin(i), took(i)], y, (i) => [
         `${operations.isRead(i) ? "read" : `broadcast ${operations.value(i)}`} at ${run.nodes[operations.node(i)] ?? "a node"}, ${operations.outcome(i)}`,
-        `begun at ${seconds(operations.begin(i))}, took ${millis(took(i))}`,
+        `started at ${seconds(operations.begin(i))}, took ${millis(took(i))}`,
       ]);
     },
   });
@@ -57,15 +57,15 @@ export function stableLatency(run, selection) {
     title: "How long reads still lacked a value",
     height: 130,
     legend: FATES.filter((fate, f) => rows.some((i) => columns.fate[i] === f)).map((fate) => [fate.replace(" ", "-"), fate]),
-    label: () => `Stable latency of ${rows.length} values over time, at most ${millis(most)}.`,
+    label: () => `Stable latency of ${rows.length} values over time. None exceeds ${millis(most)}.`,
     draw(chart) {
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
-      const known = [["0.5", "half"], ["0.99", "99%"], ["1", "all"]].filter(([quantile]) => quantiles[quantile] !== undefined);
+      const known = [["0.5", "median"], ["0.99", "99%"], ["1", "max"]].filter(([quantile]) => quantiles[quantile] !== undefined);
       const rules = d3.groups(known, ([quantile]) => quantiles[quantile]).map(([ms, alike]) => [ms, "quantile", `${alike.at(-1)[1]}: ${ms} ms`]);
       const { targets } = run.results;
       if (targets) {
-        rules.push(...[["half", "median-ms-under"], ["all", "max-ms-under"]].map(([name, key]) => [targets[key], "target", `target for ${name}: under ${targets[key]} ms`]));
+        rules.push(...[["median", "median-ms-under"], ["max", "max-ms-under"]].map(([name, key]) => [targets[key], "target", `target: ${name} under ${targets[key]} ms`]));
       }
       chart.rules(rules.map(([ms, type, text]) => [y(ms * 1000), type, text]));
       FATES.forEach((fate, f) => {
@@ -73,14 +73,14 @@ export function stableLatency(run, selection) {
         dots(chart.plot, fate.replace(" ", "-"), points.map((i) => [chart.x(columns.known[i]), y(micros(i))]));
       });
       chart.note.textContent = rows.some((i) => FATES[columns.fate[i]] === "lost")
-        ? "For a lost value, the time is until a read showed it for the last time."
+        ? "For a lost value, the dot marks how long reads kept showing it."
         : "";
       nearest(
         chart,
         rows.length,
         (r) => [columns.known[rows[r]], micros(rows[r])],
         y,
-        (r) => [`value ${columns.value[rows[r]]}, ${FATES[columns.fate[rows[r]]]}`, `known at ${seconds(columns.known[rows[r]])}, ${columns.latency[rows[r]]} ms`],
+        (r) => [`value ${columns.value[rows[r]]}, ${FATES[columns.fate[rows[r]]]}: ${columns.latency[rows[r]]} ms`, `first acknowledged or read at ${seconds(columns.known[rows[r]])}`],
         (r) => selection.set({ value: columns.value[rows[r]] }),
       );
     },

@@ -91,12 +91,12 @@ function heading(name, challenge, statuses, isBroken) {
       ? ["valid", skipped > 0 ? "All other steps pass" : "All steps pass"]
       : statuses.includes("fails")
         ? ["invalid", `Step ${next} fails`]
-        : ["unknown", statuses.includes("unknown") ? `Step ${next} is undecided` : "The first attempt begins"];
+        : ["unknown", statuses.includes("unknown") ? `Step ${next} is undecided` : "Starting the first attempt"];
   return [
     h(
       "header",
       { id: "climb" },
-      h("h1", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", {}, `${name}: ${passed} of ${statuses.length} steps to challenge ${challenge}`)),
+      h("h1", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", {}, `${name}: ${passed} of ${statuses.length} steps passed for challenge ${challenge}`)),
       h("progress", { max: statuses.length, value: passed, "aria-label": "steps that pass" }),
     ),
   ];

@@ -26,7 +26,7 @@ export const LEGEND = [
   ["cross-key", "✗ where a message was lost"],
   ["mark-key broadcast", "▲ a client broadcasts"],
   ["mark-key with", "● a read with the value"],
-  ["mark-key without", "○ without it"],
+  ["mark-key without", "○ a read without it"],
   ["had-key", "has the value"],
 ];
 
@@ -129,7 +129,7 @@ export function operationMarks(group, run, operations, value, place) {
     .attr("d", (i) => d3.symbol(OPERATIONS[markOf(run, i, value)], run.operations.isRead(i) && markOf(run, i, value) === "read" ? 40 : 90)())
     .attr("transform", (i) => `translate(${place(i).x},${place(i).y})`)
     .on("pointerenter pointermove", (event, i) =>
-      tooltip.show(event, operationText(run, i, value), `begun at ${run.clock(run.operations.begin(i))}`),
+      tooltip.show(event, operationText(run, i, value), `started at ${run.clock(run.operations.begin(i))}`),
     )
     .on("pointerleave", () => tooltip.hide());
 }

@@ -69,27 +69,27 @@ export function sentences(names, runs, value) {
   const { alike, first } = part(...all);
   const texts = [];
   const origins = runs.map((run) => origin(run, value));
-  const begun = origins.map((it) => (it ? `at ${it.node} at ${seconds(it.time)}` : "at no known time"));
+  const begun = origins.map((it) => (it ? `to ${it.node} at ${seconds(it.time)}` : "at an unknown time"));
   // If the value starts at different nodes, even equal programs send different messages.
   const isComparable = origins[0]?.node === origins[1]?.node;
   if (begun[0] !== begun[1]) {
-    texts.push(`A client broadcasts it ${begun[0]} in ${names[0]}, and ${begun[1]} in ${names[1]}.`);
+    texts.push(`In ${names[0]}, a client sends the value ${begun[0]}. In ${names[1]}, a client sends it ${begun[1]}.`);
   }
   if (isComparable && alike.length > 0) {
-    texts.push(`${names[0]} and ${names[1]} ${first ? "begin alike" : "do the same"}: ${alikeText(alike, runs[0].nodes)}.`);
+    texts.push(`${names[0]} and ${names[1]} ${first ? "start the same way" : "behave the same way"}: ${alikeText(alike, runs[0].nodes)}.`);
   }
   if (isComparable && first) {
-    texts.push(`${alike.length > 0 ? "They part" : `${names.join(" and ")} differ from the first message on,`} at ${seconds(first.message.sent)}: ${partText(first, names, runs, all)}.`);
+    texts.push(`${alike.length > 0 ? "The programs first differ" : `${names.join(" and ")} differ in their very first message,`} at ${seconds(first.message.sent)}: ${partText(first, names, runs, all)}.`);
   } else if (!first && alike.length === 0) {
-    texts.push(`Neither ${names[0]} nor ${names[1]} sends it to another node.`);
+    texts.push(`Neither ${names[0]} nor ${names[1]} sends the value to another node.`);
   }
   runs.forEach((run, r) => {
     if (run.messages.columns.unseen) {
-      texts.push(`In ${names[r]}, values also reach nodes in ways that no message shows.`);
+      texts.push(`In ${names[r]}, the workbench can't tell from the messages how some values spread.`);
     }
   });
   const ends = runs.map((run) => ending(run, value));
-  texts.push(ends[0] === ends[1] ? `In both, ${ends[0]}.` : `In ${names[0]}, ${ends[0]}; in ${names[1]}, ${ends[1]}.`);
+  texts.push(ends[0] === ends[1] ? `In both programs, ${ends[0]}.` : `In ${names[0]}, ${ends[0]}. In ${names[1]}, ${ends[1]}.`);
   return texts;
 }
 
@@ -103,43 +103,43 @@ function origin(run, value) {
   return null;
 }
 
-/** Such as: n2 sends it to n0, n1 at 0.179 s; partition 1 stops both. */
+/** Such as: n2 sends the value to n0 and n1 at 0.179 s. Partition 1 stops both messages. */
 function alikeText(alike, nodes) {
   const groups = d3.groups(alike, ({ src, sent }) => `${src} ${sent}`).map(([, messages]) => messages);
   const [group] = groups;
-  const begin = `${nodes[group[0].src]} sends it to ${list(group.map(({ dest }) => nodes[dest]))} at ${seconds(group[0].sent)}`;
+  const begin = `${nodes[group[0].src]} sends the value to ${list(group.map(({ dest }) => nodes[dest]))} at ${seconds(group[0].sent)}`;
   const more = alike.length - group.length;
   const stopped = d3.rollups(alike.filter(({ lostBy }) => lostBy !== null), (messages) => messages.length, ({ lostBy }) => lostBy);
-  const fates = stopped.map(([cause, number]) => `${cause} stops ${number === alike.length ? (number === 1 ? "it" : number === 2 ? "both" : `all ${number}`) : `${number} of ${alike.length}`}`);
+  const all = alike.length === 1 ? "the message" : alike.length === 2 ? "both messages" : `all ${alike.length} messages`;
+  const fates = stopped.map(([cause, number]) => `${cause} stops ${number === alike.length ? all : `${number} of the ${alike.length} messages`}`);
   const arrived = alike.filter(({ arrived, lostBy }) => lostBy === null && arrived < Infinity).length;
   if (arrived === alike.length) {
-    fates.push(arrived === 1 ? "it arrives" : "all arrive");
+    fates.push(`${all} ${arrived === 1 ? "arrives" : "arrive"}`);
   }
-  return [begin + (more > 0 ? `, and ${more} more ${more === 1 ? "message follows" : "messages follow"}` : ""), ...fates].join("; ");
+  return [begin + (more > 0 ? `, and ${more} more ${more === 1 ? "message follows" : "messages follow"}` : ""), ...fates.map((text) => text[0].toUpperCase() + text.slice(1))].join(". ");
 }
 
 function partText({ in: which, message, other }, names, runs, all) {
   const { nodes } = runs[which];
-  const link = `${nodes[message.src]} -> ${nodes[message.dest]}`;
   const from = (nodesOf) => `from ${nodes[message.src]} to ${list(nodesOf.map(({ dest }) => nodes[dest]))}`;
   if (other !== undefined && isLater(other, message)) {
     const key = ({ src, dest, nth }) => `${src} ${dest} ${nth}`;
     const matches = new Map(all[1 - which].map((one) => [key(one), one]));
     const group = all[which].filter((one) => one.src === message.src && one.sent === message.sent && matches.has(key(one)) && isLater(matches.get(key(one)), one));
-    return `${names[which]} sends it ${message.nth > 1 ? "again " : ""}${from(group)}, and ${names[1 - which]} only at ${seconds(other.sent)}`;
+    return `${names[which]} ${message.nth > 1 ? "resends" : "sends"} the value ${from(group)}, but ${names[1 - which]} does not do so until ${seconds(other.sent)}`;
   }
   if (other !== undefined) {
-    const texts = [message, other].map((one) => (one.lostBy !== null ? `${one.lostBy} stops it` : one.arrived === Infinity ? "it is in flight at the end" : `it arrives at ${seconds(one.arrived)}`));
-    return `of ${message.nth === 1 ? "" : `message ${message.nth} `}${link}, in ${names[which]} ${texts[0]}, and in ${names[1 - which]} ${texts[1]}`;
+    const texts = [message, other].map((one) => (one.lostBy !== null ? `is stopped by ${one.lostBy}` : one.arrived === Infinity ? "is still in flight at the end" : `arrives at ${seconds(one.arrived)}`));
+    return `in ${names[which]}, ${message.nth === 1 ? "the message" : `attempt ${message.nth}`} ${from([message])} ${texts[0]}, but in ${names[1 - which]} it ${texts[1]}`;
   }
   const has = new Set(all[1 - which].map(({ src, dest, nth }) => `${src} ${dest} ${nth}`));
   const again = message.nth > 1;
   const group = all[which].filter(
     (one) => one.src === message.src && one.sent === message.sent && one.nth > 1 === again && !has.has(`${one.src} ${one.dest} ${one.nth}`),
   );
-  const until = runs[1 - which].followed ? ` by ${seconds(runs[1 - which].followed)}, where its records end here` : "";
-  const rest = all[1 - which].length === 0 ? `${names[1 - which]} sends it to no other node${until}` : `${names[1 - which]} does not${until}`;
-  return `${names[which]} sends it ${again ? "again " : ""}${from(group)}, and ${rest}`;
+  const until = runs[1 - which].followed ? ` by ${seconds(runs[1 - which].followed)} (its later messages are not shown)` : "";
+  const rest = all[1 - which].length === 0 ? `${names[1 - which]} does not send it to any node${until}` : `${names[1 - which]} does not${until && ` do so${until}`}`;
+  return `${names[which]} ${again ? "resends" : "sends"} the value ${from(group)}, but ${rest}`;
 }
 
 /** Which nodes have the value in their final reads, and since when if the page shows that. */
@@ -149,12 +149,12 @@ function ending(run, value) {
   const say = (some, ofOne, ofMany) => `${list(some.map((n) => run.nodes[n]))} ${some.length === 1 ? ofOne : ofMany}`;
   const without = d3.range(since.length).filter((n) => since[n] === Infinity && (!unread.includes(n) || neverGot(run, n, value)));
   if (without.length > 0) {
-    return without.every((n) => neverGot(run, n, value)) ? `${say(without, "never has", "never have")} it` : `${say(without, "lacks", "lack")} it at the end`;
+    return without.every((n) => neverGot(run, n, value)) ? `${say(without, "never gets", "never get")} the value` : `${say(without, "lacks", "lack")} the value at the end`;
   }
   if (unread.length > 0) {
-    return `${say(unread, "has", "have")} no final read${unread.length < since.length ? ", and every other node has it at the end" : ""}`;
+    return `${say(unread, "has", "have")} no final read${unread.length < since.length ? ", but every other node has the value at the end" : ""}`;
   }
-  return `all nodes have it at ${since.every((time, n) => run.showsArrival(n, value, time)) ? seconds(Math.max(...since)) : "the end"}`;
+  return `all nodes have the value at ${since.every((time, n) => run.showsArrival(n, value, time)) ? seconds(Math.max(...since)) : "the end"}`;
 }
 
 /** Such as: n0, n1 and n2. */

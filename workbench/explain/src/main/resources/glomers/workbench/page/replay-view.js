@@ -71,19 +71,19 @@ export class View {
   #note({ skips, events }) {
     const { messages, values } = this.run;
     const notes = [
-      `Playing is not to scale: a message is on its way for at least ${SHORTEST_FLIGHT / 1000} s, and otherwise a second of the run takes ${SLOW_MOTION} s` +
-        `${skips ? ", but quiet stretches are skipped" : ""}. The record says when a message was lost, but not where, so its cross is halfway.`,
+      `Playback is not to scale. At normal speed, one second of the run takes ${SLOW_MOTION} s, but every message stays in flight for at least ${SHORTEST_FLIGHT / 1000} s.` +
+        `${skips ? " Quiet stretches are skipped." : ""} A lost message is marked with a cross halfway between the two nodes.`,
     ];
     if (events.value !== null) {
-      notes.push(`Only what concerns value ${events.value} is shown.`);
+      notes.push(`The replay follows only value ${events.value}.`);
     }
     if (!messages) {
-      notes.push("It is not known which messages carried which values, so there are none here.");
+      notes.push("No messages are shown, because it is not known which values they carried.");
     } else if (messages.count < messages.total) {
-      notes.push(`The page has ${whole(messages.count)} of ${count(messages.total, "message")}; the others are not shown.`);
+      notes.push(`This page includes only ${whole(messages.count)} of the run's ${count(messages.total, "message")}.`);
     }
     if (values.count < values.total) {
-      notes.push(`${whole(values.count)} of ${count(values.total, "value")} are counted.`);
+      notes.push(`The counts cover only ${whole(values.count)} of the ${count(values.total, "value")}.`);
     }
     return notes.join(" ");
   }

@@ -25,7 +25,7 @@ export function sentence(events, step) {
     case KIND.COMPLETE:
       return operations.outcome(i) === "ok"
         ? `${on(run, i)} answers the ${asked(operations, i)}.`
-        : `The ${asked(operations, i)} ends: ${on(run, i)} ${operations.outcome(i)}.`;
+        : `The ${asked(operations, i)} ${operations.isRead(i) ? "does not succeed" : "is not acknowledged"}: ${on(run, i)} ${operations.outcome(i)}.`;
     case KIND.SEND:
       return `${run.nodes[messages.src(i)]} sends ${contents(run, step.map((s) => ref[s]))} to ${list(step.map((s) => run.nodes[messages.dest(ref[s])]))}.`;
     default:
@@ -38,13 +38,13 @@ function arrival(events, k, i) {
   const { messages, nodes } = run;
   const what = contents(run, [i]);
   if (messages.lostBy(i) !== null) {
-    return `${messages.lostBy(i)} stops ${what} from ${nodes[messages.src(i)]} to ${nodes[messages.dest(i)]}: it is lost.`;
+    return `${messages.lostBy(i)} stops ${what} from ${nodes[messages.src(i)]} to ${nodes[messages.dest(i)]}, so the message is lost.`;
   }
   const gains = d3.range(events.firstGain[k], events.firstGain[k + 1]).filter((g) => events.gainNode[g] === messages.dest(i) && events.gainSign[g] > 0);
   const gained = gains.map((g) => events.gainValue[g]);
   const isHeld = (value) => run.values.held(messages.dest(i), value).some(([from, until]) => from <= messages.arrived(i) && messages.arrived(i) <= until);
   const isKnown = !messages.isReply(i) && messages.values(i).length > 0 && messages.values(i).every(isHeld);
-  const news = gained.length > 0 ? `: ${list(gained)} ${gained.length > 1 ? "are" : "is"} new to it` : isKnown ? ", which tells it nothing new" : "";
+  const news = gained.length > 0 ? `, and now has ${valueList(gained)}` : isKnown ? ", but learns nothing new" : "";
   return `${nodes[messages.dest(i)]} receives ${what} from ${nodes[messages.src(i)]}${news}.`;
 }
 
@@ -57,7 +57,11 @@ function contents(run, ids) {
   if (!alike) {
     return count(ids.length, "message");
   }
-  return values.length === 0 ? type : `${type} with ${list(values)}`;
+  return values.length === 0 ? type : `${type} (${valueList(values)})`;
+}
+
+function valueList(values) {
+  return `${values.length === 1 ? "value" : "values"} ${list(values)}`;
 }
 
 /** A short text for a message in flight: its values, or else its type. */

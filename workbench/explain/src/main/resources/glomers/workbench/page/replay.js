@@ -11,7 +11,7 @@ const SPEEDS = [0.25, 0.5, 1, 2, 4, 16, 64];
 export function replay(run, selection) {
   const stage = new Stage(run);
   const parts = {
-    slider: h("input", { type: "range", step: 1, min: 0, max: run.end, value: 0, "aria-label": "Time of the replay", input: () => player().seek(Number(parts.slider.value)) }),
+    slider: h("input", { type: "range", step: 1, min: 0, max: run.end, value: 0, "aria-label": "Replay position", input: () => player().seek(Number(parts.slider.value)) }),
     strip: h("div", { class: "replay-bands", "aria-hidden": "true" }),
     clock: h("output", { class: "clock" }),
     now: h("p", { class: "now said" }),
@@ -37,12 +37,12 @@ export function replay(run, selection) {
     parts.play.disabled = motion.matches;
     parts.motion.hidden = !motion.matches;
   };
-  parts.motion = h("span", { class: "hint" }, "Your system asks for less motion: step instead.");
+  parts.motion = h("span", { class: "hint" }, "Playback is off because your system is set to reduce motion. Use the Step buttons.");
   motion.addEventListener("change", still);
   const element = section(
     "replay",
     "Replay",
-    h("p", { class: "hint" }, "The left and right arrow keys step. With the focus in the replay, Space plays and pauses, and Home and End go to the ends."),
+    h("p", { class: "hint" }, "Use the left and right arrow keys to step. Click the replay, then press Space to play or pause, and Home or End to jump to the start or the end."),
     h(
       "div",
       { class: "replay", tabindex: 0, role: "group", "aria-label": "Replay", keydown: (event) => press(event, player, parts) },
@@ -118,8 +118,8 @@ function beside(run, parts) {
     ["cross", "lost here"],
     ["cut", "a link that is cut"],
     ["paused", "a node that is paused, or has crashed"],
-    ["share", "values that a node has, of those broadcast so far"],
-    ...(run.topology.length > 0 ? [["link", "a link of the suggested topology"]] : []),
+    ["share", "a node's values, out of all broadcast so far"],
+    ...(run.topology.length > 0 ? [["link", "a link in the suggested topology"]] : []),
   ];
   const keys = entries.map(([type, text]) => h("li", {}, h("span", { class: `replay-key ${type}`, "aria-hidden": "true" }), text));
   return h(
@@ -128,7 +128,7 @@ function beside(run, parts) {
     parts.clock,
     parts.now,
     parts.spoken,
-    h("h3", {}, "Faults in force"),
+    h("h3", {}, "Active faults"),
     parts.faults,
     parts.counts,
     h("ul", { class: "legend" }, keys),

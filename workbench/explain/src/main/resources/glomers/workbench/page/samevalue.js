@@ -13,7 +13,7 @@ import { spaceTime } from "glomers/spacetime";
 /** How many messages of a program are drawn at most, and how many rows if each step has its own. */
 const MOST_MESSAGES = 600;
 const MOST_ROWS = 150;
-const TOO_MANY = "There are too many moments to give each a row.";
+const TOO_MANY = "There are too many events to give each one its own row.";
 
 /** @returns null if there is nothing to show; else the element, and what draws it when it is in the page */
 export function sameValue({ programs, scenarios }) {
@@ -69,11 +69,11 @@ export function sameValue({ programs, scenarios }) {
   window.addEventListener("resize", () => draw(runsOf(chosen.scenario)));
   const element = section(
     "journeys",
-    "One value, each program",
+    "How one value spreads",
     h(
       "p",
       { class: "hint" },
-      "Each node has a lane, and time goes down. Only messages with the value are drawn. Bands are faults.",
+      "Each node has a lane, and time runs downwards. Only messages that carry the value are drawn. Shaded bands mark faults.",
     ),
     h("p", { class: "controls" }, h("label", {}, "Scenario ", pickScenario), h("label", {}, "Value ", pickValue), scale),
     note,
@@ -96,8 +96,8 @@ function haveSameFaults(runs) {
 
 function whyFaultsDiffer(runs) {
   const hasCrashes = runs.some((run) => run.faults.some((fault) => fault.down.length > 0));
-  const crashes = hasCrashes ? ", and a simulated crash may wait until its node runs a handler" : "";
-  return `The faults are not the same in all columns: one that has affected no message lasts longer${crashes}.`;
+  const crashes = hasCrashes ? " A simulated crash may also be delayed until the node runs a handler." : "";
+  return `The faults differ between columns. A fault may be extended if it has not affected any message yet.${crashes}`;
 }
 
 function cached(make) {
@@ -124,13 +124,13 @@ function stretchOf(runs, value) {
 }
 
 function about(run, value, pick) {
-  const drawn = pick.messages.length < pick.matching ? `, of which ${pick.messages.length} are drawn` : "";
-  const read = run.followed ? `; messages were read to ${seconds(run.followed)}` : "";
-  return `${run.values.fate(value)}, ${count(pick.matching, "message")} with it${drawn}${read}`;
+  const drawn = pick.messages.length < pick.matching ? ` (${pick.messages.length} drawn)` : "";
+  const read = run.followed ? `; messages after ${seconds(run.followed)} are not shown` : "";
+  return `${run.values.fate(value)}, carried by ${count(pick.matching, "message")}${drawn}${read}`;
 }
 
 function noteOf(toScale, tooMany) {
   return toScale
     ? `All columns have the same time scale.${tooMany ? ` ${TOO_MANY}` : ""}`
-    : "There is a row for each moment at which something happened in any column; the same row is the same time in all columns.";
+    : "Time is not to scale, but events in the same row happened at the same moment.";
 }

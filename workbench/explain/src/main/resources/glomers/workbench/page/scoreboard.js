@@ -40,6 +40,6 @@ function cell(run, isNotWrittenFor) {
     missing > 0 ? h("span", { class: "losses" }, `${missing} of ${count(run.results.workload["attempt-count"], "value")} missing`) : null,
     targets ? h("span", { class: `targets ${targets.status.replace(/ /g, "-")}` }, `targets ${targets.status}`) : null,
     run.strictFindings.map((kind) => h("span", { class: "strict", title: "With --strict, this finding makes the run invalid." }, kind)),
-    isNotWrittenFor && run.results["valid?"] !== true ? h("span", { class: "note" }, "not written for it") : null,
+    isNotWrittenFor && run.results["valid?"] !== true ? h("span", { class: "note" }, "not expected to pass") : null,
   );
 }

@@ -145,7 +145,7 @@ function drawRepeats(svg, y, middle) {
     .attr("class", "more")
     .attr("x", middle)
     .attr("y", (tick) => tick.y + 4)
-    .text((tick) => `✗ ${tick.events[0].i.count} more like this`);
+    .text((tick) => `✗ ${tick.events[0].i.count} more lost`);
 }
 
 function labelOf(run, chosen, value) {

@@ -25,7 +25,7 @@ export function spread(names, sweeps, settings, title) {
   return section(
     "spread",
     title,
-    h("p", { class: "hint" }, `Each dot is a run with ${settings}. Point at it to see its seed. `, all.dots.length < runs ? some : null),
+    h("p", { class: "hint" }, `Each dot is one run (${settings}). Hover over a dot to see its seed. `, all.dots.length < runs ? some : null),
     legendOf([["seed valid", "valid"], ["seed invalid", "invalid"], ["seed unknown", "unknown"], ["median", "median"]]),
     h(
       "div",

@@ -3,15 +3,15 @@ import { h } from "glomers/dom";
 
 const TERMS = [
   ["value", "A number that a client asked a node to broadcast. Every node should have it at the end."],
-  ["stable", "The last read that shows the value began after the last read that lacks it. Its stable latency is how long reads lacked it after it was known."],
-  ["stale", "Stable, but some read lacked the value although it was known: its stable latency is 1 ms or more."],
-  ["lost", "The value was known, and the last read that lacks it began after the last read that shows it."],
+  ["stable", "The last successful read shows the value. Its stable latency is how long reads still lacked it after it was first acknowledged or read."],
+  ["stale", "The value is stable, but a read still lacked it 1 ms or more after it was first acknowledged or read."],
+  ["lost", "The value had been acknowledged or read, but the last successful read lacks it."],
   ["missing", "The value is lost, or one node's final read has it and another's lacks it."],
-  ["never read", "No read shows the value."],
+  ["never read", "The value is neither stable nor lost. Either it was never acknowledged or read, or no successful read began after that."],
   ["nodes quiet", "How long nodes kept sending each other messages after the last request and the last fault."],
-  ["fault", "What the test does to the network or to nodes. It affected a message if it stopped, delayed or duplicated it."],
-  ["partition", "A fault that cuts the network into parts: no message gets from one part to another. Its shape is its first word: \"one\" cuts off one node, and \"majorities-ring\" lets each node reach a majority, but no two nodes the same one."],
-  ["targets", "The limits of challenges 3d and 3e on the number of messages and on stable latency."],
+  ["fault", "A network or node failure that the test causes on purpose. A fault affects a message by stopping, delaying or duplicating it."],
+  ["partition", "A fault that cuts the links between some nodes. A partition's description starts with its shape. For example, \"one\" cuts off one node, and \"majorities-ring\" lets each node hear from a different majority of the nodes."],
+  ["targets", "The limits that challenges 3d and 3e set on the number of messages and on stable latency."],
 ];
 
 /** The terms, folded. */

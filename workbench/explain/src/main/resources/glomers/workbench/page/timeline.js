@@ -21,7 +21,7 @@ export function timeline(run, selection) {
   const element = section(
     "timeline",
     "Over time",
-    h("p", { class: "hint" }, "Drag in the strip to select a period.", run.faults.length ? " It shows when each fault was active, as do the bands in the charts." : "", lastReads(run)),
+    h("p", { class: "hint" }, "Drag across the strip below to select a period.", run.faults.length ? " The bands in the strip and in the charts show when each fault was active." : "", lastReads(run)),
     run.faults.length ? faultList(run, selection) : null,
     strip,
     h("p", { class: "controls" }, window, reset),
@@ -55,7 +55,7 @@ function faultList(run, selection) {
   return h(
     "details",
     { class: "faults" },
-    h("summary", {}, `${count(run.faults.length, "fault")} in words`),
+    h("summary", {}, `Details of ${count(run.faults.length, "fault")}`),
     h(
       "ol",
       {},

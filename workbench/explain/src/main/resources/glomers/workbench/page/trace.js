@@ -14,7 +14,7 @@ import { h, section } from "glomers/dom";
  * @typedef {{time: number, text: string, isLine: boolean}} Entry
  */
 
-const STORY = "the story";
+const STORY = "key events";
 const ALL = "all nodes";
 
 /** STDOUT and STDERR are two pipes, so what is closer than this may have happened in either order, in microseconds. */
@@ -83,7 +83,7 @@ function traced({ sentence, sources, events }, nodes) {
     "inside",
     "Inside the program",
     marked ? h("p", {}, h("mark", {}, `${marked[0]}:${marked[1]}`), ` in ${decisive?.[0]}. ${sentence}`) : null,
-    h("p", { class: "hint" }, `${marked ? "The mistake may be in what led to this line, or in code that is missing. " : ""}Press an event to shade the lines that ran in it, or a line's number to find that line.`),
+    h("p", { class: "hint" }, `${marked ? "The bug may also be in earlier code, or in code that is missing. " : ""}Click an event to highlight the lines that it ran. Click a line number to jump to that line.`),
     choice([STORY, ...nodes, ALL], STORY, showEvents),
     h("div", { class: "with-source" }, list, source.element),
   );
@@ -153,7 +153,7 @@ function logged({ lines, messages, isCut }, nodes) {
   return section(
     "inside",
     "What the nodes logged",
-    h("p", { class: "hint" }, `Messages and STDERR use two pipes. Within a row, each column is in order, but a line may have been written before or after the messages beside it.${isCut ? " Only the first lines and messages are shown." : ""}`),
+    h("p", { class: "hint" }, `Messages and STDERR use separate pipes. Each column is in order, but a log line may have been written before or after the messages beside it.${isCut ? " Only the first lines and messages are shown." : ""}`),
     choice(nodes, lines[0][0], showNode),
     list,
   );

@@ -20,10 +20,10 @@ export function traffic(run, selection) {
   const sum = (kind) => d3.sum(run.traffic[kind]);
   return new Chart(run, selection, {
     id: "traffic",
-    title: "Messages a second",
+    title: "Messages per second",
     height: 130,
     legend: [...present.map(([kind, text]) => [kind, `${text}: ${sum(kind)}`]), ...(sum("lost") ? [["lost-count", `of these, lost: ${sum("lost")}`]] : [])],
-    label: () => `Messages a second over time, at most ${Math.round(most)}. ${present.map(([kind, text]) => `${text}: ${sum(kind)}`).join(", ")}.`,
+    label: () => `Messages per second over time, peaking at ${Math.round(most)}. ${present.map(([kind, text]) => `${text}: ${sum(kind)}`).join(", ")}.`,
     draw(chart) {
       const y = d3.scaleLinear([0, most * 1.05], [chart.height, 0]);
       chart.y(y, d3.format("~s"));
@@ -42,7 +42,7 @@ export function traffic(run, selection) {
         chart.plot.append("path").attr("class", "lost-count").attr("d", line(lost));
       }
       quiet(chart, run);
-      chart.note.textContent = `Counted from the first operation on.${run.traffic.complete ? "" : " There were too many different messages to tell all retries from first sends."}`;
+      chart.note.textContent = `Messages sent before the first operation are not counted.${run.traffic.complete ? "" : " There were too many distinct messages to track, so some retries may be counted as first attempts."}`;
       chart.hover((event) => {
         const i = Math.floor(chart.x.invert(d3.pointer(event)[0]) / interval);
         if (i >= 0 && i < intervals.length) {

@@ -50,7 +50,7 @@ export function valuePanel(run, value) {
     return [];
   }
   const fate = run.values.fate(value);
-  const title = EXPLAINED.includes(fate) ? question(value, fate) : `How ${value} spread`;
+  const title = EXPLAINED.includes(fate) ? question(value, fate) : `How value ${value} spread`;
   return [h("h3", {}, title), ...explanation(run, value, fate)];
 }
 
@@ -66,11 +66,11 @@ function explanation(run, value, fate) {
   }
   if (!values.has(value)) {
     const begun = values.broadcast.has(value);
-    parts.push(h("p", {}, begun ? `The page shows who had a value for ${values.count} of ${values.total} values only, and not for ${value}.` : `No client broadcast ${value}, as far as this page shows.`));
+    parts.push(h("p", {}, begun ? `This page has details for only ${values.count} of the ${values.total} values, and value ${value} is not among them.` : `This page has no record of a client broadcasting ${value}.`));
     return parts;
   }
   if (!values.areTraced) {
-    parts.push(h("p", {}, "It is not known which messages carried it."));
+    parts.push(h("p", {}, "It is not known which messages carried this value."));
     return parts;
   }
   const nodes = journeyOf(run, value);
@@ -83,8 +83,8 @@ function explanation(run, value, fate) {
   parts.push(table(run, value, nodes));
   if (run.messages && !run.messages.hasAllOf(value)) {
     parts.push(h("p", { class: "note" }, run.messages.columns.unseen
-      ? "The messages do not show every way that a value took, so others may have carried it."
-      : `The page has only ${run.messages.count} of ${run.messages.total} messages, so others may have carried it.`));
+      ? "The workbench can't always tell which values a message carries, so other messages may have carried this value too."
+      : `This page includes only ${run.messages.count} of the run's ${run.messages.total} messages, so other messages may have carried this value too.`));
   }
   return parts;
 }
@@ -93,7 +93,7 @@ function explanation(run, value, fate) {
 function latencyText(run, value) {
   const { columns } = run.values;
   const i = columns.value.indexOf(value);
-  return `Its stable latency is ${columns.latency[i]} ms: from ${run.clock(columns.known[i])}, when it was first acknowledged or read, to the last read that lacked it.`;
+  return `Its stable latency is ${columns.latency[i]} ms. That is the time from when it was first acknowledged or read (${run.clock(columns.known[i])}) to the last read that lacked it.`;
 }
 
 /** The frontier: who had it, and what stopped it on the way to the others. */
@@ -101,8 +101,8 @@ function table(run, value, nodes) {
   return h(
     "table",
     { class: "frontier" },
-    h("caption", {}, `Who had ${value}, and what stopped it`),
-    h("thead", {}, h("tr", {}, ["Node", "Had it", "Did not arrive", "Last read"].map((name) => h("th", { scope: "col" }, name)))),
+    h("caption", {}, `Which nodes had value ${value}, and what stopped it from spreading`),
+    h("thead", {}, h("tr", {}, ["Node", "Had it", "Undelivered messages", "Last read"].map((name) => h("th", { scope: "col" }, name)))),
     h(
       "tbody",
       {},

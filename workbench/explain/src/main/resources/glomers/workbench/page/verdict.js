@@ -47,10 +47,10 @@ function everywhere({ nodes, values, faults, isAborted }) {
     return [];
   }
   const reached = values.columns.value.filter((value) => read.every((n) => values.since(n, value) < Infinity)).length;
-  const where = read.length === nodes.length ? "every node" : `the ${read.length} of ${nodes.length} nodes that were read`;
+  const where = read.length === nodes.length ? "at the end" : `that has a final read (${read.length} of ${nodes.length} nodes)`;
   const isKept = read.length === nodes.length && reached === values.count && faults.every((fault) => fault.down.length === 0);
-  const what = isKept ? `reached ${where}` : `are on ${where} at the end`;
-  return [["everywhere", `${reached} of ${values.count} values ${what}${values.count < values.total ? `; ${values.total} were broadcast` : ""}`]];
+  const what = isKept ? "reached every node" : `are on every node ${where}`;
+  return [["everywhere", `${reached} of ${values.count} values ${what}${values.count < values.total ? `; this is a sample of the ${values.total} values that were broadcast` : ""}`]];
 }
 
 function status(run) {
@@ -75,7 +75,7 @@ function findings(results) {
           h("strong", {}, kind),
           " ",
           said(first),
-          others.length === 0 ? null : h("details", {}, h("summary", {}, `${others.length} more like it`), h("ul", {}, others.map((other) => h("li", {}, said(other))))),
+          others.length === 0 ? null : h("details", {}, h("summary", {}, `${others.length} more of this kind`), h("ul", {}, others.map((other) => h("li", {}, said(other))))),
         ),
       ),
     ),
@@ -109,13 +109,13 @@ function explanations(run, onValue, followed) {
   });
   const [{ outcome: worst }] = others;
   return worst !== "stale"
-    ? section("why", onValue === null ? "Why" : `Why others were ${worst}`, explained, further(results, onValue !== null))
+    ? section("why", onValue === null ? "Why" : `Why other values were ${worst}`, explained, further(results, onValue !== null))
     : h("details", { id: "why" }, h("summary", {}, "Why were values stale?"), explained);
 }
 
 /** Says that not all lost values are explained. */
 function further({ explanations: explained, workload }, canFollow) {
   const more = (workload["lost-count"] ?? 0) - explained.filter(({ outcome }) => outcome === "lost").length;
-  const what = canFollow ? `${count(more, "more lost value")} can be followed in the diagram.` : `${count(more, "more value")} ${more === 1 ? "was" : "were"} lost.`;
+  const what = `${count(more, "more value")} ${more === 1 ? "was" : "were"} lost.${canFollow ? " Choose a value in the diagram to see what happened to it." : ""}`;
   return more > 0 ? h("p", { class: "note" }, what) : null;
 }

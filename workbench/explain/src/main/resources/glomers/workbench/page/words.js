@@ -6,14 +6,14 @@ import { millis } from "glomers/format";
 export function textOf(run, events, value) {
   const [event] = events;
   if (event.kind === "read" && events.length > 1 && events.every((read) => read.kind === "read")) {
-    return `clients read ${[...new Set(events.map((read) => run.nodes[read.node]))].join(", ")}`;
+    return `clients read from ${[...new Set(events.map((read) => run.nodes[read.node]))].join(", ")}`;
   }
   const { messages, operations, nodes } = run;
   switch (event.kind) {
     case "fault":
       return faultText(run, run.faults[event.i], false, partsOf(run.faults[event.i]));
     case "repeats":
-      return `${event.i.count} more like this until ${run.clock(event.i.last)}: ${event.i.cause}`;
+      return `${event.i.count} more lost to ${event.i.cause}, the last sent at ${run.clock(event.i.last)}`;
     case "heal":
       return faultText(run, run.faults[event.i], true);
     case "broadcast":
@@ -22,7 +22,7 @@ export function textOf(run, events, value) {
     case "arrival":
       return `${linkOf(run, event.i)} ${typeOf(run, event.i, value)} arrives`;
     case "loss":
-      return `${linkOf(run, event.i)} ${typeOf(run, event.i, value)} lost: ${messages.lostBy(event.i)}`;
+      return `${linkOf(run, event.i)} ${typeOf(run, event.i, value)} lost to ${messages.lostBy(event.i)}`;
     default: {
       const sent = events.map((send) => send.i);
       const types = [...new Set(sent.map((i) => typeOf(run, i, value)))];
@@ -36,19 +36,19 @@ export function textOf(run, events, value) {
 export function faultText(run, fault, isOver, detail = fault.detail) {
   const nodes = isOver ? fault.back : fault.down;
   if (nodes.length > 0) {
-    return `${nodes.map((n) => run.nodes[n]).join(", ")} ${isOver ? "came back" : "crashed"} (${fault.name})`;
+    return `${nodes.map((n) => run.nodes[n]).join(", ")} ${isOver ? "restarted" : "crashed"} (${fault.name})`;
   }
   return isOver ? `${fault.name} ends` : `${fault.name} begins: ${detail}`;
 }
 
-/** When a node had a value: such as "0.082 s, until it crashed at 2.856 s; again at 4.000 s". The source is whom it first had the value from. */
+/** When a node had a value: such as "0.082 s, until it crashed at 2.856 s; had it again at 4.000 s". The source is whom it first had the value from. */
 export function heldText(run, node, value, source = "") {
   const begin = (from) => (run.showsArrival(node, value, from) ? run.clock(from) : "an unknown time");
   const crashes = (time) => run.faults.some((fault) => fault.begin === time && fault.down.includes(node));
   const end = (until) => (crashes(until) ? `, until it crashed at ${run.clock(until)}` : `, but no read after ${run.clock(until)} showed it`);
   return run.values
     .held(node, value)
-    .map(([from, until], i) => `${i === 0 ? "" : "again at "}${begin(from)}${i === 0 ? source : ""}${until === Infinity ? "" : end(until)}`)
+    .map(([from, until], i) => `${i === 0 ? "" : "had it again at "}${begin(from)}${i === 0 ? source : ""}${until === Infinity ? "" : end(until)}`)
     .join("; ");
 }
 
@@ -78,7 +78,7 @@ export function operationText(run, i, value) {
     return `client to ${node}: broadcast ${operations.value(i)}${end || ", acknowledged"}`;
   }
   const shows = value === null ? undefined : operations.shows(i, value);
-  return `client to ${node}: read${shows === undefined ? end : shows ? ` with ${value}` : ` without ${value}`}`;
+  return `client to ${node}: read${shows === undefined ? end : shows ? ` shows ${value}` : ` lacks ${value}`}`;
 }
 
 /** A message, line by line. */
@@ -87,7 +87,7 @@ export function messageLines(run, i) {
   const arrived = messages.arrived(i);
   const lostBy = messages.lostBy(i);
   const took = arrived === Infinity ? "" : ` (${millis(arrived - messages.sent(i))})`;
-  const end = arrived === Infinity ? "in flight at the end" : `${lostBy === null ? "arrived" : `lost by ${lostBy}`} at ${run.clock(arrived)}${run.steps ? "" : took}`;
+  const end = arrived === Infinity ? "in flight at the end" : `${lostBy === null ? "arrived" : `lost to ${lostBy}`} at ${run.clock(arrived)}${run.steps ? "" : took}`;
   return [
     `message ${messages.id(i)}: ${linkOf(run, i)}, ${messages.type(i)}`,
     `sent at ${run.clock(messages.sent(i))}, ${end}`,
@@ -102,7 +102,7 @@ export function faultLines(run, fault) {
   for (const [n, node] of nodes.entries()) {
     const others = nodes.filter((other, o) => fault.links.some(([from, to]) => from === n && to === o));
     if (others.length > 0) {
-      lines.push(`${node} did not reach ${others.join(", ")}`);
+      lines.push(`${node} could not reach ${others.join(", ")}`);
     }
   }
   return lines.slice(0, 14);

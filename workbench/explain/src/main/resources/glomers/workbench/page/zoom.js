@@ -54,9 +54,9 @@ export function windowControls(run, selection, drawn) {
     button("−", "Zoom out", () => scaled(2)),
     button("↑", "Earlier", () => moved(-0.5)),
     button("↓", "Later", () => moved(0.5)),
-    button("Fit", "Only the time of the messages that are drawn", fit),
+    button("Fit", "Zoom to fit the messages that are drawn", fit),
     button("Whole run", `From the beginning to ${seconds(run.end)}`, () => set([0, run.end])),
-    h("span", { class: "hint" }, "If it is drawn to a scale of time, you can drag the diagram; Ctrl and the wheel zoom."),
+    h("span", { class: "hint" }, "When the diagram is to scale, drag to pan and Ctrl+scroll to zoom."),
   );
 }
 
