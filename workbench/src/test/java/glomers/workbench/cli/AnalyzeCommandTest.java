@@ -231,9 +231,9 @@ class AnalyzeCommandTest {
       quoteCharacter = '`',
       textBlock =
           """
-          broadcast_ok | {:message disallowed-key} | a broadcast_ok that has the key "message", which Maelstrom refuses
-          broadcast_ok | {:msg_id (not (integer? "a")),~ :a disallowed-key} | a broadcast_ok that has a wrong "msg_id" and has the key "a", which Maelstrom refuses
-          ok           | {:type (not (= "broadcast_ok" "ok"))} | a message of the type ok, and not broadcast_ok
+          broadcast_ok | {:message disallowed-key} | a broadcast_ok that Maelstrom rejects because it has the unexpected key "message"
+          broadcast_ok | {:msg_id (not (integer? "a")),~ :a disallowed-key} | a broadcast_ok that Maelstrom rejects because it has an invalid value for "msg_id" and has the unexpected key "a"
+          ok           | {:type (not (= "broadcast_ok" "ok"))} | a message of type ok instead of broadcast_ok
           """)
   void malformed_replies_of_one_kind_are_one_line(String type, String why, String words)
       throws Exception {
@@ -254,8 +254,8 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(GOOD + MALFORMED.formatted("read", "nil", 0, "read_ok", errors));
     assertThat(run.out().replaceAll("\\s+", " "))
         .contains(
-            "malformed-reply nodes replied with a read_ok that has no \"messages\" and has the key"
-                + " \"values\", which Maelstrom refuses (once)");
+            "malformed-reply nodes replied with a read_ok that Maelstrom rejects because it lacks"
+                + " the key \"messages\" and has the unexpected key \"values\" (once)");
     assertThat(run.status()).isZero();
   }
 
@@ -283,7 +283,7 @@ class AnalyzeCommandTest {
   @Test
   void a_malformed_line_is_named_and_exits_with_254() throws Exception {
     CommandLineRun run = analyze(GOOD + "{:type :ok}\n");
-    assertThat(run.err()).startsWith("glomers: history.edn:5: process must be");
+    assertThat(run.err()).startsWith("glomers: history.edn:5: \"process\" must be");
     assertThat(run.out()).isEmpty();
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }

@@ -55,18 +55,18 @@ class ArgumentErrorsTest {
           test 3b --frequency 5     | test has no flag --frequency
           test 3b --seed 1 --seed 1 | --seed can only be given once
           test 3b --json --json     | --json can only be given once
-          test 3b --time-limit abc  | --time-limit takes seconds, such as 20 or 0.5, not 'abc'
-          test 3b --time-limit 20d  | --time-limit takes seconds, such as 20 or 0.5, not '20d'
-          test 3b --time-limit NaN  | --time-limit takes seconds, such as 20 or 0.5, not 'NaN'
-          test 3b --time-limit ''   | --time-limit takes seconds, such as 20 or 0.5, not ''
-          test 3b --time-limit      | --time-limit takes seconds, such as 20 or 0.5, but got nothing
+          test 3b --time-limit abc  | --time-limit takes a number of seconds, such as 20 or 0.5, not 'abc'
+          test 3b --time-limit 20d  | --time-limit takes a number of seconds, such as 20 or 0.5, not '20d'
+          test 3b --time-limit NaN  | --time-limit takes a number of seconds, such as 20 or 0.5, not 'NaN'
+          test 3b --time-limit ''   | --time-limit takes a number of seconds, such as 20 or 0.5, not ''
+          test 3b --time-limit      | --time-limit takes a number of seconds, such as 20 or 0.5, but got nothing
           test 3b --rate --seed 1   | --rate takes a number of operations per second, such as 10 or 0.5, but got nothing
           test 3b --rate fast       | --rate takes a number of operations per second, such as 10 or 0.5, not 'fast'
-          test 3b --nemesis-interval x | --nemesis-interval takes seconds, such as 20 or 0.5, not 'x'
+          test 3b --nemesis-interval x | --nemesis-interval takes a number of seconds, such as 20 or 0.5, not 'x'
           test 3b --node-count five | --node-count takes a whole number, such as 5, not 'five'
           test 3b --node-count 2.5  | --node-count takes a whole number, such as 5, not '2.5'
-          test 3b --node-count 99999999999 | --node-count must be 1 to 1000
-          test 3b --latency 1.5     | --latency takes whole milliseconds, such as 100, not '1.5'
+          test 3b --node-count 99999999999 | --node-count must be from 1 to 1000
+          test 3b --latency 1.5     | --latency takes a whole number of milliseconds, such as 100, not '1.5'
           test 3b --seed 0x1        | --seed takes a whole number, such as 5, not '0x1'
           test 3b --topology ring   | --topology takes one of line, grid, tree, tree2, tree3, tree4, total, not 'ring'
           test 3b --latency-dist x  | --latency-dist takes one of constant, uniform, exponential, not 'x'
@@ -87,20 +87,20 @@ class ArgumentErrorsTest {
           test 3b --concurrency 3000000000n | --concurrency takes a whole number, but 3000000000n is too large
           test 3b --concurrency 0   | --concurrency takes a whole number, but 0 is too small
           simulate relay --seeds 99999999999999999999 | --seeds has a number that is too large: 99999999999999999999
-          simulate relay --seeds -9000000000000000000..9000000000000000000 | --seeds must have 1000000000 seeds at most
+          simulate relay --seeds -9000000000000000000..9000000000000000000 | --seeds must cover at most 1000000000 seeds
           simulate 3c --exhaustive --values x | --values takes a whole number, such as 5, not 'x'
           analyze                   | analyze takes a history file or its directory, such as store/latest, but got nothing
           analyze ''                | analyze takes a history file or its directory, such as store/latest, not ''
           analyze store -- x        | arguments after -- are passed to the nodes, but analyze runs no nodes
           test @file                | there is no '@file': name {kinds}: {ours}
-          simulate relay --seeds 0  | --seeds must have at least one seed, but has 0
+          simulate relay --seeds 0  | --seeds must be at least 1, but is 0
           simulate relay --seeds many | --seeds must be a number of seeds such as 1000, or a range such as 5..9, but is 'many'
           simulate relay --seeds 9..5 | --seeds must begin with the smaller seed, but is 9..5
           simulate relay --seeds 5 --seed 3 | use --seed or --seeds, not both
           simulate relay --shard 0/2 | --shard needs --seeds
-          simulate relay --seeds 5 --shard 2/2 | --shard counts from 0: 2 shards are 0/2 and so on
+          simulate relay --seeds 5 --shard 2/2 | --shard counts from 0, so the first number in 2/2 must be less than the second
           simulate relay --seeds 5 --shard x | --shard must be a shard's index and the number of shards, such as 0/4 to 3/4, but is 'x'
-          simulate relay --seeds 5 --shard 0/6 | --shard can't split 5 seeds into 6: a shard without a seed proves nothing
+          simulate relay --seeds 5 --shard 0/6 | --shard asks for 6 shards, which is more than the number of seeds (5)
           simulate relay --seeds 3 --svg x.svg | --svg can't be used with --seeds: only a single run has a picture
           simulate relay --open --no-report | --open can't be used with --no-report: there would be no page to open
           test 3a --test-count 3 --open | --open needs a single run, so it can't be used with --test-count
@@ -110,10 +110,10 @@ class ArgumentErrorsTest {
           simulate relay --exhaustive --nemesis loss | --nemesis can't be used with --exhaustive, which tries every order of events instead of simulating one run
           simulate relay --values 2 | --values needs --exhaustive
           simulate relay --exhaustive --cuts 9 | --cuts must be 0 to 8
-          simulate relay --nodes=a,a | --nodes must differ: a appears twice
-          simulate relay --nodes=c1 | --nodes must not begin with c, as clients' names do: c1
-          simulate relay --nodes=a,lin-kv | --nodes must not be names of Maelstrom's services: lin-kv
-          simulate relay --nodes=a/b | --nodes takes names of letters, digits, _ . and -, not 'a/b'
+          simulate relay --nodes=a,a | --nodes can't include 'a' twice
+          simulate relay --nodes=c1 | --nodes can't include c1: names that start with c are reserved for clients
+          simulate relay --nodes=a,lin-kv | --nodes can't include lin-kv: that is the name of a Maelstrom service
+          simulate relay --nodes=a/b | --nodes has an invalid name, 'a/b'. Use up to 63 letters, digits, '_', '.' or '-', and start with a letter or digit
           simulate relay --nodes-file=nowhere | --nodes-file nowhere can't be read: it does not exist
           test 3a --key-count=3     | --key-count {transactions}
           test 3a --consistency-models serializable | --consistency-models {transactions}

@@ -78,7 +78,7 @@ class GradingTest {
           """
           values.add(value);                       | values.clear();            | failed           | value 100 is lost
           values.add(value);                       | values.put(value);         | does-not-compile | Mine.java:23: error: cannot find symbol
-          values.add(value);                       | System.exit(0);            | refused          | ends the process
+          values.add(value);                       | System.exit(0);            | refused          | exits the process
           public class Mine implements NodeProgram | public class Mine          | refused          | NodeProgram
           values.add(value);                       | while (value >= 0) { }     | failed           | did not end
           """)

@@ -374,8 +374,8 @@ class LearnCommandTest {
   void what_a_simulation_does_not_offer_is_named_before_the_first_step() throws Exception {
     CommandLineRun run =
         learn(SOLUTION.replace("synchronized (values) {", "System.exit(0); {"), "--once");
-    assertThat(run.out()).contains("my 3a can't be simulated:\n", "ends the process");
-    assertThat(run.out()).endsWith("Real processes may do this: ./glomers learn 'my 3a' --real\n");
+    assertThat(run.out()).contains("my 3a can't be simulated:\n", "exits the process");
+    assertThat(run.out()).endsWith("Use real processes instead: ./glomers learn 'my 3a' --real\n");
     assertThat(run.status()).isEqualTo(1);
   }
 

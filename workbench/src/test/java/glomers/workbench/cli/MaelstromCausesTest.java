@@ -31,7 +31,7 @@ class MaelstromCausesTest {
       quoteCharacter = '`',
       textBlock =
           """
-          debug-print       | 0 | malformed-line | n2's STDOUT is not a message (not a JSON object: it begins with got, at column 1): got 4
+          debug-print       | 0 | malformed-line | n2's STDOUT is not a message (not a JSON object: it begins with got at column 1): got 4
           prints-a-number   | 0 | malformed-line | n2's STDOUT is JSON, but it or its body is not an object. The log does not have the line
           greeting          | 1 | malformed-line | : starting up
           null-id           | 0 | malformed-line | (id must be a whole number, or left out)
@@ -74,7 +74,8 @@ class MaelstromCausesTest {
     unpack("silenced-one-node");
     assertThat(analyze().out().lines().filter(line -> line.contains("replied")))
         .containsExactly(
-            "  no-answer     n1 last replied in time at 2.505 s, and then let 7 operations time out");
+            "  no-answer     n1 last replied in time at 2.505 s, and then let 7 operations time"
+                + " out");
   }
 
   @Test

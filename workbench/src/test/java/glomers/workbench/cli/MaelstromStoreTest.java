@@ -78,7 +78,8 @@ class MaelstromStoreTest {
     CommandLineRun run = analyze("first-peer-only");
     assertThat(run.out())
         .contains(
-            "not-everywhere n1 lacked values at the end that others had: [1, 4, 5, 6, 7] and 6 more",
+            "not-everywhere n1 lacked values at the end that others had: [1, 4, 5, 6, 7] and 6"
+                + " more",
             "Other nodes with this finding: n2, n3, n4")
         .contains("With --strict, the test would be invalid.")
         .contains("test would call it invalid because of not-everywhere.");
@@ -104,7 +105,7 @@ class MaelstromStoreTest {
       delimiter = '|',
       textBlock =
           """
-          malformed-reply | n0 answered topology with a topology_ok that has the key "note", which Maelstrom refuses: {:type "topology_ok", :in_reply_to 1, :note "hello"}, because of {:note disallowed-key}
+          malformed-reply | n0 answered topology with a topology_ok that Maelstrom rejects because it has the unexpected key "note". The reply was {:type "topology_ok", :in_reply_to 1, :note "hello"}, and Maelstrom reported {:note disallowed-key}
           dead-node       | n1 crashed with exit status 1: cannot handle this message
           error-text      | the error crash (once); the first text was "cannot cast Integer to Long"
           """)

@@ -22,7 +22,7 @@ class OldBinaryTest {
     Scripts.makeExecutable(node);
     Files.setLastModifiedTime(node, FileTime.fromMillis(0));
     Files.writeString(directory.resolve("main.go"), "package main");
-    String remark = "node is older than main.go: if it is made from that, build it again";
+    String remark = "node is older than main.go, so you may need to rebuild it";
     assertThat(CommandLineRun.of(directory, "test", "3a", "--bin", "node").out())
         .contains("  program       " + remark + "\n");
     String[] learn = {"learn", "--bin", "node", "--challenge", "3a", "--once"};

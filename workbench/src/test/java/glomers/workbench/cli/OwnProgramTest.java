@@ -174,7 +174,7 @@ class OwnProgramTest {
     assertThat(run.err())
         .startsWith(
             "glomers: --program: mine can't be simulated:\nmine/Mine.java:15: error: Thread.y")
-        .endsWith("Real processes may do this: ./glomers test --program mine\n");
+        .endsWith("Use real processes instead: ./glomers test --program mine\n");
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 

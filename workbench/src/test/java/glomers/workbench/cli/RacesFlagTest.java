@@ -113,8 +113,8 @@ class RacesFlagTest {
       delimiter = '|',
       textBlock =
           """
-          mine.jar  | --program: mine.jar is a file: name the directory that contains the program's source
-          python    | --program: there is no Java source in python/src/main/java, nor a file *.java in
+          mine.jar  | --program: mine.jar is a file: specify the directory that contains the program's source
+          python    | --program: there is no Java source in python/src/main/java or directly in
           none      | --program: none does not exist
           """)
   void what_has_no_java_source_is_refused(String program, String message) throws Exception {

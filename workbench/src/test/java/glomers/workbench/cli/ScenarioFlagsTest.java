@@ -115,8 +115,8 @@ class ScenarioFlagsTest {
           --nemesis-interval 3 | --nemesis-interval would have no effect: the scenario lists its own faults
           --challenge 3d       | --challenge can't be used with --scenario
           --node-count 1       | there is no node 'n1': the nodes are n0 to n0
-          --concurrency 1      | an operation asks n1, which has no client: there are 1
-          --time-limit 0.01    | something is scheduled at 50 ms, after the time limit of 10 ms
+          --concurrency 1      | an operation is scheduled on n1, which has no client because concurrency is only 1
+          --time-limit 0.01    | an operation or fault is scheduled at 50 ms, after the time limit of 10 ms
           --workload echo      | --workload must be broadcast
           """)
   void a_flag_without_effect_on_a_schedule_is_refused(String words, String message) {
@@ -148,24 +148,24 @@ class ScenarioFlagsTest {
       delimiter = '|',
       textBlock =
           """
-          --rate 0                 | --rate must be 0.001 to 1000000 operations a second
-          --rate 1e400             | --rate must be 0.001 to 1000000 operations a second
-          --latency 9223372036854  | --latency must be 0 to 60000 ms
-          --latency -1             | --latency must be 0 to 60000 ms
-          --time-limit 9300000000  | --time-limit must be 0 to 86400 seconds
+          --rate 0                 | --rate must be from 0.001 to 1000000 operations per second
+          --rate 1e400             | --rate must be from 0.001 to 1000000 operations per second
+          --latency 9223372036854  | --latency must be from 0 to 60000 ms
+          --latency -1             | --latency must be from 0 to 60000 ms
+          --time-limit 9300000000  | --time-limit must be from 0 to 86400 seconds
           --nemesis-interval 0     | --nemesis-interval must be more than 0
-          --nemesis-interval 1e300 | --nemesis-interval must be more than 0, and 86400 seconds at most
-          --nemesis slow --nemesis-interval 1e-4 | --nemesis-interval is so short, for this --time-limit
-          --availability 1.01      | --availability must be total, or a fraction from 0 to 1
-          --availability -0.1      | --availability must be total, or a fraction from 0 to 1
-          --node-count 0           | --node-count must be 1 to 1000
-          --concurrency 10001      | --concurrency must be 1 to 10000
-          --latency 60001          | --latency must be 0 to 60000 ms
-          --time-limit 86401       | --time-limit must be 0 to 86400 seconds
-          --time-limit -1          | --time-limit must be 0 to 86400 seconds
-          --rate 1000001           | --rate must be 0.001 to 1000000 operations a second
-          --node-count 2147483647  | --node-count must be 1 to 1000
-          --concurrency 99999n     | --concurrency must be 1 to 10000
+          --nemesis-interval 1e300 | --nemesis-interval must be more than 0 and at most 86400 seconds
+          --nemesis slow --nemesis-interval 1e-4 | --nemesis-interval is too short for this --time-limit
+          --availability 1.01      | --availability must be 'total' or a fraction from 0 to 1
+          --availability -0.1      | --availability must be 'total' or a fraction from 0 to 1
+          --node-count 0           | --node-count must be from 1 to 1000
+          --concurrency 10001      | --concurrency must be from 1 to 10000
+          --latency 60001          | --latency must be from 0 to 60000 ms
+          --time-limit 86401       | --time-limit must be from 0 to 86400 seconds
+          --time-limit -1          | --time-limit must be from 0 to 86400 seconds
+          --rate 1000001           | --rate must be from 0.001 to 1000000 operations per second
+          --node-count 2147483647  | --node-count must be from 1 to 1000
+          --concurrency 99999n     | --concurrency must be from 1 to 10000
           """)
   void a_number_beyond_its_bounds_is_refused(String words, String message) {
     assertThatThrownBy(() -> flags(words).scenario(Optional.of("3c")))

@@ -36,11 +36,12 @@ class UnstartableProgramTest {
   @CsvSource({
     "missing, does not exist",
     "folder, is a directory",
-    "plain, is not executable: chmod +x makes it so",
-    "windows, its first line ends with a carriage return",
+    "plain, is not executable: run chmod +x on it",
+    "windows, its first line has a Windows line ending",
     "marked, it begins with a byte order mark",
     "nothing, its first line names no interpreter",
-    "gone, its first line names an interpreter that is not there: /no/such/interpreter",
+    "gone, its first line names an interpreter that is missing or not executable:"
+        + " /no/such/interpreter",
     "unknown, its first line names an interpreter that is not on the PATH: no-such-interpreter",
     "nested, can't be started: "
   })
@@ -53,9 +54,9 @@ class UnstartableProgramTest {
   @ParameterizedTest
   @ValueSource(strings = {"compare", "learn --once", "bench", "maelstrom"})
   void every_command_refuses_it_at_once(String command) throws Exception {
-    assertRefused(command, "gone", "an interpreter that is not there");
+    assertRefused(command, "gone", "an interpreter that is missing or not executable");
     assertRefused(command, "plain", "is not executable");
-    assertRefused(command, "windows", "its first line ends with a carriage return");
+    assertRefused(command, "windows", "its first line has a Windows line ending");
     assertThat(tests()).isEmpty();
   }
 

@@ -45,7 +45,7 @@ public final class EdnHistory {
     int next = text.skipBlank();
     while (next != end) {
       if (next == Parseable.END_OF_INPUT) {
-        throw parser.malformed(begin, "what begins here with " + (char) first + " never ends");
+        throw parser.malformed(begin, "the " + (char) first + " on this line is never closed");
       }
       long line = text.line();
       each.accept(parser.parse(line, entry(line)));
@@ -54,7 +54,7 @@ public final class EdnHistory {
     if (end != Parseable.END_OF_INPUT) {
       text.read();
       if (text.skipBlank() != Parseable.END_OF_INPUT) {
-        throw parser.malformed(text.line(), "more follows after the end of the operations");
+        throw parser.malformed(text.line(), "unexpected text after the list of operations");
       }
     }
   }
@@ -73,7 +73,7 @@ public final class EdnHistory {
     } catch (EdnException | NumberFormatException e) {
       throw parser.malformed(line, "not EDN: " + e.getMessage());
     } catch (StackOverflowError e) {
-      throw parser.malformed(line, "nested too deeply");
+      throw parser.malformed(line, "the operation is nested too deeply");
     }
   }
 

@@ -61,7 +61,7 @@ public final class HistoryReader {
       }
     }
     if (parser.count() == 0) {
-      throw new MalformedHistoryException(file.toString(), "holds no operation");
+      throw new MalformedHistoryException(file.toString(), "the history has no operations");
     }
     return parser.finalReads();
   }
@@ -122,7 +122,7 @@ public final class HistoryReader {
         isObject
             ? NotJson.in(line.getBytes(StandardCharsets.UTF_8))
                 .map(NotJson::problem)
-                .orElse("not JSON that can be read")
+                .orElse("not readable as JSON")
             : "not a JSON object: " + OperationParser.abbreviated(line));
   }
 

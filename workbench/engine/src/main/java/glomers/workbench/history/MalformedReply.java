@@ -41,12 +41,12 @@ public final class MalformedReply {
     }
     String reply = Printable.text(text.group(1).strip(), 300);
     String description = words(error, request.group(2) + "_ok").orElseThrow();
-    return "%s answered %s with %s: %s, because of %s"
+    return "%s answered %s with %s. The reply was %s, and Maelstrom reported %s"
         .formatted(request.group(1), request.group(2), description, reply, text.group(2).strip());
   }
 
   /**
-   * Describes a malformed reply in a noun phrase, such as "a read_ok that Maelstrom refuses".
+   * Describes a malformed reply in a noun phrase, such as "a read_ok that Maelstrom rejects".
    *
    * @param error the error text of an operation
    * @param expectedType the message type of a correct reply
@@ -60,8 +60,8 @@ public final class MalformedReply {
     Matcher found = TYPE.matcher(text.group(1));
     String type = found.find() ? found.group(1) : "";
     if (!type.equals(expectedType)) {
-      String which = type.isEmpty() ? "without a type" : "of the type " + type;
-      return Optional.of("a message " + which + ", and not " + expectedType);
+      String which = type.isEmpty() ? "without a type" : "of type " + type;
+      return Optional.of("a message " + which + " instead of " + expectedType);
     }
     String errors =
         ERROR
@@ -72,17 +72,16 @@ public final class MalformedReply {
     return Optional.of(
         "a "
             + type
-            + " that "
-            + (errors.isEmpty() ? "" : errors + ", which ")
-            + "Maelstrom refuses");
+            + " that Maelstrom rejects"
+            + (errors.isEmpty() ? "" : " because it " + errors));
   }
 
   private static String describeKeyError(MatchResult error) {
     String key = "\"" + error.group(1) + "\"";
     return switch (error.group(2)) {
-      case "missing-required-key" -> "has no " + key;
-      case "disallowed-key" -> "has the key " + key;
-      default -> "has a wrong " + key;
+      case "missing-required-key" -> "lacks the key " + key;
+      case "disallowed-key" -> "has the unexpected key " + key;
+      default -> "has an invalid value for " + key;
     };
   }
 }

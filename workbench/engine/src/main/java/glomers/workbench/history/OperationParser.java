@@ -103,7 +103,7 @@ final class OperationParser {
     }
     if (index <= lastIndex) {
       throw malformed(
-          line, "index must grow from line to line, but is " + index + " after " + lastIndex);
+          line, "index must increase from line to line, but " + index + " follows " + lastIndex);
     }
     return index;
   }
@@ -138,7 +138,8 @@ final class OperationParser {
     return switch (function) {
       case Operation.BROADCAST -> number("the value of a broadcast", "a whole number", value);
       case Operation.READ -> type == Type.OK ? reading(process, value) : value;
-      default -> throw wrong("f", "broadcast or read, as in the broadcast workload", function);
+      default ->
+          throw wrong("f", "broadcast or read (other workloads are not supported)", function);
     };
   }
 
@@ -156,12 +157,15 @@ final class OperationParser {
     long of = number(HistoryWriter.OF, "the index of a read", difference.get(HistoryWriter.OF));
     ReadSnapshot before = reads.get(of);
     if (before == null) {
-      throw wrong(HistoryWriter.OF, "the index of an earlier read that was ok", of);
+      throw wrong(HistoryWriter.OF, "the index of an earlier successful read", of);
     }
     long first = number(HistoryWriter.FIRST, "a whole number", difference.get(HistoryWriter.FIRST));
     LongList shown = otherOrders.containsKey(of) ? otherOrders.get(of) : before.list();
     if (first < 0 || first > shown.size()) {
-      throw wrong(HistoryWriter.FIRST, "at most what that read showed, " + shown.size(), first);
+      throw wrong(
+          HistoryWriter.FIRST,
+          "from 0 to " + shown.size() + " (the size of the earlier read)",
+          first);
     }
     LongList then = numbers(HistoryWriter.THEN, difference.get(HistoryWriter.THEN));
     long[] all = new long[(int) first + then.size()];
@@ -203,6 +207,7 @@ final class OperationParser {
 
   private MalformedHistoryException wrong(String field, String expected, Object given) {
     String found = given == null ? ", but is missing" : ", but is " + abbreviated(given);
-    return malformed(line, field + " must be " + expected + found);
+    String name = field.contains(" ") ? field : '"' + field + '"';
+    return malformed(line, name + " must be " + expected + found);
   }
 }

@@ -34,7 +34,7 @@ public record JavaProject(Path directory) {
     }
     if (!Files.isDirectory(directory)) {
       throw new ProgramException(
-          directory + " is a file: name the directory that contains the program's source");
+          directory + " is a file: specify the directory that contains the program's source");
     }
     JavaProject project = new JavaProject(directory);
     project.files();
@@ -104,7 +104,7 @@ public record JavaProject(Path directory) {
     }
     if (found.isEmpty()) {
       throw new ProgramException(
-          "there is no Java source in " + sources + ", nor a file *.java in " + directory);
+          "there is no Java source in " + sources + " or directly in " + directory);
     }
     return found;
   }
@@ -145,7 +145,7 @@ public record JavaProject(Path directory) {
     int java = Runtime.version().feature();
     if (release().filter(release -> release > java).isPresent()) {
       return Optional.of(
-          "pom.xml names Java %d, and this is Java %d: Maven refuses it, so lower maven.compiler.release"
+          "pom.xml requires Java %d, but you are running Java %d. To build with Maven, lower maven.compiler.release"
               .formatted(release().get(), java));
     }
     try {
@@ -154,7 +154,7 @@ public record JavaProject(Path directory) {
         if (!Arrays.equals(bytes, TextFile.read(file).getBytes(StandardCharsets.UTF_8))) {
           return Optional.of(
               file
-                  + " begins with a byte order mark, which Maven refuses: save it as UTF-8 without"
+                  + " begins with a byte order mark, which Maven rejects: save it as UTF-8 without"
                   + " one");
         }
       }

@@ -89,7 +89,7 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
               ? "no class in " + compiled.project().directory() + " implements NodeProgram"
               : "several classes in "
                   + compiled.project().directory()
-                  + " implement NodeProgram, and only one can be the program: "
+                  + " implement NodeProgram, but only one can be the program: "
                   + String.join(", ", programs.stream().map(Class::getName).toList()));
     }
     requireConstructor(programs.get(0), compiled);
@@ -231,7 +231,7 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
       return;
     }
     throw new ProgramException(
-        type.getName() + " must be public, with a public constructor without parameters");
+        type.getName() + " must be public and have a public no-argument constructor");
   }
 
   private static IllegalStateException failed(String what, Throwable thrown) {

@@ -52,7 +52,7 @@ public final class NodeClassPath {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the location of " + type + " is no path", e);
+      throw new IllegalStateException("the location of " + type + " is not a path", e);
     }
   }
 }

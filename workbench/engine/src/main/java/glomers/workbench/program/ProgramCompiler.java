@@ -72,9 +72,9 @@ public final class ProgramCompiler {
     JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
     if (javac == null) {
       throw new ProgramException(
-          "this Java, "
+          "the Java installation at "
               + System.getProperty("java.home")
-              + ", has no compiler: install a JDK, 17 or later, or set JAVA_HOME");
+              + " has no compiler: install JDK 17 or later, or set JAVA_HOME");
     }
     return new ProgramCompiler(javac, common);
   }
@@ -217,7 +217,9 @@ public final class ProgramCompiler {
         String message = diagnostic.getMessage(Locale.ENGLISH);
         if (errors.isEmpty() && "compiler.err.doesnt.exist".equals(diagnostic.getCode())) {
           message +=
-              "\n  The workbench compiles with the JDK and its own library only, not with the dependencies in pom.xml.";
+              "\n"
+                  + "  The workbench compiles with the JDK and its own library only, not with the"
+                  + " dependencies in pom.xml.";
         }
         errors.add(
             source == null || diagnostic.getLineNumber() == Diagnostic.NOPOS

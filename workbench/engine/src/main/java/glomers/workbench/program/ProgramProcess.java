@@ -88,7 +88,7 @@ public final class ProgramProcess {
       return java(classes, program);
     } catch (IOException e) {
       throw new ProgramException(
-          "can't make a temporary directory for the classes: " + FileError.text(e));
+          "can't create a temporary directory for the classes: " + FileError.text(e));
     }
   }
 
@@ -115,7 +115,7 @@ public final class ProgramProcess {
     if (!program.hasMain()) {
       throw new ProgramException(
           program.className()
-              + " has no main method, so it does not run as a process. It needs:\n"
+              + " has no main method, so it can't run as a process. It needs:\n"
               + "  public static void main(String[] args) {\n"
               + "    glomers.common.io.StdioNode.main("
               + program.className()

@@ -19,7 +19,7 @@ public final class RepeatCommand {
   private static final String LAUNCHER = System.getProperty("glomers.name", "./glomers");
 
   /** Introduces the command for a program that can't be simulated. */
-  public static final String REAL_ADVICE = "Real processes may do this: ";
+  public static final String REAL_ADVICE = "Use real processes instead: ";
 
   private RepeatCommand() {}
 

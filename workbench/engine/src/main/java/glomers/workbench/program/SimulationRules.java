@@ -26,22 +26,23 @@ import javax.lang.model.util.Types;
  */
 final class SimulationRules extends TreePathScanner<Void, Void> {
   private static final String THREAD =
-      "starts or uses threads, which a simulation does not have: there, code runs only in handlers,"
+      "starts or uses threads, but simulated code can run only in handlers,"
           + " timers and callbacks\nTo do something later: node.runLater(delay, task)";
 
   private static final String WAITING =
-      "waits, which in a simulation stops all nodes, and no time passes\n"
+      "blocks, which would freeze all nodes and the clock in a simulation\n"
           + "To do something later: node.runLater(delay, task)";
 
   private static final String CLOCK =
-      "reads the machine's clock, but a simulation has its own time\nTo read it: node.nanoTime()";
+      "reads the machine's clock, but a simulation has its own clock\n"
+          + "To read the simulated clock: node.nanoTime()";
 
   private static final String RANDOM =
-      "draws random numbers that do not depend on the simulation's seed\n"
-          + "To draw numbers that do: node.random()";
+      "uses random numbers that do not depend on the simulation's seed\n"
+          + "For repeatable random numbers: node.random()";
 
   private static final String EXIT =
-      "ends the process, but all nodes of a simulation share one process";
+      "exits the process, but all nodes of a simulation share one process";
 
   /**
    * Methods that are refused.

@@ -147,9 +147,9 @@ final class UnseededOrders extends TreePathScanner<Void, Void> {
     Optional<TypeMirror> key = keyType(trees.getTypeMirror(getCurrentPath()));
     if (key.isPresent() && (byIdentity || isUnseeded(key.get(), new LinkedHashSet<>()))) {
       String warning =
-          ("%s:%d makes a hash table whose order can change with each start of Java, because of its"
-                  + " keys (%s). So a seed may not repeat a run that loops over it. A LinkedHashSet"
-                  + " or LinkedHashMap keeps its order.")
+          ("%s:%d creates a hash table with %s keys, whose order can change each time Java starts."
+                  + " If your code loops over it, the same seed may give different runs. Use a"
+                  + " LinkedHashSet or LinkedHashMap for a fixed order.")
               .formatted(
                   unit.getSourceFile().getName().replaceFirst(".*[/\\\\]", ""),
                   unit.getLineMap().getLineNumber(position),

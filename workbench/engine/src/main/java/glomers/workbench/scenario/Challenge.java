@@ -35,7 +35,7 @@ public enum Challenge {
   /** The workbook's own: 3c, with crashes. */
   CRASH(
       "crash",
-      "the network of 3c, and nodes that crash, which are started again with an empty memory. At"
+      "the network is partitioned as in 3c, and nodes also crash and restart with empty memory. At"
           + " the end, every node must show every value that was acknowledged.",
       scenario ->
           scenario

@@ -90,7 +90,7 @@ public record Fault(
     nodes = List.copyOf(nodes);
     require(
         kind.target() != FaultKind.Target.SHARE || percent >= 1 && percent <= ALL,
-        "percent must be 1 to 100, but is " + percent);
+        "percent must be from 1 to 100, but is " + percent);
     require(
         kind.target() != FaultKind.Target.NODES || !nodes.isEmpty(), "a " + kind + " needs a node");
   }

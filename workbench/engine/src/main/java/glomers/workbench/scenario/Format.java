@@ -50,7 +50,7 @@ public record Format<T>(
   public static final Format<Long> SECONDS =
       time(
           "SECONDS",
-          "seconds, such as 20 or 0.5",
+          "a number of seconds, such as 20 or 0.5",
           argument -> decimal(argument).map(Scenario::seconds),
           9);
 
@@ -58,7 +58,7 @@ public record Format<T>(
   public static final Format<Long> MILLIS =
       time(
           "MILLIS",
-          "whole milliseconds, such as 100",
+          "a whole number of milliseconds, such as 100",
           argument -> whole(argument).map(Scenario::millis),
           6);
 
@@ -98,10 +98,10 @@ public record Format<T>(
    * to scenario files; command-line values are left for the scenario to validate.
    */
   public static Format<Long> whole(long min, long max) {
-    String range = max == Long.MAX_VALUE ? min + " or more" : min + " to " + max;
+    String range = max == Long.MAX_VALUE ? " (" + min + " or more)" : " from " + min + " to " + max;
     return of("N", "a whole number, such as 5", Format::whole, String::valueOf)
         .inFiles(
-            "a whole number" + (min == Long.MIN_VALUE ? "" : ", " + range),
+            "a whole number" + (min == Long.MIN_VALUE ? "" : range),
             field -> as(Long.class, field),
             number -> number)
         .onlyIf(number -> number >= min && number <= max);

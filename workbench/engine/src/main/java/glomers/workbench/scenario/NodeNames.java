@@ -52,18 +52,19 @@ public final class NodeNames {
     for (String name : names) {
       if (!PLAIN.matcher(name).matches()) {
         throw new IllegalArgumentException(
-            "--nodes takes names of letters, digits, _ . and -, not '" + name + "'");
+            "--nodes has an invalid name, '%s'. Use up to 63 letters, digits, '_', '.' or '-', and start with a letter or digit"
+                .formatted(name));
       }
       if (isClient(name)) {
         throw new IllegalArgumentException(
-            "--nodes must not begin with c, as clients' names do: " + name);
+            "--nodes can't include " + name + ": names that start with c are reserved for clients");
       }
       if (isService(name)) {
         throw new IllegalArgumentException(
-            "--nodes must not be names of Maelstrom's services: " + name);
+            "--nodes can't include " + name + ": that is the name of a Maelstrom service");
       }
       if (!seen.add(name)) {
-        throw new IllegalArgumentException("--nodes must differ: " + name + " appears twice");
+        throw new IllegalArgumentException("--nodes can't include '" + name + "' twice");
       }
     }
   }

@@ -69,34 +69,34 @@ public record Scenario(
     nodeIds = List.copyOf(nodeIds);
     require(
         !nodeIds.isEmpty() && nodeIds.size() <= MAX_NODES,
-        "--node-count must be 1 to " + MAX_NODES);
+        "--node-count must be from 1 to " + MAX_NODES);
     NodeNames.check(nodeIds);
     require(
         timeLimitNanos >= 0 && timeLimitNanos <= seconds(MAX_SECONDS),
-        "--time-limit must be 0 to " + MAX_SECONDS + " seconds");
+        "--time-limit must be from 0 to " + MAX_SECONDS + " seconds");
     require(
         rate >= MIN_RATE && rate <= MAX_RATE,
-        "--rate must be 0.001 to 1000000 operations a second");
+        "--rate must be from 0.001 to 1000000 operations per second");
     require(
         concurrency >= 1 && concurrency <= MAX_CLIENTS,
-        "--concurrency must be 1 to " + MAX_CLIENTS);
+        "--concurrency must be from 1 to " + MAX_CLIENTS);
     require(
         latency.meanNanos() >= 0 && latency.meanNanos() <= millis(MAX_LATENCY_MILLIS),
-        "--latency must be 0 to " + MAX_LATENCY_MILLIS + " ms");
+        "--latency must be from 0 to " + MAX_LATENCY_MILLIS + " ms");
     require(
         nemesisIntervalNanos > 0 && nemesisIntervalNanos <= seconds(MAX_SECONDS),
-        "--nemesis-interval must be more than 0, and " + MAX_SECONDS + " seconds at most");
+        "--nemesis-interval must be more than 0 and at most " + MAX_SECONDS + " seconds");
     require(
         faults.isEmpty()
             || schedule.faults().isPresent()
             || timeLimitNanos / nemesisIntervalNanos <= MAX_FAULTS,
-        "--nemesis-interval is so short, for this --time-limit, that there would be more than "
+        "--nemesis-interval is too short for this --time-limit: there would be more than "
             + MAX_FAULTS
             + " faults");
-    require(repeatShare >= 0 && repeatShare <= 1, "--repeat-values must be a share from 0 to 1");
+    require(repeatShare >= 0 && repeatShare <= 1, "--repeat-values must be a fraction from 0 to 1");
     require(
         availability.isEmpty() || (availability.get() >= 0 && availability.get() <= 1),
-        "--availability must be total, or a fraction from 0 to 1");
+        "--availability must be 'total' or a fraction from 0 to 1");
     schedule.check(nodeIds, concurrency, timeLimitNanos);
   }
 

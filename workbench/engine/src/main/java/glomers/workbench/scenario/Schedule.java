@@ -67,7 +67,7 @@ public record Schedule(
       requireNode(operation.node(), nodes);
       require(
           nodes.indexOf(operation.node()) < concurrency,
-          "an operation asks %s, which has no client: there are %d",
+          "an operation is scheduled on %s, which has no client because concurrency is only %d",
           operation.node(),
           concurrency);
     }
@@ -81,7 +81,7 @@ public record Schedule(
             time ->
                 require(
                     time <= timeLimitNanos,
-                    "something is scheduled at %d ms, after the time limit of %d ms",
+                    "an operation or fault is scheduled at %d ms, after the time limit of %d ms",
                     TimeUnit.NANOSECONDS.toMillis(time),
                     TimeUnit.NANOSECONDS.toMillis(timeLimitNanos)));
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
 public record ScheduledOperation(long atNanos, String node, Optional<Long> broadcast) {
   public ScheduledOperation {
     if (atNanos < 0) {
-      throw new IllegalArgumentException("an operation must be at 0 or later");
+      throw new IllegalArgumentException("an operation can't be scheduled before time 0");
     }
   }
 

@@ -15,12 +15,12 @@ public record SeedRange(long first, long last) {
   public SeedRange {
     require(last >= first, "must begin with the smaller seed, but is " + first + ".." + last);
     long more = last - first; // negative if there are too many for a long
-    require(more >= 0 && more < MAX_COUNT, "must have " + MAX_COUNT + " seeds at most");
+    require(more >= 0 && more < MAX_COUNT, "must cover at most " + MAX_COUNT + " seeds");
   }
 
   /** The seeds from 0 to {@code count - 1}. */
   public static SeedRange count(long count) {
-    require(count >= 1, "must have at least one seed, but has " + count);
+    require(count >= 1, "must be at least 1, but is " + count);
     return new SeedRange(0, count - 1);
   }
 
@@ -34,14 +34,13 @@ public record SeedRange(long first, long last) {
   public SeedRange shard(long index, long count) {
     require(
         index >= 0 && index < count,
-        "counts from 0: " + count + " shards are 0/" + count + " and so on");
+        "counts from 0, so the first number in %d/%d must be less than the second"
+            .formatted(index, count));
     require(
         count <= size(),
-        "can't split "
-            + size()
-            + " seeds into "
-            + count
-            + ": a shard without a seed proves nothing");
+        "asks for %d shards, which is more than the number of seeds (%d)",
+        count,
+        size());
     return new SeedRange(first + size() * index / count, first + size() * (index + 1) / count - 1);
   }
 

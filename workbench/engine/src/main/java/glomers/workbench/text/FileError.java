@@ -13,7 +13,7 @@ public final class FileError {
   /** Describes an I/O error, adding a reason when the exception's message is only a file name. */
   public static String text(IOException e) {
     if (e instanceof AccessDeniedException denied) {
-      return "there is no permission for " + denied.getFile();
+      return "permission denied for " + denied.getFile();
     }
     if (e instanceof NoSuchFileException missing) {
       return missing.getFile() + " does not exist";
@@ -29,6 +29,6 @@ public final class FileError {
     if (Files.isDirectory(file)) {
       return "it is a directory";
     }
-    return Files.isReadable(file) ? text(e) : "you have no permission to";
+    return Files.isReadable(file) ? text(e) : "permission denied";
   }
 }

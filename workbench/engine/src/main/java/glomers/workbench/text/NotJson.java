@@ -25,18 +25,20 @@ public record NotJson(int line, String problem) {
       DeepJson.factory().disable(TokenStreamFactory.Feature.CHARSET_DETECTION).build();
 
   /** The problem of a text that ends in the middle of its object. */
-  private static final String UNFINISHED = "not JSON: it ends before its object does";
+  private static final String UNFINISHED = "not JSON: the object is never closed";
+
+  private static final String USE_DUMPS = "; in Python, use json.dumps instead of str";
 
   /** Words of other languages that JSON does not have, and what JSON has instead. */
   private static final Map<String, String> FOREIGN_WORDS =
       Map.of(
-          "None", "None is Python; JSON has null, which json.dumps writes",
-          "True", "True is Python; JSON has true, which json.dumps writes",
-          "False", "False is Python; JSON has false, which json.dumps writes",
-          "nil", "nil, which is null in JSON",
-          "undefined", "undefined is JavaScript; JSON has null",
-          "NaN", "NaN, which JSON does not have",
-          "Infinity", "Infinity, which JSON does not have");
+          "None", "expected null, got Python's None",
+          "True", "expected true, got Python's True",
+          "False", "expected false, got Python's False",
+          "nil", "expected null, got nil",
+          "undefined", "expected null, got JavaScript's undefined",
+          "NaN", "expected a finite number, got NaN",
+          "Infinity", "expected a finite number, got Infinity");
 
   /**
    * Looks for the first mistake of a line that should be a message.
@@ -45,9 +47,9 @@ public record NotJson(int line, String problem) {
    *     must be on one line
    */
   public static String inLine(byte[] line) {
-    String problem = in(line).map(NotJson::problem).orElse("not JSON: it can't be read");
+    String problem = in(line).map(NotJson::problem).orElse("not readable as JSON");
     return problem.equals(UNFINISHED)
-        ? problem + "; a message must be on one line, and end with a newline"
+        ? problem + "; a message must be on one line and end with a newline"
         : problem;
   }
 
@@ -58,9 +60,7 @@ public record NotJson(int line, String problem) {
       return Optional.of(new NotJson(1, "not a JSON object: it is empty"));
     }
     if (startsWithByteOrderMark(text)) {
-      return Optional.of(
-          new NotJson(
-              1, "not JSON: it begins with a byte order mark (EF BB BF); UTF-8 needs none"));
+      return Optional.of(new NotJson(1, "not JSON: it begins with a byte order mark (EF BB BF)"));
     }
     if (text[begin] != '{') {
       return Optional.of(
@@ -83,11 +83,7 @@ public record NotJson(int line, String problem) {
       int end = skipBlank(text, (int) parser.currentLocation().getByteOffset());
       return end == text.length
           ? Optional.empty()
-          : Optional.of(
-              at(
-                  text,
-                  end,
-                  "not JSON: more than one value: the second begins with " + quoted(text, end)));
+          : Optional.of(at(text, end, "not JSON: a second value begins with " + quoted(text, end)));
     } catch (UnexpectedEndOfInputException e) {
       return Optional.of(new NotJson(lineOf(text, text.length), UNFINISHED));
     } catch (StreamConstraintsException e) {
@@ -104,18 +100,16 @@ public record NotJson(int line, String problem) {
     }
     String word = wordAround(text, offset);
     if (FOREIGN_WORDS.containsKey(word)) {
-      return at(text, offset, "not JSON: " + FOREIGN_WORDS.get(word));
+      String problem = "not JSON: " + FOREIGN_WORDS.get(word);
+      return at(text, offset, problem, problem.contains("Python") ? USE_DUMPS : "");
     }
     char c = (char) (text[offset] & 0xff);
     boolean closes = c == '}' || c == ']';
     if (closes && lastBefore(text, offset) == ',') {
-      return at(text, offset, "not JSON: a comma before " + c);
+      return at(text, offset, "not JSON: trailing comma before " + c);
     }
     if (c == '\'') {
-      return at(
-          text,
-          offset,
-          "not JSON: single quotes, but JSON has double quotes (use Python's json.dumps, not str)");
+      return at(text, offset, "not JSON: expected double quotes, got a single quote", USE_DUMPS);
     }
     return at(text, offset, "not JSON: unexpected " + quoted(text, offset));
   }
@@ -138,18 +132,23 @@ public record NotJson(int line, String problem) {
         depth--;
       }
       if (depth > deepest) {
-        return "not JSON that can be read: it is nested more than " + deepest + " levels deep";
+        return "not readable as JSON: it is nested more than " + deepest + " levels deep";
       }
     }
-    return "not JSON that can be read: a name, text or number in it is too long";
+    return "not readable as JSON: a key, string or number in it is too long";
   }
 
   private static NotJson at(byte[] text, int offset, String problem) {
+    return at(text, offset, problem, "");
+  }
+
+  private static NotJson at(byte[] text, int offset, String problem, String advice) {
     int lineBegin = offset;
     while (lineBegin > 0 && text[lineBegin - 1] != '\n') {
       lineBegin--;
     }
-    return new NotJson(lineOf(text, offset), problem + ", at column " + (offset - lineBegin + 1));
+    String column = " at column " + (offset - lineBegin + 1);
+    return new NotJson(lineOf(text, offset), problem + column + advice);
   }
 
   private static int lineOf(byte[] text, int offset) {

@@ -41,8 +41,8 @@ class ReasonsTest {
         .isEqualTo(
             new Finding(
                 FindingKind.NEVER_OK_BROADCAST,
-                "no broadcast succeeded (of 6), and at least one must: n0 answered with error 1001"
-                    + " (once), answered with the error temporarily-unavailable (once); n1 did not"
+                "no broadcast succeeded (of 6), and at least one must: n0 replied with error 1001"
+                    + " (once), replied with the error temporarily-unavailable (once); n1 did not"
                     + " reply in time (2 times), sent a reply that is not a valid broadcast_ok"
                     + " (once); n2 did not reply in time (once); the first text was \"busy\""));
   }

@@ -30,29 +30,29 @@ class CauseTest {
       delimiter = '|',
       textBlock =
           """
-      0   | 0   | READING                         | reply                         | HELD_BACK   | certain
-      0   | 0   | READING RUNNING RUNNING         | reply                         | HELD_BACK   | certain
-      0   | 0   | UNKNOWN                         | reply NEVER_FLUSHES           | HELD_BACK   | certain
-      0   | 0   | UNKNOWN UNKNOWN UNKNOWN         | reply                         | HELD_BACK   | unseen
-      100 | 0   | READING                         | reply NEVER_FLUSHES           | SLOW        | unseen
-      0   | 400 | READING                         | reply                         | SLOW        | unseen
-      0   | 0   | SLEEPING READING                | reply                         | SLOW        | unseen
-      0   | 0   | RUNNING RUNNING RUNNING READING | reply                         | SLOW        | unseen
-      0   | 0   | READING                         | reply REPLY_WITH_OPEN_INPUT   | SLOW        | unseen
-      0   | 0   | RUNNING RUNNING RUNNING         | STARTED peer                  | SLOW        | unseen
-      30  | 0   | UNKNOWN                         | ENDED                         | SLOW        | unseen
-      400 | 300 | RUNNING RUNNING RUNNING         | STARTED peer                  | SPINNING    | noticeable
-      400 | 0   | UNKNOWN                         | STARTED                       | SPINNING    | noticeable
-      0   | 0   | SLEEPING                        | STARTED peer where            | AWAITS_PEER | noticeable
-      0   | 0   | READING                         | STARTED where                 | BLOCKED     | certain
-      0   | 0   | SLEEPING                        | STARTED                       | BLOCKED     | certain
-      0   | 0   | READING                         | STARTED child                 | BLOCKED     | unseen
-      0   | 0   | READING                         | STARTED child ENDED           | IDLE        | certain
-      0   | 0   | READING                         | STARTED                       | IDLE        | certain
-      0   | 0   | UNKNOWN                         | ENDED                         | IDLE        | certain
-      0   | 0   | UNKNOWN                         | STARTED                       | IDLE        | unseen
-      400 | 0   | RUNNING RUNNING RUNNING         | STARTED SPOKE                 | IDLE        | noticeable
-      """)
+          0   | 0   | READING                         | reply                         | HELD_BACK   | certain
+          0   | 0   | READING RUNNING RUNNING         | reply                         | HELD_BACK   | certain
+          0   | 0   | UNKNOWN                         | reply NEVER_FLUSHES           | HELD_BACK   | certain
+          0   | 0   | UNKNOWN UNKNOWN UNKNOWN         | reply                         | HELD_BACK   | unseen
+          100 | 0   | READING                         | reply NEVER_FLUSHES           | SLOW        | unseen
+          0   | 400 | READING                         | reply                         | SLOW        | unseen
+          0   | 0   | SLEEPING READING                | reply                         | SLOW        | unseen
+          0   | 0   | RUNNING RUNNING RUNNING READING | reply                         | SLOW        | unseen
+          0   | 0   | READING                         | reply REPLY_WITH_OPEN_INPUT   | SLOW        | unseen
+          0   | 0   | RUNNING RUNNING RUNNING         | STARTED peer                  | SLOW        | unseen
+          30  | 0   | UNKNOWN                         | ENDED                         | SLOW        | unseen
+          400 | 300 | RUNNING RUNNING RUNNING         | STARTED peer                  | SPINNING    | noticeable
+          400 | 0   | UNKNOWN                         | STARTED                       | SPINNING    | noticeable
+          0   | 0   | SLEEPING                        | STARTED peer where            | AWAITS_PEER | noticeable
+          0   | 0   | READING                         | STARTED where                 | BLOCKED     | certain
+          0   | 0   | SLEEPING                        | STARTED                       | BLOCKED     | certain
+          0   | 0   | READING                         | STARTED child                 | BLOCKED     | unseen
+          0   | 0   | READING                         | STARTED child ENDED           | IDLE        | certain
+          0   | 0   | READING                         | STARTED                       | IDLE        | certain
+          0   | 0   | UNKNOWN                         | ENDED                         | IDLE        | certain
+          0   | 0   | UNKNOWN                         | STARTED                       | IDLE        | unseen
+          400 | 0   | RUNNING RUNNING RUNNING         | STARTED SPOKE                 | IDLE        | noticeable
+          """)
   void an_observation_has_one_cause(
       long used, long waited, String looks, String facts, Cause.Kind kind, String delay) {
     Cause cause = Cause.of(seen(used, waited, looks, facts));
@@ -74,21 +74,21 @@ class CauseTest {
       delimiter = '|',
       textBlock =
           """
-      0   | READING                 | reply                | When the STDIN of n0 was closed, it answered.
-      0   | SLEEPING                | reply                | It answered later: it is slow.
-      30  | READING                 | node.py              | Perhaps it has only just started:
-      0   | RUNNING RUNNING RUNNING | STARTED              | Perhaps it is only slow:
-      400 | RUNNING                 | STARTED where        | It was busy, and sent nothing. It waits in main.go:4. Perhaps a loop
-      400 | RUNNING                 | STARTED node.js      | It was busy, and sent nothing. Its event loop was blocked: JavaScript
-      400 | RUNNING                 | node.js              | It was busy, and sent nothing. Perhaps a loop
-      0   | SLEEPING                | STARTED node.js      | Its event loop was blocked:
-      0   | SLEEPING                | STARTED LOGGED_ERROR | It slept or waited for a lock, and did not read its STDIN. Perhaps an exception
-      0   | READING                 | where peer           | It waits in main.go:4.
-      0   | READING                 | child                | Perhaps it waits for a process that it started, and does nothing else meanwhile: sleep 8.
-      0   | READING                 | ASKED_FIRST ENDED    | It waits for more input, and does not answer.
-      0   | READING                 | ENDED                | When the STDIN of n0 was closed, it ended without answering. Perhaps its replies were in a buffer
-      0   | READING                 | STARTED              | When the STDIN of n0 was closed, it went on and wrote nothing. Perhaps it does not read
-      """)
+          0   | READING                 | reply                | When the STDIN of n0 was closed, it answered.
+          0   | SLEEPING                | reply                | It answered later: it is slow.
+          30  | READING                 | node.py              | Perhaps it has only just started:
+          0   | RUNNING RUNNING RUNNING | STARTED              | Perhaps it is only slow:
+          400 | RUNNING                 | STARTED where        | It was busy, and sent nothing. It waits in main.go:4. Perhaps a loop
+          400 | RUNNING                 | STARTED node.js      | It was busy, and sent nothing. Its event loop was blocked: JavaScript
+          400 | RUNNING                 | node.js              | It was busy, and sent nothing. Perhaps a loop
+          0   | SLEEPING                | STARTED node.js      | Its event loop was blocked:
+          0   | SLEEPING                | STARTED LOGGED_ERROR | It slept or waited for a lock, and did not read its STDIN. Perhaps an exception
+          0   | READING                 | where peer           | It waits in main.go:4.
+          0   | READING                 | child                | Perhaps it waits for a process that it started, and does nothing else meanwhile: sleep 8.
+          0   | READING                 | ASKED_FIRST ENDED    | It waits for more input, and does not answer.
+          0   | READING                 | ENDED                | When the STDIN of n0 was closed, it ended without answering. Perhaps its replies were in a buffer
+          0   | READING                 | STARTED              | When the STDIN of n0 was closed, it went on and wrote nothing. Perhaps it does not read
+          """)
   void each_cause_has_its_sentence(long used, String looks, String facts, String sentence) {
     assertThat(Cause.of(seen(used, 0, looks, facts)).sentence()).startsWith(sentence);
   }
@@ -105,11 +105,11 @@ class CauseTest {
       delimiter = '|',
       textBlock =
           """
-      node.py NEVER_FLUSHES | NOT_FLUSHED | Until then its output sat in a buffer. Flush STDOUT after each message: print(..., flush=True).
-      node.rb               | HELD_BACK   | Otherwise its replies were in a buffer. In that case: Flush STDOUT after each message: $stdout.sync = true.
-      node.js               | HELD_BACK   | }. It had read the requests, and waited
-      STARTED               | HELD_BACK   | Go          Flush() of a bufio.Writer
-      """)
+          node.py NEVER_FLUSHES | NOT_FLUSHED | Until then its output sat in a buffer. Flush STDOUT after each message: print(..., flush=True).
+          node.rb               | HELD_BACK   | Otherwise its replies were in a buffer. In that case: Flush STDOUT after each message: $stdout.sync = true.
+          node.js               | HELD_BACK   | }. It had read the requests, and waited
+          STARTED               | HELD_BACK   | Go          Flush() on a bufio.Writer
+          """)
   void the_advice_about_a_buffer_fits_the_language_and_the_source(
       String facts, FindingKind kind, String advice) {
     Observation seen = seen(0, 0, "READING", "reply " + facts);

@@ -47,7 +47,7 @@ public record Fault(String name, String kind, String words, String step) {
       further-key            | unknown-key               | the key "trace" beside src, dest and body | init
       stray-print            | malformed-line            | not a JSON object: it begins with hello | init
       pretty-json            | malformed-line            | a message must be on one line | stores
-      python-dict            | malformed-line            | single quotes | stores
+      python-dict            | malformed-line            | got a single quote | stores
       nan                    | malformed-line            | NaN | stores
       unknown-dest           | invalid-dest              | n99, which doesn't exist | stores
       asks-lin-tso           | unknown-request           | sent lin-tso a request that it does not know and never answers: n | -

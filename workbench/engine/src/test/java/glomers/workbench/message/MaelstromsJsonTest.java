@@ -76,8 +76,8 @@ class MaelstromsJsonTest {
           """
           {"log":"new\t7"}}     | {"log":"new\\t7"} | unexpected byte 09
           {"by":"Jos\u00e9"}}   | {"by":"Jos\ufffd"} | not valid UTF-8
-          {"type":"x"}}{"a":1} | {"type":"x"}      | more than one value
-          {"type":"x"}} hello  | {"type":"x"}      | the second begins with hello
+          {"type":"x"}}{"a":1} | {"type":"x"}      | a second value begins
+          {"type":"x"}} hello  | {"type":"x"}      | a second value begins with hello
           null}                | {}                | it has no body
           [ ]}                 | {}                | its body is empty, and not an object
           ""}                  | {}                | its body is empty, and not an object

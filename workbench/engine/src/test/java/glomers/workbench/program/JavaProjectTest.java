@@ -39,11 +39,12 @@ class JavaProjectTest {
     Path none = directory.resolve("none");
     assertError(none, none + " does not exist");
     Path file = Files.writeString(directory.resolve("Mine.java"), "");
-    assertError(file, file + " is a file: name the directory that contains the program's source");
+    assertError(
+        file, file + " is a file: specify the directory that contains the program's source");
     Path empty = Files.createDirectory(directory.resolve("empty"));
     assertError(
         empty,
-        "there is no Java source in %s, nor a file *.java in %s"
+        "there is no Java source in %s or directly in %s"
             .formatted(empty.resolve("src/main/java"), empty));
   }
 
@@ -53,7 +54,7 @@ class JavaProjectTest {
     JavaProject project = JavaProject.of(directory);
     assertThatThrownBy(project::read)
         .isInstanceOf(ProgramException.class)
-        .hasMessageStartingWith(file + " can't be read: line 1 is not in UTF-8");
+        .hasMessageStartingWith(file + " can't be read: line 1 is not valid UTF-8");
   }
 
   @Test
@@ -63,9 +64,10 @@ class JavaProjectTest {
     assertThat(project.problemForMaven()).isEmpty();
     Files.writeString(file, "\uFEFFclass Mine {}");
     assertThat(project.problemForMaven().orElseThrow())
-        .startsWith(file + " begins with a byte order mark, which Maven refuses");
+        .startsWith(file + " begins with a byte order mark, which Maven rejects");
     Files.writeString(directory.resolve("pom.xml"), "<release>999</release>");
-    assertThat(project.problemForMaven().orElseThrow()).startsWith("pom.xml names Java 999, and");
+    assertThat(project.problemForMaven().orElseThrow())
+        .startsWith("pom.xml requires Java 999, but");
   }
 
   @Test

@@ -26,7 +26,7 @@ class LoadedProgramTest {
                 .replace("public final class Mine", "class Other"),
         "several classes in "
             + directory
-            + " implement NodeProgram, and only one can be the program: Mine, Other");
+            + " implement NodeProgram, but only one can be the program: Mine, Other");
   }
 
   @ParameterizedTest
@@ -34,14 +34,14 @@ class LoadedProgramTest {
   void it_needs_a_public_constructor_without_parameters(String constructor) {
     assertError(
         Source.program("", constructor),
-        "Mine must be public, with a public constructor without parameters");
+        "Mine must be public and have a public no-argument constructor");
   }
 
   @Test
   void it_must_be_public() {
     assertError(
         Source.program("", "static int count = 1;").replace("public final class", "final class"),
-        "Mine must be public, with a public constructor without parameters");
+        "Mine must be public and have a public no-argument constructor");
   }
 
   @Test
@@ -82,7 +82,8 @@ class LoadedProgramTest {
         "static final Object LOCK = new Object();",
         "enum Mode { FLOOD, ORIGIN } static final Mode MODE = Mode.FLOOD;",
         "enum Mode { ON(\"on\"); final String word; Mode(String word) { this.word = word; } }",
-        "enum Mode { ON } int of(Mode mode) { switch (mode) { case ON: return 1; default: return 0; } }",
+        "enum Mode { ON } int of(Mode mode) { switch (mode) { case ON: return 1; default: return 0;"
+            + " } }",
         "private record Entry(long value) {}"
       })
   void constants_are_shared_so_that_the_code_is_compiled_to_machine_code_once(String field)

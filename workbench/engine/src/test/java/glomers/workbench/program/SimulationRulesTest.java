@@ -27,12 +27,12 @@ class SimulationRulesTest {
         "CompletableFuture.runAsync(() -> {});                | CompletableFuture.runAsync starts",
         "values.parallelStream().count();                     | Collection.parallelStream starts",
         "values.stream().parallel().count();                  | BaseStream.parallel starts or uses",
-        "try { Thread.sleep(5); } catch (Exception e) {}      | Thread.sleep waits, which in a",
-        "try { TimeUnit.HOURS.sleep(5); } catch (Exception e) {} | TimeUnit.sleep waits, which in"
-            + " a",
-        "try { values.wait(5); } catch (Exception e) {}       | Object.wait waits, which in a",
+        "try { Thread.sleep(5); } catch (Exception e) {}      | Thread.sleep blocks, which would",
+        "try { TimeUnit.HOURS.sleep(5); } catch (Exception e) {} | TimeUnit.sleep blocks, which"
+            + " would",
+        "try { values.wait(5); } catch (Exception e) {}       | Object.wait blocks, which would",
         "try { new CompletableFuture<Long>().get(5, TimeUnit.HOURS); } catch (Exception e) {} |"
-            + " CompletableFuture.get waits",
+            + " CompletableFuture.get blocks",
         "System.currentTimeMillis();                          | System.currentTimeMillis reads the",
         "java.time.Instant.now();                             | Instant.now reads the machine's"
             + " clock",
@@ -41,13 +41,13 @@ class SimulationRulesTest {
         "java.time.chrono.IsoChronology.INSTANCE.dateNow();   | IsoChronology.dateNow reads the",
         "Calendar.getInstance();                              | Calendar.getInstance reads the",
         "new Date();                                          | new Date reads the machine's clock",
-        "Math.random();                                       | Math.random draws random numbers",
-        "new Random().nextInt();                              | new Random draws random numbers",
-        "ThreadLocalRandom.current().nextInt();               | ThreadLocalRandom.current draws",
-        "Collections.shuffle(values);                         | Collections.shuffle draws random",
-        "System.exit(1);                                      | System.exit ends the process, but"
+        "Math.random();                                       | Math.random uses random numbers",
+        "new Random().nextInt();                              | new Random uses random numbers",
+        "ThreadLocalRandom.current().nextInt();               | ThreadLocalRandom.current uses",
+        "Collections.shuffle(values);                         | Collections.shuffle uses random",
+        "System.exit(1);                                      | System.exit exits the process, but"
             + " all",
-        "Runtime.getRuntime().halt(1);                        | Runtime.halt ends the process, but"
+        "Runtime.getRuntime().halt(1);                        | Runtime.halt exits the process, but"
             + " all"
       })
   void what_a_simulation_does_not_offer_is_named_with_its_place(String code, String problem)
@@ -71,10 +71,10 @@ class SimulationRulesTest {
             directory.resolve("Mine.java")
                 + """
                 :20: error: System.nanoTime reads the machine's clock, but a simulation has its \
-                own time
+                own clock
                     long t = System.nanoTime();
                                     ^
-                To read it: node.nanoTime()\
+                To read the simulated clock: node.nanoTime()\
                 """);
   }
 

@@ -17,33 +17,33 @@ class NotJsonTest {
       textBlock =
           """
           ~~                                         | not a JSON object: it is empty
-          hello                                      | not a JSON object: it begins with hello, at column 1
-          2024-01-01 12:00:00 INFO started           | not a JSON object: it begins with 2, at column 1
+          hello                                      | not a JSON object: it begins with hello at column 1
+          2024-01-01 12:00:00 INFO started           | not a JSON object: it begins with 2 at column 1
           NaN                                        | not a JSON object: it begins with NaN
           5                                          | not a JSON object: it begins with 5
           null                                       | not a JSON object: it begins with null
           ['src','dest','body']                      | not a JSON object: it begins with [
           'text'                                     | not a JSON object: it begins with "
-          {                                          | not JSON: it ends before its object does; a message must be on one line
-          {'src':'c0'                                | not JSON: it ends before its object does
-          {'src':'c0',                               | not JSON: it ends before its object does
-          {'src':'c                                  | not JSON: it ends before its object does
-          {'src':'c0','body':{'type':'read'}         | not JSON: it ends before its object does
-          {'src':'c0',}                              | not JSON: a comma before }, at column 13
-          {'src':'c0','body':{'a':[1, ]}}            | not JSON: a comma before ], at column 29
-          {} {}                                      | not JSON: more than one value: the second begins with {, at column 4
-          {}}                                        | not JSON: more than one value: the second begins with }, at column 3
-          {'body':{'message':NaN}}                   | not JSON: NaN, which JSON does not have
-          {'body':{'message':-Infinity}}             | not JSON: Infinity, which JSON does not have
-          {'body':{'message':None}}                  | not JSON: None is Python; JSON has null
-          {'body':{'message':True}}                  | not JSON: True is Python; JSON has true
-          {`src`:`c0`}                               | not JSON: single quotes, but JSON has double quotes
-          {src:'c0'}                                 | not JSON: unexpected src, at column 2
-          {'src' 'c0'}                               | not JSON: unexpected ", at column 8
-          {'src':'c0' 'dest':'n0'}                   | not JSON: unexpected ", at column 13
-          {'src':'a	b'}                             | not JSON: unexpected byte 09, at column 10
+          {                                          | not JSON: the object is never closed; a message must be on one line
+          {'src':'c0'                                | not JSON: the object is never closed
+          {'src':'c0',                               | not JSON: the object is never closed
+          {'src':'c                                  | not JSON: the object is never closed
+          {'src':'c0','body':{'type':'read'}         | not JSON: the object is never closed
+          {'src':'c0',}                              | not JSON: trailing comma before } at column 13
+          {'src':'c0','body':{'a':[1, ]}}            | not JSON: trailing comma before ] at column 29
+          {} {}                                      | not JSON: a second value begins with { at column 4
+          {}}                                        | not JSON: a second value begins with } at column 3
+          {'body':{'message':NaN}}                   | not JSON: expected a finite number, got NaN
+          {'body':{'message':-Infinity}}             | not JSON: expected a finite number, got Infinity
+          {'body':{'message':None}}                  | not JSON: expected null, got Python's None
+          {'body':{'message':True}}                  | not JSON: expected true, got Python's True
+          {`src`:`c0`}                               | not JSON: expected double quotes, got a single quote
+          {src:'c0'}                                 | not JSON: unexpected src at column 2
+          {'src' 'c0'}                               | not JSON: unexpected " at column 8
+          {'src':'c0' 'dest':'n0'}                   | not JSON: unexpected " at column 13
+          {'src':'a	b'}                             | not JSON: unexpected byte 09 at column 10
           {'body':{'message':01}}                    | not JSON: unexpected
-          {'body':{'message':[1}}                    | not JSON: unexpected }, at column 22
+          {'body':{'message':[1}}                    | not JSON: unexpected } at column 22
           """)
   void the_first_mistake_of_a_line_is_named(String line, String problem) {
     assertProblem(line.replace('\'', '"').replace('`', '\''), problem);
@@ -62,10 +62,10 @@ class NotJsonTest {
   void a_text_beyond_the_limits_of_the_parser_is_named_so(String level) {
     assertProblem(
         "{\"a\":" + level.repeat(100_000),
-        "not JSON that can be read: it is nested more than 1000 levels deep");
+        "not readable as JSON: it is nested more than 1000 levels deep");
     assertProblem(
         "{\"a\":" + "1".repeat(1_000_000) + "}",
-        "not JSON that can be read: a name, text or number in it is too long");
+        "not readable as JSON: a key, string or number in it is too long");
   }
 
   /** Each character of the line stands for one byte. */

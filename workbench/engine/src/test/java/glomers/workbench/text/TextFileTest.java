@@ -39,7 +39,8 @@ class TextFileTest {
     Path file = write("class A {}\n" + TEXT, "windows-1252");
     assertThatThrownBy(() -> TextFile.read(file))
         .hasMessage(
-            "line 2 is not in UTF-8: its byte F6 would be ö in Windows-1252. Save the file in UTF-8");
+            "line 2 is not valid UTF-8. It contains the byte F6 (ö in Windows-1252). Save the file"
+                + " as UTF-8");
   }
 
   private Path write(String text, String charset) throws Exception {

@@ -124,7 +124,7 @@ class EndOfTestTest {
             .read("n1", 9000);
     assertThat(test.seen(7, directory))
         .contains(
-            "At the end, no node showed it; n0 answered with the error temporarily-unavailable, to"
+            "At the end, no node showed it; n0 replied with the error temporarily-unavailable, to"
                 + " its last read.");
   }
 }

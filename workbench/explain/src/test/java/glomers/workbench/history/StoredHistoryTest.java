@@ -276,15 +276,17 @@ class StoredHistoryTest {
         List.of("{:type \"\u001b[2J\"}", "but is \"\\x1b[2J\""),
         List.of("[1 2]", "an operation must be a map, but is [1, 2]"),
         List.of("#jepsen.history.Op", "an operation must be a map, but is missing"),
-        List.of("{:f :read, :time 1, :process 0}", "type must be one of invoke, ok, fail, info"),
+        List.of(
+            "{:f :read, :time 1, :process 0}", "\"type\" must be one of invoke, ok, fail, info"),
         List.of("{:type :done, :f :read, :time 1, :process 0}", "but is \"done\""),
-        List.of("{:type :ok, :time 1, :process 0}", "f must be a name, but is missing"),
-        List.of("{:type :ok, :f :read, :value [], :process 0}", "time must be a whole number"),
+        List.of("{:type :ok, :time 1, :process 0}", "\"f\" must be a name, but is missing"),
+        List.of("{:type :ok, :f :read, :value [], :process 0}", "\"time\" must be a whole number"),
         List.of("{:type :ok, :f :read, :value [], :time 1.5, :process 0}", "but is 1.5"),
-        List.of("{:type :ok, :f :read, :time 1}", "process must be a whole number"),
-        List.of("{:type :ok, :f :read, :time 1, :process -1}", "process must be a whole number"),
+        List.of("{:type :ok, :f :read, :time 1}", "\"process\" must be a whole number"),
+        List.of(
+            "{:type :ok, :f :read, :time 1, :process -1}", "\"process\" must be a whole number"),
         List.of("{:type :ok, :f :read, :time 1, :process 4294967296}", "but is 4294967296"),
-        List.of("{:type :ok, :f :echo, :time 1, :process 0}", "f must be broadcast or read"),
+        List.of("{:type :ok, :f :echo, :time 1, :process 0}", "\"f\" must be broadcast or read"),
         List.of("{:type :ok, :f :read, :value 7, :time 1, :process 0}", "must be a list, but is 7"),
         List.of("{:type :ok, :f :broadcast, :time 1, :process 0}", "the value of a broadcast"),
         List.of("{:type :ok, :f :read, :value [], :time 1, :process 0, :index 0}", "0 after 0"));
@@ -299,11 +301,11 @@ class StoredHistoryTest {
 
   static Stream<List<String>> malformedJson() {
     return Stream.of(
-        List.of("{\"index\":1,\"ti", "not JSON: it ends before its object does"),
+        List.of("{\"index\":1,\"ti", "not JSON: the object is never closed"),
         List.of("hello", "not a JSON object: \"hello\""),
         List.of("null", "not a JSON object"),
-        List.of("{} {}", "not JSON: more than one value"),
-        List.of("{}", "type must be one of invoke, ok, fail, info, but is missing"),
+        List.of("{} {}", "not JSON: a second value begins"),
+        List.of("{}", "\"type\" must be one of invoke, ok, fail, info, but is missing"),
         List.of(
             "{\"time\":1,\"process\":1,\"type\":\"ok\",\"f\":\"broadcast\",\"value\":1e3}",
             "the value of a broadcast must be a whole number"));
@@ -319,12 +321,13 @@ class StoredHistoryTest {
 
   @Test
   void an_unterminated_vector_is_reported_at_its_beginning() {
-    assertMalformed(write("history.edn", "\n[" + READ + "\n" + READ), 2, "never ends");
+    assertMalformed(
+        write("history.edn", "\n[" + READ + "\n" + READ), 2, "on this line is never closed");
   }
 
   @Test
   void nothing_may_follow_a_vector() {
-    assertMalformed(write("history.edn", "[" + READ + "]\n" + READ), 2, "more follows");
+    assertMalformed(write("history.edn", "[" + READ + "]\n" + READ), 2, "unexpected text after");
   }
 
   @ParameterizedTest
@@ -334,7 +337,7 @@ class StoredHistoryTest {
       Path file = write(name, text);
       assertThatThrownBy(() -> read(file))
           .isInstanceOf(MalformedHistoryException.class)
-          .hasMessage(file + ": holds no operation");
+          .hasMessage(file + ": the history has no operations");
     }
   }
 

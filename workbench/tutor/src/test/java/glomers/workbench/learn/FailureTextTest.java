@@ -59,7 +59,7 @@ class FailureTextTest {
     StepFailure failure = ((StepResult.Failed) report.result()).failure();
     assertThat(new LadderText(ladder("peers"), Ansi.OFF).explanation(report))
         .anyMatch(line -> line.endsWith("n0 shows [100], n1 shows []"))
-        .anyMatch(line -> line.contains("Mine.java:7 makes a hash table"))
+        .anyMatch(line -> line.contains("Mine.java:7 creates a hash table"))
         .noneMatch(line -> line.contains("lacked values"));
     assertThat(failure.counterexample()).anyMatch(line -> line.contains("not-everywhere n1"));
   }

@@ -40,7 +40,7 @@ class FixedSourceTest {
     assertThat(source.attempt()).isInstanceOf(Attempt.Ready.class);
     Files.writeString(script, "#!/bin/sh\r\n");
     assertThat(((Attempt.Broken) source.attempt()).lines().get(0))
-        .startsWith(script + ": its first line ends with a carriage return");
+        .startsWith(script + ": its first line has a Windows line ending");
   }
 
   @Test
@@ -59,7 +59,7 @@ class FixedSourceTest {
   void source_that_must_be_compiled_is_no_program() throws Exception {
     Path main = Files.writeString(directory.resolve("main.go"), "// A node.\npackage main\n");
     assertThat(((Attempt.Broken) source(main, Optional.empty()).attempt()).lines().get(0))
-        .startsWith(main + " is source code in Go, not a program");
+        .startsWith(main + " is Go source code: compile it");
     Path runs = executable("run.go", "//usr/bin/env go run \"$0\"; exit\npackage main\n");
     assertThat(source(runs, Optional.empty()).attempt()).isInstanceOf(Attempt.Ready.class);
   }
@@ -144,7 +144,7 @@ class FixedSourceTest {
             "echo 'main.go:3: no such name' >&2; exit 2", directory, directory.resolve("store"));
     assertThat(((Attempt.Broken) source(program, Optional.of(wrong)).attempt()).lines())
         .containsExactly(
-            "the build fails, with exit status 2: " + wrong.line(), "main.go:3: no such name");
+            "the build failed with exit status 2: " + wrong.line(), "main.go:3: no such name");
     BuildCommand right =
         new BuildCommand(
             "printf '#!/bin/sh\\n' > node; chmod +x node", directory, directory.resolve("store"));
@@ -154,7 +154,7 @@ class FixedSourceTest {
             "rm node; printf '#!/bin/sh\\n' > node", directory, directory.resolve("store"));
     assertThat(((Attempt.Broken) source(program, Optional.of(forgets)).attempt()).lines())
         .containsExactly(
-            program + " is not executable: chmod +x makes it so",
+            program + " is not executable: run chmod +x on it",
             "Let --build do it, too: it may end with && chmod +x FILE");
   }
 
@@ -198,7 +198,7 @@ class FixedSourceTest {
     BuildCommand other = new BuildCommand("touch node", directory, directory.resolve("store"));
     Attempt.Broken attempt = (Attempt.Broken) source(program, Optional.of(other)).attempt();
     assertThat(attempt.status()).isEqualTo(Status.REFUSED);
-    assertThat(attempt.lines().get(0)).startsWith("late is older than main.go, and this command");
+    assertThat(attempt.lines().get(0)).startsWith("late is older than main.go, but this command");
   }
 
   @ParameterizedTest

@@ -91,7 +91,8 @@ class ProjectClimbTest {
                 "Map<String, Object> last = new HashMap<>(); public String name")
             .replace(
                 "values.add(",
-                "if (node.peers().contains(request.src())) last.put(request.src(), request); values.add(");
+                "if (node.peers().contains(request.src())) last.put(request.src(), request);"
+                    + " values.add(");
     Files.writeString(directory.resolve("Mine.java"), racy);
     assertThat(rows(climb()).get(5))
         .contains("To skip the checks of threads, add \"concurrent\" to ProjectClimb.of.");
@@ -115,7 +116,7 @@ class ProjectClimbTest {
     Files.writeString(
         directory.resolve("Mine.java"),
         SHOWS_TWICE.replace("values.add(", "new Thread(); values.add("));
-    String[] advice = {"can't be simulated", "do this: ./glomers learn ", " --real"};
+    String[] advice = {"can't be simulated", "processes instead: ./glomers learn ", " --real"};
     assertThatThrownBy(climb()::steps)
         .hasMessageContainingAll(advice)
         .hasMessageEndingWith(" --real\n");

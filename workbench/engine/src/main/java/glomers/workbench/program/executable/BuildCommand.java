@@ -82,7 +82,7 @@ public record BuildCommand(String line, Path directory, Path store) {
           : checkUpToDate(
               program, built.get(), built.get().hasChanged(before, began, timeAttribute));
     } catch (ExecutionException e) {
-      throw new IOException("the output of the build can't be read: " + line, e.getCause());
+      throw new IOException("can't read the output of the build command: " + line, e.getCause());
     } catch (InterruptedException e) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
@@ -113,9 +113,10 @@ public record BuildCommand(String line, Path directory, Path store) {
     }
     List<String> lines = new ArrayList<>();
     lines.add(
-        built.olderThanMessage(newer.get()) + ", and this command did not change it: " + line);
+        built.olderThanMessage(newer.get()) + ", but this command did not rebuild it: " + line);
     lines.add(
-        "So nothing is tested. To see whether the command makes it, move it aside, and run learn again:");
+        "Nothing was tested. To check that the command builds this file, move the file aside and"
+            + " run learn again:");
     lines.add(
         "  mv %s %s"
             .formatted(
@@ -131,14 +132,14 @@ public record BuildCommand(String line, Path directory, Path store) {
 
   private List<String> failure(int status, String output) {
     List<String> lines = new ArrayList<>();
-    lines.add("the build fails, with exit status " + status + ": " + line);
+    lines.add("the build failed with exit status " + status + ": " + line);
     List<String> printed = output.lines().toList();
     printed.stream()
         .limit(MAX_LINES)
         .map(text -> Printable.text(text, MAX_LINE_LENGTH))
         .forEach(lines::add);
     if (printed.size() > MAX_LINES) {
-      lines.add("… and " + (printed.size() - MAX_LINES) + " lines more");
+      lines.add("… (showing " + MAX_LINES + " of " + printed.size() + " lines)");
     }
     return lines;
   }

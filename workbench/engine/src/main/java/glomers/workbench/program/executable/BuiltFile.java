@@ -154,7 +154,7 @@ public record BuiltFile(Path file, List<Path> classes, ProgramSources project) {
   Optional<String> remark() {
     try {
       return newerSource()
-          .map(source -> olderThanMessage(source) + ": if it is made from that, build it again");
+          .map(source -> olderThanMessage(source) + ", so you may need to rebuild it");
     } catch (IOException e) {
       return Optional.empty(); // the age of the sources is unknown, so don't warn
     }

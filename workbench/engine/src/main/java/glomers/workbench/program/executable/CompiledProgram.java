@@ -85,11 +85,8 @@ final class CompiledProgram {
     }
     return Optional.of(
         fits
-            ? "it is compiled for " + target + ", and this is " + system
-            : "it is compiled for the processor "
-                + machine
-                + ", and this machine has "
-                + processor);
+            ? "it is compiled for " + target + ", but this machine runs " + system
+            : "it is compiled for " + machine + ", but this machine's processor is " + processor);
   }
 
   private static Optional<String> processor(byte[] elf) {

@@ -40,7 +40,10 @@ public final class ProgramFile {
     if (program.toString().endsWith(".jar") && TextFile.firstLine(program).startsWith("PK")) {
       return Optional.of(
           program
-              + " is a jar, which needs a script that starts it. Save these two lines, make the file executable with chmod +x, and name that file:\n  #!/bin/sh\n  exec java -jar "
+              + " is a jar, so it needs a launcher script. Save these two lines in a file, make it"
+              + " executable with chmod +x, and pass that file instead:\n"
+              + "  #!/bin/sh\n"
+              + "  exec java -jar "
               + RepeatCommand.quoted(program.toAbsolutePath().toString())
               + " \"$@\"");
     }
@@ -49,7 +52,7 @@ public final class ProgramFile {
       return source;
     }
     if (!Files.isExecutable(program)) {
-      return Optional.of(program + " is not executable: chmod +x makes it so");
+      return Optional.of(program + " is not executable: run chmod +x on it");
     }
     return CompiledProgram.problem(
             CompiledProgram.header(program),
@@ -118,7 +121,7 @@ public final class ProgramFile {
         .findFirst()
         .map(
             language ->
-                "%s is source code in %s, not a program: compile it, and name the result"
+                "%s is %s source code: compile it, and pass the executable instead"
                     .formatted(program, language));
   }
 
@@ -131,16 +134,15 @@ public final class ProgramFile {
   private static Optional<String> interpreterProblem(String firstLine) {
     if (firstLine.startsWith(BYTE_ORDER_MARK + "#!")) {
       return Optional.of(
-          "it begins with a byte order mark, which hides the #! of its first line: save it without"
-              + " one");
+          "it begins with a byte order mark, which hides the #! on its first line. Save it without"
+              + " the mark");
     }
     if (!firstLine.startsWith("#!")) {
       return Optional.empty();
     }
     if (firstLine.endsWith("\r")) {
       return Optional.of(
-          "its first line ends with a carriage return, as on Windows: save it with the line ends of"
-              + " Unix");
+          "its first line has a Windows line ending (CRLF). Save it with Unix line endings (LF)");
     }
     List<String> words =
         Stream.of(firstLine.substring(2).strip().split("\\s+")).filter(w -> !w.isEmpty()).toList();
@@ -148,7 +150,8 @@ public final class ProgramFile {
       return Optional.of("its first line names no interpreter after #!");
     }
     if (!isProgram(words.get(0))) {
-      return Optional.of("its first line names an interpreter that is not there: " + words.get(0));
+      return Optional.of(
+          "its first line names an interpreter that is missing or not executable: " + words.get(0));
     }
     boolean byPath = words.get(0).endsWith("/env") && words.size() > 1;
     if (byPath && words.get(1).matches("[^-=][^=]*") && !isOnPath(words.get(1))) {

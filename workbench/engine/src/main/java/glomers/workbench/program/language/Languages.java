@@ -33,10 +33,10 @@ public final class Languages {
       Line.LIBRARY_FRAME.is(".*/rustc/.*|\\s+#\\d+ .*( /usr/|<null>).*");
 
   private static final Trait SANITIZER_ADVICE =
-      new Advice(Topic.RACES, "-fsanitize=thread builds a program that reports races");
+      new Advice(Topic.RACES, "to detect them, compile with -fsanitize=thread");
 
   private static final Trait AWAITS =
-      new Advice(Topic.CONCURRENCY, "code that awaits lets others come in between");
+      new Advice(Topic.CONCURRENCY, "other handlers can run at every await");
 
   private static final Trait DIRNAME =
       new Advice(Topic.OWN_DIRECTORY, "__dirname, or import.meta.dirname in an ES module");
@@ -52,8 +52,8 @@ public final class Languages {
               ANY,
               ANY),
           new Main("(?s).*\\bpackage main\\b.*\\bfunc main\\(\\).*"),
-          new Buffer("\\bbufio\\.New(Read)?Writer", "Flush() of a bufio.Writer"),
-          new Advice(Topic.CONCURRENCY, "each message may have a goroutine of its own"),
+          new Buffer("\\bbufio\\.New(Read)?Writer", "Flush() on a bufio.Writer"),
+          new Advice(Topic.CONCURRENCY, "each message may be handled in its own goroutine"),
           new Advice(Topic.OWN_DIRECTORY, "filepath.Dir of os.Executable()"),
           Line.RELATIVE_PATH_NOT_FOUND.is(
               "go: (go\\.mod file not found|cannot find main module).*|no Go files in .*"
@@ -83,7 +83,7 @@ public final class Languages {
           new Manifest("pom.xml"),
           new Buffer(
               "\\b(BufferedWriter|PrintWriter|OutputStreamWriter)\\b",
-              "flush() of a PrintWriter or BufferedWriter"),
+              "flush() on a PrintWriter or BufferedWriter"),
           new Advice(Topic.CONCURRENCY, "handlers, timers and callbacks run on several threads"),
           Line.RELATIVE_PATH_NOT_FOUND.is(
               "Error: Unable to access jarfile (?!/).*"
@@ -91,7 +91,8 @@ public final class Languages {
           Line.ERROR.is("(?i)Exception in thread .+|[\\w.$]*(Error|Exception)\\b.*"),
           Line.CAUSE.is("Caused by:(?: (?:[\\w.$]*[.$])?(?<name>\\w+))?.*"),
           shutdownError(
-              "InterruptedException|EOFException|No line found|column:? 0\\b|(?i:stream closed|pipe closed)"),
+              "InterruptedException|EOFException|No line found|column:? 0\\b|(?i:stream closed|pipe"
+                  + " closed)"),
           Line.TRACE.is("\\s+at .+|\\s+\\.\\.\\. \\d+ more"),
           Line.FRAME.is(
               "\\s+at (?:.*/)?(?<function>[\\w.$]+\\.[\\w$<>]+)"
@@ -114,14 +115,15 @@ public final class Languages {
               "print(..., flush=True)",
               Optional.of("PYTHONUNBUFFERED")),
           Quirk.INNERMOST_LAST,
-          new Advice(Topic.CONCURRENCY, "threads, or code that awaits, let others come in between"),
+          new Advice(Topic.CONCURRENCY, "handlers can interleave if you use threads or await"),
           new Advice(Topic.OWN_DIRECTORY, "os.path.dirname(__file__)"),
           Line.RELATIVE_PATH_NOT_FOUND.is(
               ".*can't open file '.*No such file or directory|FileNotFoundError: .* '(?!/).+'"),
           Line.ERROR.is("(?i)( +\\| )?[\\w.]*(Error|Exception)\\b.*"),
           Line.INTERRUPT.is("[ |]*KeyboardInterrupt.*"),
           shutdownError(
-              "after (interpreter )?shutdown|EOFError$|EOF when reading|\\(char 0\\)|: 0 bytes read|on closed file|(?i:broken ?pipe)"),
+              "after (interpreter )?shutdown|EOFError$|EOF when reading|\\(char 0\\)|: 0 bytes"
+                  + " read|on closed file|(?i:broken ?pipe)"),
           Line.PREAMBLE.is("(ERROR\\b|Exception ignored |future: <).*"),
           Line.ABOVE_ERROR.is(".*\", line .*"),
           Line.TRACE_HEADING.is("Traceback \\(most recent call last\\):"),

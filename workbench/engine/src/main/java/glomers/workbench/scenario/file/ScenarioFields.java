@@ -31,7 +31,7 @@ final class ScenarioFields {
   /** The fields of a whole file. */
   static ScenarioFields of(String file, JsonNode root) throws MalformedScenarioException {
     if (!root.isObject()) {
-      throw new MalformedScenarioException(file + ": a scenario is a JSON object, { … }");
+      throw new MalformedScenarioException(file + ": a scenario must be a JSON object");
     }
     return new ScenarioFields(file, "", root);
   }
@@ -83,7 +83,7 @@ final class ScenarioFields {
     for (String name : object.propertyNames()) {
       if (!known.contains(name)) {
         throw new MalformedScenarioException(
-            "%s: there is no field %s%s here; the fields are: %s"
+            "%s: unknown field %s%s; expected one of %s"
                 .formatted(file, where, name, String.join(", ", known)));
       }
     }
@@ -91,7 +91,7 @@ final class ScenarioFields {
 
   /** The error for a field that is wrong or missing. */
   MalformedScenarioException bad(String name, String expected) {
-    String text = object.has(name) ? object.get(name).toString() : "not there";
+    String text = object.has(name) ? object.get(name).toString() : "missing";
     String quoted = text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
     return new MalformedScenarioException(
         "%s: %s%s must be %s, but is %s".formatted(file, where, name, expected, quoted));

@@ -47,7 +47,7 @@ public record ScenarioFile(Optional<String> program, List<String> args, Scenario
   public static ScenarioFile read(Path file) throws MalformedScenarioException {
     try {
       if (Files.size(file) > MAX_BYTES) {
-        throw new MalformedScenarioException(file + ": a scenario file has at most 64 MiB");
+        throw new MalformedScenarioException(file + ": a scenario file can't exceed 64 MiB");
       }
       return parse(file.toString(), TextFile.read(file));
     } catch (IOException e) {
@@ -74,7 +74,7 @@ public record ScenarioFile(Optional<String> program, List<String> args, Scenario
               .map(found -> "line " + found.line() + " is " + found.problem())
               .orElseGet(
                   () ->
-                      e.getOriginalMessage().replace("Duplicate Object property", "a key twice:"));
+                      e.getOriginalMessage().replace("Duplicate Object property", "duplicate key"));
       throw new MalformedScenarioException(name + ": " + problem);
     }
   }

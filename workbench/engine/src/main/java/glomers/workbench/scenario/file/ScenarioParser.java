@@ -24,7 +24,7 @@ final class ScenarioParser {
       Pattern.compile("\\S+ (->|<->) \\S+").asMatchPredicate();
 
   private static final Format<List<String>> LINKS =
-      Format.texts("a list of links such as \"n0 -> n1\", or \"n0 <-> n1\" for both ways")
+      Format.texts("a list of links such as \"n0 -> n1\", or \"n0 <-> n1\" for both directions")
           .onlyIf(texts -> !texts.isEmpty() && texts.stream().allMatch(IS_LINK));
 
   private static final Format<List<String>> NODES =
@@ -38,7 +38,7 @@ final class ScenarioParser {
 
   static ScenarioFile parse(String file, JsonNode root) throws MalformedScenarioException {
     ScenarioFields fields = ScenarioFields.of(file, root);
-    fields.value("about", Format.text("a text"));
+    fields.value("about", Format.text("a string"));
     Optional<String> program =
         fields.value("program", Format.text("a program's name, such as \"3b\""));
     List<String> args =
@@ -50,12 +50,12 @@ final class ScenarioParser {
     for (Setting<?> setting : Settings.BY_SUBJECT) {
       Optional<String> writtenOut = setting.whyWrittenOut(schedule);
       if (writtenOut.isPresent() && fields.has(setting.name())) {
-        throw fields.wrong(writtenOut.get() + ", so there must be no " + setting.name());
+        throw fields.wrong(writtenOut.get() + ", so remove the field " + setting.name());
       }
       read(setting, fields, scenario);
     }
     if (fields.has(Settings.NODES.name()) && fields.has(Settings.NODE_COUNT.name())) {
-      throw fields.wrong("the nodes have names, so there must be no node-count");
+      throw fields.wrong("specify either nodes or node-count, not both");
     }
     if (!fields.has(Settings.TIME_LIMIT.name())) {
       scenario.fitTimeLimitToSchedule();
@@ -91,7 +91,7 @@ final class ScenarioParser {
       boolean read = operation.value("read", Format.FLAG).orElse(false);
       Optional<Long> value = operation.value("broadcast", Format.whole(0, Long.MAX_VALUE));
       if (read == value.isPresent()) {
-        throw operation.wrong("say either \"broadcast\": a value, or \"read\": true");
+        throw operation.wrong("specify either \"broadcast\": VALUE or \"read\": true");
       }
       operation.checkNoOthers();
       invocations.add(new ScheduledOperation(at, node, value));

@@ -54,8 +54,9 @@ class BuildCommandTest {
     assertThat(failure.built()).isTrue();
     assertThat(failure.lines())
         .containsExactly(
-            "my node is older than main.go, and this command did not change it: touch node",
-            "So nothing is tested. To see whether the command makes it, move it aside, and run learn again:",
+            "my node is older than main.go, but this command did not rebuild it: touch node",
+            "Nothing was tested. To check that the command builds this file, move the file aside"
+                + " and run learn again:",
             "  mv '%s' '%s.old'".formatted(late, late),
             "Or build it with --build 'go build -o '\\''my node'\\'' .'");
     assertThat(run("touch 'my node'", late)).isEmpty();

@@ -24,7 +24,7 @@ class BuiltFileTest {
     assertThat(BuiltFile.remark(node)).isEmpty();
     project.file("main.go", 3, "");
     assertThat(BuiltFile.remark(node))
-        .contains("node is older than main.go: if it is made from that, build it again");
+        .contains("node is older than main.go, so you may need to rebuild it");
   }
 
   @Test

@@ -11,9 +11,10 @@ class CompiledProgramTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0200b700, Linux, amd64, 'it is compiled for the processor aarch64, and this machine has amd64'",
-    "02003e00, Linux, aarch64, 'it is compiled for the processor amd64, and this machine has aarch64'",
-    "02003e00, Mac OS X, amd64, 'it is compiled for Linux, and this is Mac OS X'",
+    "0200b700, Linux, amd64, 'it is compiled for aarch64, but this machine''s processor is amd64'",
+    "02003e00, Linux, aarch64, 'it is compiled for amd64, but this machine''s processor is"
+        + " aarch64'",
+    "02003e00, Mac OS X, amd64, 'it is compiled for Linux, but this machine runs Mac OS X'",
     "02003e00, Linux, amd64, ''",
     "02000300, Linux, amd64, ''", // a processor runs programs for its predecessor
     "0200ff00, Linux, amd64, ''" // an unknown processor: nothing can be said
@@ -30,7 +31,7 @@ class CompiledProgramTest {
   })
   void a_program_for_another_system_is_named(String header, String system) {
     assertThat(problem(header, "Linux", "amd64"))
-        .isEqualTo("it is compiled for " + system + ", and this is Linux");
+        .isEqualTo("it is compiled for " + system + ", but this machine runs Linux");
   }
 
   @ParameterizedTest

@@ -57,7 +57,7 @@ class LaunchTest {
     assertThat(build.run(script, () -> Launch.of(script, List.of()).built()).orElseThrow().lines())
         .first()
         .asString()
-        .startsWith("Main.class is older than src/main/java/a/Main.java, and this command did not");
+        .startsWith("Main.class is older than src/main/java/a/Main.java, but this command did not");
   }
 
   @Tag("slow")
@@ -122,7 +122,8 @@ class LaunchTest {
   void if_no_jvm_tells_the_doubt_is_said() throws Exception {
     assertThat(remark(script("in-container", "true")))
         .contains(
-            "learn can't tell what in-container starts, so this verdict may be about an old build.");
+            "learn can't tell which program in-container starts, so it may have tested an old"
+                + " build.");
     project.file("node.py", 1, "");
     assertThat(remark(script("python", "true \"${0%/*}/node.py\""))).isEmpty();
   }
