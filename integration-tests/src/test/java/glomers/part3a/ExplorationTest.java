@@ -23,6 +23,6 @@ class ExplorationTest {
                 .counterexample()
                 .orElseThrow()
                 .steps())
-        .containsExactly("n0 is asked to broadcast 0, acknowledges it");
+        .containsExactly("n0 is asked to broadcast 0 and acknowledges it");
   }
 }

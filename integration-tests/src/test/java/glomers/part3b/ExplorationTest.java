@@ -24,13 +24,13 @@ class ExplorationTest {
     assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(result.counterexample().orElseThrow().steps())
         .containsExactly(
-            "n0 is asked to broadcast 0, acknowledges it,"
-                + " sends broadcast 0 to n1 (message 1), broadcast 0 to n2 (message 2)",
-            "message 1, broadcast 0 from n0 to n1, arrives",
-            "the network is cut: n0 | n1 n2",
-            "message 2, broadcast 0 from n0 to n2, is lost by the cut",
-            "the cut ends");
+            "n0 is asked to broadcast 0, acknowledges it, and sends broadcast 0 to n1 (message 1)"
+                + " and broadcast 0 to n2 (message 2)",
+            "n1 receives broadcast 0 from n0 (message 1)",
+            "a partition cuts the network: n0 | n1 n2",
+            "the partition stops broadcast 0 from n0 to n2 (message 2)",
+            "the partition ends");
     assertThat(result.counterexample().orElseThrow().problem())
-        .isEqualTo("n2 never has 0, which was acknowledged");
+        .isEqualTo("n2's final read lacks value 0, which was acknowledged");
   }
 }

@@ -78,8 +78,8 @@ class ArgumentErrorsTest {
           test --bin ''             | --bin takes a file, not ''
           test 3b --store ''        | --store takes a directory, not ''
           simulate --scenario ''    | --scenario takes a file, not ''
-          simulate relay --exhaustive --node-count 3000000000 | --node-count must be 1 to 8 in a small state space
-          simulate relay --exhaustive --node-count -3000000000 | --node-count must be 1 to 8 in a small state space
+          simulate relay --exhaustive --node-count 3000000000 | --node-count must be 1 to 8 with --exhaustive
+          simulate relay --exhaustive --node-count -3000000000 | --node-count must be 1 to 8 with --exhaustive
           simulate relay --exhaustive --values 3000000000 | --values takes a whole number, but 3000000000 is too large
           simulate relay --exhaustive --cuts -99999999999 | --cuts takes a whole number, but -99999999999 is too small
           test 3b --test-count 3000000000 | --test-count takes a whole number, but 3000000000 is too large

@@ -16,8 +16,10 @@ class ExhaustiveFlagsTest {
   void a_failing_schedule_is_printed_with_the_command_that_repeats_it() throws Exception {
     CommandLineRun run = simulate("--exhaustive", "--node-count", "2", "--values", "1");
     assertThat(run.out())
-        .contains("  fails         n1 never has 0, which was acknowledged:\n     1. n0 is asked to")
-        .contains("     2. the network is cut: n0 | n1\n")
+        .contains(
+            "  fails         n1's final read lacks value 0, which was acknowledged:\n"
+                + "     1. n0 is asked to")
+        .contains("     2. a partition cuts the network: n0 | n1\n")
         .contains(
             "./glomers simulate relay --exhaustive --node-count 2 --values 1 --cuts 1 --timers 1"
                 + " --max-states 50000000\n")

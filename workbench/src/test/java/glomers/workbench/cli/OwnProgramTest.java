@@ -110,7 +110,7 @@ class OwnProgramTest {
         .contains("to repeat it  ./glomers simulate --program mine --node-count 5 ");
     CommandLineRun explored = glomers("simulate", "--program", "mine", "--exhaustive");
     assertThat(explored.out())
-        .contains("never has 0, which was acknowledged")
+        .contains("final read lacks value 0, which was acknowledged")
         .contains("to repeat it  ./glomers simulate --program mine --exhaustive ");
   }
 

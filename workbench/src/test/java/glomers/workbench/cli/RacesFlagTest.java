@@ -36,9 +36,9 @@ class RacesFlagTest {
         .startsWith(
             """
             mine: 1 race
-              `unacked`, a HashMap (BroadcastNode.java:28), is changed by `broadcast` (:50) while \
-            `resend` (:57) may iterate over it, and no lock separates them, \
-            nor the uses at :49, :51, :58, :65
+              `unacked`, a HashMap (BroadcastNode.java:28), is changed by `broadcast` (line 50) while \
+            `resend` (line 57) may iterate over it, and no lock prevents this. \
+            The same problem occurs at lines 49, 51, 58, 65
                 BroadcastNode.java:50  unacked.put(value, targets);
                 BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet()) {
             mine: this order of calls breaks it

@@ -72,7 +72,7 @@ final class CounterexamplePrinter {
    */
   private void describeInEnding(ScheduledEvent step, int chosen, boolean certain) {
     if (lines.size() == chosen) {
-      lines.add("from here on, every message arrives and timers fire in their order");
+      lines.add("from here on, every message arrives and timers fire in order");
     }
     if (certain) {
       describe(step);
@@ -106,7 +106,9 @@ final class CounterexamplePrinter {
     NodeTrace before = traces[step.node()];
     NodeTrace after = space.node(step.node()).after(before, step.input());
     traces[step.node()] = after;
-    String acknowledges = after.acknowledged == before.acknowledged ? "" : ", acknowledges it";
+    String what = step.kind() == ScheduledEvent.Kind.ASK ? "it" : "a client's broadcast";
+    String clause = after.sent.length == 0 ? " and acknowledges %s" : ", acknowledges %s,";
+    String acknowledges = after.acknowledged == before.acknowledged ? "" : clause.formatted(what);
     String happens = happens(step, before);
     recorder.acknowledged(after.acknowledged & ~before.acknowledged);
     lines.add(happens + acknowledges + sent(after));
@@ -127,9 +129,11 @@ final class CounterexamplePrinter {
       case DELIVER -> {
         int number = underWay.get(step.input()).remove();
         recorder.delivered(number);
-        yield message(number, step.input()) + " arrives";
+        String src = space.inputs().message(step.input()).src();
+        yield "%s receives %s from %s (message %d)"
+            .formatted(node, text(step.input()), src, number);
       }
-      case FIRE -> node + "'s timer fires, at " + millis(before) + " ms of its time";
+      case FIRE -> node + " runs a timer (at " + millis(before) + " ms on its own clock)";
       case LOSE -> throw new IllegalArgumentException("a lost message comes to nobody");
     };
   }
@@ -146,17 +150,17 @@ final class CounterexamplePrinter {
       endCut();
       cut = Optional.of(wanted);
       recorder.partitionBegins(wanted);
-      lines.add("the network is cut: " + wanted);
+      lines.add("a partition cuts the network: " + wanted);
     }
     int number = underWay.get(step.input()).remove();
     recorder.lost(number);
-    lines.add(message(number, step.input()) + " is lost by the cut");
+    lines.add("the partition stops " + message(number, step.input()));
   }
 
   private void endCut() {
     if (cut.isPresent()) {
       recorder.partitionEnds();
-      lines.add("the cut ends");
+      lines.add("the partition ends");
     }
     cut = Optional.empty();
   }
@@ -171,20 +175,13 @@ final class CounterexamplePrinter {
       String dest = message.dest();
       sent.add(text(input) + " to " + dest + " (message " + messages + ")");
     }
-    return sent.isEmpty() ? "" : ", sends " + String.join(", ", sent);
+    return sent.isEmpty() ? "" : " and sends " + String.join(" and ", sent);
   }
 
   private String message(int number, int input) {
     Message message = space.inputs().message(input);
-    return "message "
-        + number
-        + ", "
-        + text(input)
-        + " from "
-        + message.src()
-        + " to "
-        + message.dest()
-        + ",";
+    return "%s from %s to %s (message %d)"
+        .formatted(text(input), message.src(), message.dest(), number);
   }
 
   private String text(int input) {

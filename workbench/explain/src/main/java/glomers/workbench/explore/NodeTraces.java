@@ -146,13 +146,14 @@ final class NodeTraces {
     long acknowledged =
         recorded.parent.map(before -> before.acknowledged).orElse(0L) | again.acknowledged;
     if (!Arrays.equals(again.sent, recorded.sent)) {
-      throw notDeterministic("it " + sent(again.sent) + ", where before it " + sent(recorded.sent));
+      throw notDeterministic(
+          "it " + sent(again.sent) + ", but the first time it " + sent(recorded.sent));
     }
     if (acknowledged != recorded.acknowledged) {
-      throw notDeterministic("it acknowledged other values");
+      throw notDeterministic("it acknowledged different values");
     }
     if (!again.due.equals(recorded.due)) {
-      throw notDeterministic("it set another timer");
+      throw notDeterministic("it set its timers differently");
     }
   }
 
@@ -191,7 +192,7 @@ final class NodeTraces {
                     bound.nodeIds().get(index),
                     toNobody.dest(),
                     NodeNames.isService(toNobody.dest())
-                        ? "a service, which an exploration does not have"
+                        ? "a service that --exhaustive does not support"
                         : "which doesn't exist",
                     MessageCodec.text(toNobody.body())));
   }

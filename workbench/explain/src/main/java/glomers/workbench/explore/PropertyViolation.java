@@ -9,7 +9,7 @@ sealed interface PropertyViolation {
   record Unanswered(int value, int node) implements PropertyViolation {
     @Override
     public String toString() {
-      return "n" + node + " never acknowledged " + value;
+      return "n" + node + " never acknowledged value " + value;
     }
   }
 
@@ -17,7 +17,7 @@ sealed interface PropertyViolation {
   record Missing(int value, int node) implements PropertyViolation {
     @Override
     public String toString() {
-      return "n" + node + " never has " + value + ", which was acknowledged";
+      return "n" + node + "'s final read lacks value " + value + ", which was acknowledged";
     }
   }
 
@@ -25,7 +25,7 @@ sealed interface PropertyViolation {
   record Unread(int node) implements PropertyViolation {
     @Override
     public String toString() {
-      return "n" + node + " doesn't answer a read";
+      return "n" + node + " doesn't reply to the final read immediately";
     }
   }
 
@@ -33,7 +33,9 @@ sealed interface PropertyViolation {
   record Restless(int steps) implements PropertyViolation {
     @Override
     public String toString() {
-      return "the nodes are not at rest " + steps + " steps after the last choice";
+      return "the nodes are still sending messages or running timers after "
+          + steps
+          + " steps without faults or client requests";
     }
   }
 }

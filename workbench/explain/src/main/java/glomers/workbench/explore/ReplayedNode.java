@@ -104,7 +104,7 @@ final class ReplayedNode implements Environment, ProgramGuard.Watched {
   void fire() {
     Task task = timers.pollFirst();
     now = task.due;
-    call(() -> "a timer's task", task.action);
+    call(() -> "running a timer task", task.action);
   }
 
   /** The messages that the node sent since the last call, in order. */

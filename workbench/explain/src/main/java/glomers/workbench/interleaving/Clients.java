@@ -89,7 +89,7 @@ final class Clients implements SmallCluster.Surroundings {
   /** Delivers a client's request immediately. Nothing runs concurrently with its handler. */
   void deliverRequest(String client, String node, Body body) {
     Runnable call = prepareRequest(client, node, body);
-    scheduler.runAlone(describe(body) + " of " + client, call);
+    scheduler.runAlone(describe(body) + " from " + client, call);
   }
 
   /** Records the values that each node has acknowledged so far; later reads must contain them. */
@@ -144,7 +144,7 @@ final class Clients implements SmallCluster.Surroundings {
 
   @Override
   public void run(NodeTask task) {
-    String name = task.message().isEmpty() ? "a timer" : task.isStart() ? "the start" : "a message";
+    String name = task.message().isEmpty() ? "a timer" : task.isStart() ? "startup" : "a message";
     scheduler.runAlone(name, task.code());
   }
 }

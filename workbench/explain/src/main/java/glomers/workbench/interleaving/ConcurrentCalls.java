@@ -189,13 +189,13 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
   }
 
   private static Optional<Call> messageFrom(Clients clients, String peer) {
-    return awaitTask(clients, "a message of " + peer, task -> task.sender().equals(peer));
+    return awaitTask(clients, "a message from " + peer, task -> task.sender().equals(peer));
   }
 
   private static Optional<Call> replyFrom(Clients clients, String peer) {
     return awaitTask(
         clients,
-        "a reply of " + peer,
+        "a reply from " + peer,
         task ->
             task.sender().equals(peer)
                 && task.message().filter(sent -> sent.inReplyTo().isPresent()).isPresent());
@@ -233,6 +233,7 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
             next.get().code().run();
           }
         };
-    return List.of(broadcast(clients, "c1", FIRST_VALUE), new Call("what it causes", consequences));
+    return List.of(
+        broadcast(clients, "c1", FIRST_VALUE), new Call("follow-up tasks", consequences));
   }
 }

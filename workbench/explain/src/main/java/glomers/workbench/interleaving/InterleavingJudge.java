@@ -82,18 +82,20 @@ final class InterleavingJudge {
         .forEach(
             request -> {
               String description = Clients.describe(request.body());
-              add(FindingKind.NO_ANSWER, request.dest() + " does not answer " + description);
+              add(
+                  FindingKind.NO_ANSWER,
+                  request.dest() + " does not reply to the request `" + description + "`");
             });
   }
 
   private void judge(Message request, Message reply, Set<Long> sent) {
     String description = Clients.describe(request.body());
     if (reply.body() instanceof Body.Error error && error.code() == ErrorCode.CRASH.code()) {
-      String text = "the handler of " + description + " fails" + exceptionLocation(request) + ": ";
+      String text = "the handler for " + description + " fails" + exceptionLocation(request) + ": ";
       add(FindingKind.PROGRAM_FAILED, text + withoutInstrumentation(error.text()));
     } else if (reply.body() instanceof Body.ReadOk read) {
       boolean isLast = request.src().equals(FINAL_READER);
-      judge(read, request.dest(), isLast ? "the last read" : "a read", sent, isLast);
+      judge(read, request.dest(), isLast ? "the final read" : "a read", sent, isLast);
     }
   }
 
@@ -121,7 +123,7 @@ final class InterleavingJudge {
       } else if (!seen.add(value)) {
         add(
             FindingKind.DUPLICATE_IN_READ,
-            name + " of " + node + " shows value " + value + " twice");
+            name + " on " + node + " shows value " + value + " twice");
       }
     }
     Map<String, Set<Long>> expected =
@@ -134,7 +136,7 @@ final class InterleavingJudge {
               FindingKind.UNLOCKED,
               "value %d is lost: %s acknowledged it, but %s%s does not show it"
                   .formatted(
-                      value, acknowledging, name, node.equals(acknowledging) ? "" : " of " + node));
+                      value, acknowledging, name, node.equals(acknowledging) ? "" : " on " + node));
         }
       }
     }

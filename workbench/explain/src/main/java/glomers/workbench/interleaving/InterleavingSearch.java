@@ -212,9 +212,9 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       usual = Math.max(usual, run(calls, ThreadSchedule.of(first), Mode.PROLONGED).timers());
     }
     String text =
-        "%s, compared with %d if the calls come one after another"
+        "%s, compared with %d when the same calls run one at a time"
             .formatted(
-                repeating == 1 ? "a timer keeps repeating" : repeating + " timers keep repeating",
+                repeating == 1 ? "1 timer keeps repeating" : repeating + " timers keep repeating",
                 usual);
     return repeating > usual
         ? Optional.of(new InterleavingFailure(FindingKind.NOT_QUIET, text))
@@ -230,7 +230,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
     guard
         .call(
             this,
-            () -> "handling calls in another order",
+            () -> "running its handlers",
             () -> run[0] = runGuarded(concurrentCalls, schedule, mode))
         .ifPresent(this::recordProblem);
     return run[0];

@@ -26,7 +26,7 @@ record InterleavingTable(
   private static final int FEW_LINES = 14;
 
   private static final Pattern FAILURE =
-      Pattern.compile("the handler of (.+) fails at (\\S+:\\d+):");
+      Pattern.compile("the handler for (.+) fails at (\\S+:\\d+):");
 
   List<String> lines() {
     List<List<String>> rows = new ArrayList<>();
@@ -165,7 +165,7 @@ record InterleavingTable(
         .findFirst()
         .map(
             line ->
-                ". `%s` isn't volatile: a thread may see the new object before its fields are set"
+                ". `%s` isn't volatile, so a thread may see the new object before its fields are set"
                     .formatted(line.publishingField))
         .orElse("");
   }

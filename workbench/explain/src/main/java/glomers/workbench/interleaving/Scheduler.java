@@ -101,7 +101,7 @@ final class Scheduler {
       failures.add(
           new InterleavingFailure(
               FindingKind.HANDLER_TIMEOUT,
-              "a thread is stuck in a loop: " + thread.name() + " at " + location));
+              "a thread is stuck in a loop at " + location + " while handling " + thread.name()));
       throw turns.abort();
     } else if (!thread.isAlone() && thread.steps % STEPS_PER_TIME_LIMIT == 0) {
       guard.progress();
@@ -138,15 +138,15 @@ final class Scheduler {
     if (!turns.blocked().isEmpty() && failures.isEmpty()) {
       List<String> waiting =
           turns.blocked().stream()
-              .map(thread -> thread.name() + " at " + site(thread.waitsAt).location())
+              .map(thread -> site(thread.waitsAt).location() + " while handling " + thread.name())
               .toList();
       failures.add(
           new InterleavingFailure(
               FindingKind.HANDLER_TIMEOUT,
               waiting.size() == 1
-                  ? "a thread waits for ever: " + waiting.get(0)
-                  : "the threads wait for each other, for ever: "
-                      + String.join(", and ", waiting)));
+                  ? "a thread waits forever at " + waiting.get(0)
+                  : "the threads are deadlocked: one waits at "
+                      + String.join(", and another at ", waiting)));
     }
   }
 
@@ -163,7 +163,7 @@ final class Scheduler {
               failures.add(
                   new InterleavingFailure(
                       FindingKind.HANDLER_TIMEOUT,
-                      "%s ends, and keeps the lock that it took at %s: the next thread that needs it waits for ever"
+                      "a thread finishes handling %s without releasing the lock taken at %s, so the next thread that needs the lock will wait forever"
                           .formatted(thread.name(), site(lock.site).location())));
               turns.stop();
             });

@@ -60,12 +60,12 @@ record RaceCandidate(
         + (other.site().method().equals(write.site().method()) ? 0 : 1);
   }
 
-  /** Describes the race in one sentence, without a full stop. */
+  /** Describes the race for the user, without a final full stop. */
   String text() {
     String verb =
         other.writes() ? "change" : other.site().call().iterates() ? "iterate over" : "read";
     boolean same = other.site().line() == write.site().line();
-    return "%s is changed by %s (%s) while %s may %s it, and no lock separates them%s"
+    return "%s is changed by %s (%s) while %s may %s it, and no lock prevents this%s"
         .formatted(
             state.description(),
             describeMethod(write.site()),
@@ -74,10 +74,10 @@ record RaceCandidate(
                 ? "another thread"
                 : "%s (%s)".formatted(describeMethod(other.site()), shortLocation(other.site())),
             verb,
-            otherAccessesNote() + differentLocksNote());
+            differentLocksNote() + otherAccessesNote());
   }
 
-  /** Returns a clause saying that the threads hold different locks; empty if they don't. */
+  /** Returns a sentence saying that the threads hold different locks; empty if they don't. */
   private String differentLocksNote() {
     if (!write.hasLocksDisjointFrom(other)) {
       return "";
@@ -85,8 +85,8 @@ record RaceCandidate(
     String first = shortLocation(write.locks().get(0).site());
     String second = shortLocation(other.locks().get(0).site());
     return first.equals(second)
-        ? ": each takes a different lock at " + first
-        : ": the locks taken at %s and %s are different".formatted(first, second);
+        ? ". Each thread takes a different lock at " + first
+        : ". The threads take different locks, at %s and %s".formatted(first, second);
   }
 
   /** Lists the field's other racing accesses, so that the user can fix them all at once. */
@@ -100,9 +100,9 @@ record RaceCandidate(
             .filter(site -> BY_LINE.compare(site, other.site()) != 0)
             .map(this::shortLocation)
             .collect(Collectors.joining(", "));
-    return locations.isEmpty()
-        ? ""
-        : ", nor the " + (locations.contains(",") ? "uses" : "use") + " at " + locations;
+    boolean isLineList = locations.matches("line \\d+(, line \\d+)+");
+    String where = isLineList ? "lines " + locations.replace("line ", "") : locations;
+    return where.isEmpty() ? "" : ". The same problem occurs at " + where;
   }
 
   /** Returns the source locations of the two accesses, separated by a space. */
@@ -120,6 +120,6 @@ record RaceCandidate(
 
   private String shortLocation(Site site) {
     boolean isInFieldsFile = state.field().location().startsWith(site.file());
-    return (isInFieldsFile ? "" : site.file()) + ":" + site.line();
+    return (isInFieldsFile ? "line " : site.file() + ":") + site.line();
   }
 }

@@ -43,7 +43,8 @@ final class DecisiveLineFinder {
 
   /** Tries the rules in order, and returns the first match. */
   Optional<DecisiveEffect> find() {
-    return findException(false, effect -> true, "This is the first exception of the run.")
+    return findException(
+            false, effect -> true, "This line threw the run's first uncaught exception.")
         .or(
             () ->
                 loss.flatMap(
@@ -71,7 +72,8 @@ final class DecisiveLineFinder {
         effect ->
             lost.nodes().contains(effect.node())
                 && effect.event().packet().filter(lost::isIn).isPresent(),
-        "It threw when %d arrived, and your code or a stage caught that.".formatted(lost.value()));
+        "When value %d arrived, this line threw an exception that your code or a CompletionStage caught."
+            .formatted(lost.value()));
   }
 
   /** Finds the effect to blame if a node wrote the value to disk but still lost it in a crash. */
@@ -114,7 +116,7 @@ final class DecisiveLineFinder {
       return Optional.empty();
     }
     if (!((Action.ReadDisk) read.get().action()).records().contains(record)) {
-      String sentence = "No sync ended between this line and the crash, and the record was gone.";
+      String sentence = "The node crashed before this record was synced, so the record was lost.";
       return Optional.of(new DecisiveEffect(append, Trace.Rule.DISK, sentence));
     }
     List<Effect> filling =
@@ -130,7 +132,7 @@ final class DecisiveLineFinder {
     Effect last = filling.get(filling.size() - 1);
     Snapshot filled = ((Action.Change) last.action()).after();
     String sentence =
-        "The record \"%s\" was on the disk. Only this line filled %s, and %s was not in it afterwards."
+        "The record \"%s\" was on disk, but this line rebuilt `%s` without value %s."
             .formatted(record, field, value);
     return Optional.of(new DecisiveEffect(last, Trace.Rule.DISK, sentence))
         .filter(found -> last.location().isKnown() && filled.isComplete() && !filled.has(value));

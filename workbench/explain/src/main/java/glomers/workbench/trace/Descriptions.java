@@ -73,7 +73,7 @@ final class Descriptions {
     String title =
         switch (event.kind()) {
           case START -> "starts";
-          case RESTART -> "starts again";
+          case RESTART -> "restarts";
           case CRASH -> "crashes";
           case TIMEOUT -> "no reply from " + event.peer();
           case TIMER -> timerNames.getOrDefault(firedTimer(event), "timer");
@@ -157,12 +157,12 @@ final class Descriptions {
     String kind = changed.event().kind().name().toLowerCase(Locale.ROOT);
     int last = loss.nodes().size() - 1;
     String others = last == 0 ? "" : String.join(", ", loss.nodes().subList(0, last)) + " and ";
-    return "In a replay where this %s, %s, %s %s %s."
+    return "If this %s %s, %s %s value %s."
         .formatted(
             changed.action() instanceof Action.Condition
-                ? "test goes the other way"
+                ? "condition is reversed"
                 : "line is skipped",
-            isPermanent ? "here and at each later " + kind : "just once",
+            isPermanent ? "here and in every later " + kind + " event" : "just this once",
             others + loss.nodes().get(last),
             last == 0 ? "gets" : "get",
             loss.value());

@@ -171,7 +171,10 @@ final class KeyEventSelector {
     last(run.executions(), candidate -> timer.isEmpty() && isOnNode(candidate, node, Kind.TIMER))
         .ifPresent(
             candidate ->
-                add(candidate, true, isFollowedByTimer(candidate) ? "" : "; its last timer"));
+                add(
+                    candidate,
+                    true,
+                    isFollowedByTimer(candidate) ? "" : "; no more timers fire on this node"));
   }
 
   /**

@@ -121,7 +121,7 @@ final class ReadTracker {
       return Optional.of(Lookup.NO_PEERS);
     } else if ((name.equals("hasNext") && isFalse && callBeforeLast.equals("iterator"))
         || (hadNoIteration && result == null)) {
-      return Optional.of(new Lookup("the loop has nothing to go through", true));
+      return Optional.of(new Lookup("the loop has nothing to iterate over", true));
     } else if (path.isEmpty() || !isCollectionCall) {
       return Optional.empty();
     }

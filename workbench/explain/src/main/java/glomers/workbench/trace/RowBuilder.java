@@ -208,7 +208,7 @@ final class RowBuilder {
             .isPresent();
   }
 
-  /** Returns the text of the event's closing row, such as "returns; no new timer", or "". */
+  /** Returns the text of the event's closing row, such as "no callback runs", or "". */
   private String ending() {
     Kind kind = execution.event.kind();
     boolean isTimed = kind == Kind.TIMER || kind == Kind.TIMEOUT;
@@ -216,21 +216,21 @@ final class RowBuilder {
       return "the node crashes here";
     } else if (kind == Kind.TIMEOUT && execution.method == null) {
       return execution.skippedCallback.isKnown()
-          ? "this callback is only for a reply"
+          ? "this callback runs only if a reply arrives"
           : "no callback runs";
     } else if (!execution.end.isKnown() || execution.has(Action.Throw.class)) {
       return "";
     } else if (isTimed && !execution.has(Action.SetTimer.class)) {
       return !execution.has(Action.Send.class)
-          ? "returns; no message, no timer"
-          : kind == Kind.TIMER ? "returns; no new timer" : "";
+          ? "returns without sending a message or setting a timer"
+          : kind == Kind.TIMER ? "returns without setting a new timer" : "";
     }
     return loss.filter(
             lost -> mayBeDecisive && execution.event.packet().filter(lost::isIn).isPresent())
         .filter(
             lost -> lost.nodes().contains(execution.event.node()) && !lost.isStoredIn(execution))
         .filter(lost -> execution.state.values().stream().allMatch(Snapshot::isComplete))
-        .map(lost -> "returns; no field got " + lost.value())
+        .map(lost -> "returns without storing " + lost.value() + " in a field")
         .orElse("");
   }
 

@@ -119,7 +119,7 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
     }
     if (omitted + to.omitted > 0) {
       // A diff of truncated snapshots could be wrong, so report only the new size.
-      return path + " changes, and has " + (to.parts.size() + to.omitted) + " elements";
+      return path + " changes and now has " + (to.parts.size() + to.omitted) + " elements";
     }
     List<String> changes = form == Form.LIST ? elementChanges(path, to) : entryChanges(path, to);
     return changes.isEmpty() ? path + ": " + whole : String.join("; ", changes);

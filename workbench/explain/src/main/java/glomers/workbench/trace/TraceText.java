@@ -120,7 +120,10 @@ final class TraceText {
             .max(Comparator.comparing(name -> name.length() * Collections.frequency(files, name)))
             .orElse("");
     List<String> lines = new ArrayList<>();
-    lines.add("Inside the program" + (file.isEmpty() ? "" : ", with the lines of " + file) + ":");
+    lines.add(
+        "Inside the program"
+            + (file.isEmpty() ? "" : " (line numbers refer to " + file + ")")
+            + ":");
     int timeWidth =
         shownPassages().stream().mapToInt(event -> event.seconds().length()).max().orElse(1);
     int column =
@@ -149,12 +152,12 @@ final class TraceText {
               String location =
                   new SourceLocation(mark.file().getFileName().toString(), mark.line()).label(file);
               lines.add(Descriptions.truncate("> " + location + "  " + mark.code(), width));
-              String caveat = " The mistake may be in what led there, or in missing code.";
+              String caveat = " The bug may be here, in earlier code, or in code that is missing.";
               lines.addAll(
                   Lines.wrapped(mark.sentence() + caveat, 2, width).indent(2).lines().toList());
             });
     if (rows.stream().filter(row -> row.rank() == Rank.LOG).count() < logRowCount) {
-      lines.add("The page and --log-stderr show the other log lines.");
+      lines.add("For the other log lines, open the page or use --log-stderr.");
     }
     return lines;
   }

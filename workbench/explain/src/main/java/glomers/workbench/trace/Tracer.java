@@ -29,7 +29,7 @@ public final class Tracer {
   /** The limit for all experiments combined, in executed probes. */
   private static final long MAX_EXPERIMENT_WORK = 1_000_000;
 
-  private static final String REPLAY_DIFFERS = "a replay of this run does not do the same";
+  private static final String REPLAY_DIFFERS = "the program behaved differently when replayed";
 
   private final ProbedProgram program;
   private final Outcome failure;
@@ -61,7 +61,7 @@ public final class Tracer {
         throw e;
       }
       return Optional.of(
-          Trace.missing("making it failed with " + printable(e.getClass().getSimpleName())));
+          Trace.missing("tracing failed with " + printable(e.getClass().getSimpleName())));
     }
   }
 

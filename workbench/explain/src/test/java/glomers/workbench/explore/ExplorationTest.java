@@ -97,9 +97,10 @@ class ExplorationTest {
             .overtaking(true)
             .run();
     assertThat(explored.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(explored.counterexample().orElseThrow().problem()).contains("n1 never has 0");
+    assertThat(explored.counterexample().orElseThrow().problem())
+        .contains("n1's final read lacks value 0");
     assertThat(explored.counterexample().orElseThrow().steps().stream().skip(1))
-        .extracting(step -> step.replaceAll("message .*, broadcast (\\d+) from.*", "$1"))
+        .extracting(step -> step.replaceAll("n1 receives broadcast (\\d+) from.*", "$1"))
         .containsExactly("5", "4", "3", "2", "1");
   }
 
@@ -109,10 +110,10 @@ class ExplorationTest {
         Exploration.of(() -> new Toy(ExplorationTest::broadcastsOnce)).nodes(2).run();
     assertThat(explored.counterexample().orElseThrow().steps())
         .containsExactly(
-            "n0 is asked to broadcast 0, acknowledges it, sends broadcast 0 to n1 (message 1)",
-            "the network is cut: n0 | n1",
-            "message 1, broadcast 0 from n0 to n1, is lost by the cut",
-            "the cut ends");
+            "n0 is asked to broadcast 0, acknowledges it, and sends broadcast 0 to n1 (message 1)",
+            "a partition cuts the network: n0 | n1",
+            "the partition stops broadcast 0 from n0 to n1 (message 1)",
+            "the partition ends");
     assertThat(explored.counterexample().orElseThrow().end())
         .containsExactly("n0 shows 0", "n1 shows nothing");
   }
@@ -144,8 +145,8 @@ class ExplorationTest {
         .contains(
             switch (how) {
               case "sends" -> "it sent {\"type\":\"broadcast\",\"message\":2} to n0, ";
-              case "timers" -> "it set another timer.";
-              default -> "it acknowledged other values.";
+              case "timers" -> "it set its timers differently.";
+              default -> "it acknowledged different values.";
             });
     assertThat(explored.counterexample()).isEmpty();
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -185,7 +186,7 @@ class ExplorationTest {
     ExplorationResult explored = Exploration.of(() -> new Toy(asksAService)).run();
     assertThat(explored.unfinished())
         .isEqualTo(
-            "n0 sent a message to seq-kv, a service, which an exploration does not have:"
+            "n0 sent a message to seq-kv, a service that --exhaustive does not support:"
                 + " {\"type\":\"broadcast\",\"message\":7}");
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
   }
@@ -200,7 +201,7 @@ class ExplorationTest {
           toy.node.runLater(RETRY.plusMillis(runs.incrementAndGet()), () -> {});
         };
     ExplorationResult explored = Exploration.of(() -> new Toy(restless)).nodes(1).values(1).run();
-    assertThat(explored.unfinished()).contains("it set another timer");
+    assertThat(explored.unfinished()).contains("it set its timers differently");
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
@@ -215,7 +216,7 @@ class ExplorationTest {
           }
         };
     ExplorationResult explored = Exploration.of(() -> new Toy(lateRiser)).nodes(1).values(1).run();
-    assertThat(explored.unfinished()).contains("it acknowledged other values");
+    assertThat(explored.unfinished()).contains("it acknowledged different values");
     assertThat(explored.counterexample()).isEmpty();
   }
 
@@ -270,7 +271,7 @@ class ExplorationTest {
   void a_value_that_is_never_acknowledged_is_no_success() {
     ExplorationResult explored = Exploration.of(() -> new Toy((toy, request) -> {})).nodes(1).run();
     assertThat(explored.counterexample().orElseThrow().problem())
-        .isEqualTo("n0 never acknowledged 0");
+        .isEqualTo("n0 never acknowledged value 0");
   }
 
   @Test
@@ -279,7 +280,9 @@ class ExplorationTest {
         Exploration.of(() -> new Toy(ExplorationTest::ticks)).nodes(1).run();
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(explored.counterexample().orElseThrow().problem())
-        .isEqualTo("the nodes are not at rest 2000 steps after the last choice");
+        .isEqualTo(
+            "the nodes are still sending messages or running timers after 2000 steps without faults"
+                + " or client requests");
   }
 
   @Test
@@ -306,7 +309,7 @@ class ExplorationTest {
   void a_state_space_that_is_not_small_is_refused(int nodes) {
     assertThatThrownBy(() -> Exploration.of(() -> new Toy((t, r) -> {})).nodes(nodes).run())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("--node-count must be 1 to 8 in a small state space");
+        .hasMessage("--node-count must be 1 to 8 with --exhaustive");
   }
 
   /** n0 sends the given number of messages to n1, whose values show the order of arrival. */

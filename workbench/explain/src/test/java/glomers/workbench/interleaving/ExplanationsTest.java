@@ -89,7 +89,7 @@ class ExplanationsTest {
         """;
     assertThat(explain(store, "store().queue.add(value);", "return List.copyOf(store().queue);"))
         .contains(
-            "`store` isn't volatile: a thread may see the new object before its fields are set");
+            "`store` isn't volatile, so a thread may see the new object before its fields are set");
   }
 
   @Test
@@ -147,7 +147,7 @@ class ExplanationsTest {
                 lock.unlock();
                 return copy;\
                 """))
-        .contains("keeps the lock that it took")
+        .contains("without releasing the lock taken")
         .contains("if (values.isEmpty()) { return List.of(); }  // isEmpty: true");
   }
 

@@ -96,7 +96,7 @@ class LateCallsTest {
             .replace(
                 "if (copy.isEmpty()) {",
                 "if (copy.isEmpty()) { synchronized (this) { runs = false; }");
-    assertThat(find(wrong, Sharing.TIMERS)).contains(lost("the last read of n1"));
+    assertThat(find(wrong, Sharing.TIMERS)).contains(lost("the final read on n1"));
   }
 
   /** A third node would bring the value after all. */
@@ -117,7 +117,7 @@ class LateCallsTest {
             .replace("left.remove(value);", "left.remove(value); }")
             .replace("new HashSet<>()", "ConcurrentHashMap.newKeySet()")
             .replace("late.remove(peer);", "synchronized (this) { late.remove(peer); }");
-    assertThat(find(wrong, Sharing.PEERS)).contains(lost("the last read of n1"));
+    assertThat(find(wrong, Sharing.PEERS)).contains(lost("the final read on n1"));
   }
 
   @Test
@@ -135,7 +135,8 @@ class LateCallsTest {
             """);
     assertThat(find(wrong, Sharing.PEERS))
         .contains(
-            new InterleavingFailure(FindingKind.NO_ANSWER, "n0 does not answer broadcast 1128"));
+            new InterleavingFailure(
+                FindingKind.NO_ANSWER, "n0 does not reply to the request `broadcast 1128`"));
   }
 
   @Test

@@ -35,10 +35,10 @@ class OwnMessagesTest {
     ExplorationResult explored = Exploration.of(ReusesItsList::new).nodes(2).values(1).run();
     assertThat(explored.counterexample().orElseThrow().steps())
         .containsExactly(
-            "n0 is asked to broadcast 0, acknowledges it,"
-                + " sends {\"type\":\"values\",\"list\":[0]} to n1 (message 1)",
-            "the network is cut: n0 | n1",
-            "message 1, {\"type\":\"values\",\"list\":[0]} from n0 to n1, is lost by the cut",
-            "the cut ends");
+            "n0 is asked to broadcast 0, acknowledges it, and sends"
+                + " {\"type\":\"values\",\"list\":[0]} to n1 (message 1)",
+            "a partition cuts the network: n0 | n1",
+            "the partition stops {\"type\":\"values\",\"list\":[0]} from n0 to n1 (message 1)",
+            "the partition ends");
   }
 }

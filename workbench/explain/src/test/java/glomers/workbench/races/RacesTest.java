@@ -30,8 +30,8 @@ class RacesTest {
         .containsExactly(
             new Race(
                 Sharing.CLIENTS,
-                "`values`, a HashMap (Mine.java:9), is changed by `broadcast` (:21) while `read`"
-                    + " (:29) may iterate over it, and no lock separates them",
+                "`values`, a HashMap (Mine.java:9), is changed by `broadcast` (line 21) while"
+                    + " `read` (line 29) may iterate over it, and no lock prevents this",
                 List.of(
                     "Mine.java:21  values.put(value, src);",
                     "Mine.java:29  return List.copyOf(values.keySet());")));
@@ -46,13 +46,14 @@ class RacesTest {
         .extracting(Race::text)
         .singleElement()
         .asString()
-        .endsWith("and no lock separates them: the locks taken at :21 and :30 are different");
+        .endsWith(
+            "and no lock prevents this. The threads take different locks, at line 21 and line 30");
     String each = "synchronized (new Object()) {\nvalues.add(value);\nvalues.size(); }";
     assertThat(program(list, each, "return List.of();", "").races(directory))
         .extracting(Race::text)
         .singleElement()
         .asString()
-        .endsWith(": each takes a different lock at :21");
+        .endsWith(". Each thread takes a different lock at line 21");
   }
 
   @Test
@@ -94,7 +95,7 @@ class RacesTest {
         .first()
         .extracting(Race::text)
         .asString()
-        .startsWith("`count`, a long (Mine.java:9), is changed by `broadcast` (:21)");
+        .startsWith("`count`, a long (Mine.java:9), is changed by `broadcast` (line 21)");
   }
 
   /** If the timer runs first, the lock of another state orders the two. */
@@ -133,7 +134,7 @@ class RacesTest {
         .extracting(Race::text)
         .singleElement()
         .asString()
-        .startsWith("`known`, a HashMap (Mine.java:6), is changed by `broadcast` (:17)");
+        .startsWith("`known`, a HashMap (Mine.java:6), is changed by `broadcast` (line 17)");
   }
 
   /** Each program in a line: its state, then what broadcast, read and a callback do. */

@@ -186,7 +186,7 @@ class TracerTest {
     assertThat(text("clears"))
         .isEqualTo(
             """
-            Inside the program, with the lines of Mine.java:
+            Inside the program (line numbers refer to Mine.java):
             0.000 s  n0: broadcast 100 from a client
                         39  values: [] -> [100]
                         40  true: !node.peers().contains(request.src())
@@ -197,10 +197,11 @@ class TracerTest {
                 > Outbox:5  outbox.values: [100] -> [] (called at 90)
             0.600 s  n0: timer tick (33 times); does not send 100 to n1
                         85  true: !isClosed
-                        86  the loop has nothing to go through
+                        86  the loop has nothing to iterate over
             > Outbox:5  values.clear(); // clears
-              In a replay where this line is skipped, just once, n1 gets 100. The mistake
-              may be in what led there, or in missing code.""");
+              If this line is skipped just this once, n1 gets value 100. The bug may be
+              here, in earlier code, or in code that is missing.\
+            """);
   }
 
   @Test
@@ -229,7 +230,8 @@ class TracerTest {
     String code =
         """
         node.runLater(Duration.ofMillis(100), () -> { for(String p : node.peers()) looks++; });
-        mistake = "timer#99";""";
+        mistake = "timer#99";\
+        """;
     assertThat(rows(instead(other, code)))
         .contains("sets timer due at 0.100 s", "mistake: none -> timer#99");
   }
@@ -258,7 +260,8 @@ class TracerTest {
     String code =
         """
         if (value > 0 && value == 3) looks++;
-        for (int i : List.of(1, 2, 3)) if (i > 1) node.peers();""";
+        for (int i : List.of(1, 2, 3)) if (i > 1) node.peers();\
+        """;
     assertThat(rows(instead(other, code)))
         .contains("false: value == 3 (100 and 3)", "true: i > 1 (3 and 1), 2 of 3 times");
   }
@@ -268,7 +271,8 @@ class TracerTest {
     String code =
         """
         outbox.values.addAll(List.of(7L, value));
-        List.of(7L, value).forEach(outbox.values::remove);""";
+        List.of(7L, value).forEach(outbox.values::remove);\
+        """;
     assertThat(instead(other, code).lines(80))
         .anyMatch(line -> line.matches(" *> 42  outbox.values: \\[7, 100] -> \\[].*"));
   }
@@ -296,7 +300,7 @@ class TracerTest {
                     List.of()))
             .build();
     assertThat(trace(compiled(other, text), "none", late).orElseThrow().lines(80))
-        .contains("0.300 s  n0: timer tick" + (isLast ? "; its last timer" : ""));
+        .contains("0.300 s  n0: timer tick" + (isLast ? "; no more timers fire on this node" : ""));
   }
 
   /** The trace of the program with other code in line 41, which fills the outbox. */
@@ -374,7 +378,9 @@ class TracerTest {
     LoadedProgram ignoring =
         compiled(other, PROGRAM.replace("values.add(value);\n    if", ignores + "if"));
     List<String> rows = rows(trace(ignoring, "none", "cut 0.1").orElseThrow());
-    assertThat(rows.contains("returns; no field got 100")).as("%s", rows).isEqualTo(isSaid);
+    assertThat(rows.contains("returns without storing 100 in a field"))
+        .as("%s", rows)
+        .isEqualTo(isSaid);
   }
 
   @Test
@@ -386,7 +392,7 @@ class TracerTest {
             new Compiled(
                 whole.project(), whole.classes(), List.of(), broken, List.of(), whole.words()));
     assertThat(trace(copy, "clears", "cut 0.4").orElseThrow().lines(80))
-        .containsExactly("No trace: making it failed with NullPointerException.");
+        .containsExactly("No trace: tracing failed with NullPointerException.");
   }
 
   @Test
@@ -434,12 +440,13 @@ class TracerTest {
     LoadedProgram looping =
         Source.load(own, Source.program(loop, "List<Long> copy = new ArrayList<>();"));
     List<String> rows = rows(trace(looping, "none", "cut 0.4").orElseThrow());
-    assertThat(rows.contains("the loop has nothing to go through")).isEqualTo(isEmpty);
+    assertThat(rows.contains("the loop has nothing to iterate over")).isEqualTo(isEmpty);
   }
 
   @Test
   void a_replay_that_differs_from_the_failure_is_not_shown() throws Exception {
-    assertThat(text("differs")).isEqualTo("No trace: a replay of this run does not do the same.");
+    assertThat(text("differs"))
+        .isEqualTo("No trace: the program behaved differently when replayed.");
   }
 
   private static String text(String mistake) throws Exception {

@@ -124,8 +124,9 @@ class MissingLocksTest {
     assertThat(failure.got())
         .contains("`" + field + "`")
         .containsPattern(
-            "and no lock separates them(, nor the uses? at [\\w.:, ]+)?(: the locks taken at :\\d+"
-                + " and :\\d+ are different|: each takes a different lock at :\\d+)?$");
+            "and no lock prevents this(\\. The threads take different locks, at line \\d+ and line"
+                + " \\d+|\\. Each thread takes a different lock at line \\d+)?(\\. The same problem"
+                + " occurs at [\\w.:, ]+)?$");
     assertThat(failure.counterexample().subList(0, lines.split(", ").length))
         .extracting(line -> line.replaceFirst("Mine.java:(\\d+)  .*", "$1"))
         .as(failure.got())

@@ -65,8 +65,8 @@ class RaceCheckTest {
         .containsExactly(
             "expected  the same lock around every use of shared state",
             "got       `unacked`, a HashMap (BroadcastNode.java:28), is changed by `broadcast`"
-                + " (:50) while `resend` (:57) may iterate over it, and no lock separates them,"
-                + " nor the uses at :49, :51, :58, :65",
+                + " (line 50) while `resend` (line 57) may iterate over it, and no lock prevents"
+                + " this. The same problem occurs at lines 49, 51, 58, 65",
             "",
             "BroadcastNode.java:50  unacked.put(value, targets);",
             "BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet())"
@@ -107,11 +107,11 @@ class RaceCheckTest {
     assertThat(last.step().id()).isEqualTo("duplicates");
     StepFailure failure = ((StepResult.Failed) last.result()).failure();
     assertThat(failure.kind()).hasToString("added-by-two-handlers");
-    assertThat(failure.got()).isEqualTo("the last read of n0 shows value 1128 twice");
+    assertThat(failure.got()).isEqualTo("the final read on n0 shows value 1128 twice");
     assertThat(failure.counterexample())
         .first()
         .asString()
-        .containsPattern("a message of n1 +\\| broadcast 1128");
+        .containsPattern("a message from n1 +\\| broadcast 1128");
     assertThat(failure.counterexample())
         .filteredOn(line -> line.contains("contains: false"))
         .hasSize(2);
@@ -142,7 +142,7 @@ class RaceCheckTest {
     StepReport last = climb("Mine", LOOKS.replace("node.send(peer, request.body())", locks));
 
     assertThat(last.step().id()).isEqualTo("peers");
-    assertThat(((StepResult.Failed) last.result()).failure().got()).contains("wait for each other");
+    assertThat(((StepResult.Failed) last.result()).failure().got()).contains("are deadlocked");
   }
 
   @Test
