@@ -27,7 +27,7 @@ class CompareGridTest {
     assertThat(run.output().replaceAll("\\s+", " "))
         .contains(
             "3b valid valid 35 missing valid, targets met",
-            "3b fails challenge 3c as intended: 53 messages were stopped",
+            "3b fails challenge 3c as intended: 53 messages were dropped and never resent",
             "3c flood misses the targets of challenge 3d: 558.0 messages",
             "3c flood 30 of 30 70.6 0 ms 6212 ms 3c origin 30 of 30 22.7 1889 ms 10934 ms",
             "Each program passes the challenge that it is written for.")
@@ -43,8 +43,8 @@ class CompareGridTest {
         Files.readString(source)
             .replace(
                 "unacked.add(new Pending(value, peer));",
-                "unacked.add(new Pending(value, peer));"
-                    + " node.runLater(Duration.ofSeconds(8), () -> unacked.remove(new Pending(value, peer)));");
+                "unacked.add(new Pending(value, peer)); node.runLater(Duration.ofSeconds(8), () ->"
+                    + " unacked.remove(new Pending(value, peer)));");
     Path copy = Files.writeString(directory.resolve(source.getFileName()), givesUp);
     String path = directory + File.pathSeparator + System.getProperty("java.class.path");
     assertThat(

@@ -76,7 +76,7 @@ class CompareSeedsTest {
 
     CommandRun run = run(command + " --seeds 1");
 
-    assertThat(run.output()).startsWith(scenario).contains("The verdict covers " + counted + ":");
+    assertThat(run.output()).startsWith(scenario).contains("Verdict for " + counted + ":");
     assertThat(run.status()).isEqualTo(status);
   }
 
@@ -155,7 +155,7 @@ class CompareSeedsTest {
 
     CommandRun run = run("compare mine 3a --seeds 1000");
 
-    assertThat(run.output()).contains("after seed 0, whose run does not end", "0 of 1 run valid");
+    assertThat(run.output()).contains("after seed 0, because that run hangs", "0 of 1 run valid");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -171,7 +171,7 @@ class CompareSeedsTest {
 
     assertThat(run.output())
         .startsWith("Challenge 3c")
-        .contains("covers mine: 1 of 1 run valid; stopped because early hangs");
+        .contains("for mine: 1 of 1 run valid (stopped early because early hangs)");
     assertThat(run.status()).isEqualTo(2);
   }
 

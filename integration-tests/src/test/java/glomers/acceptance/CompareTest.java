@@ -53,8 +53,8 @@ class CompareTest {
     assertThat(run.output())
         .startsWith("cut.json: 2 nodes, ")
         .contains("2 scheduled operations, 1 scheduled fault, seed 0")
-        .contains("value 0 is missing: its nodes send each other no messages")
-        .contains("value 0 is missing: 1 message was stopped, none was repeated")
+        .contains("value 0 is missing: its nodes never send messages to each other")
+        .contains("value 0 is missing: 1 message was dropped and never resent")
         .containsPattern("3c flood +valid +0 ");
     assertThat(run.output().lines()).allMatch(line -> line.length() <= 100);
     CommandRun json = compare("--json", "--scenario", file.toString(), "--latency", "1");
@@ -67,17 +67,18 @@ class CompareTest {
     CommandRun run = compare("--time-limit", "2", "--topology", "line", "--concurrency", "2n");
     assertThat(run.output())
         .startsWith("as the flags say: 5 nodes, 2 s, rate 5, 10 clients, topology line, seed 1\n")
-        .contains("The verdict covers all rows: 3 of 4 valid, and 1 not: 3a\n")
-        .containsPattern("--seeds 100 .*\nThe page is ")
+        .contains("Verdict for all programs: 3 of 4 runs valid (not valid: 3a)\n")
+        .containsPattern("--seeds 100\\.\nThe report is in ")
         .endsWith(
-            "comparison.html\nNext, open that page, and read chapter 1: ./glomers manual setup\n"
+            "comparison.html\nNext, open the report and read chapter 1: ./glomers manual setup\n"
                 + "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
     assertThat(run.status()).isEqualTo(1);
     CommandRun good = compare("--challenge", "3a", "--time-limit", "1", "--no-report");
     assertThat(good.output())
         .startsWith("Challenge 3a: 1 node, ")
         .contains(
-            "The verdict covers all rows: 4 of 4 valid\n", "over many.\nNext, read chapter 1: ");
+            "Verdict for all programs: 4 of 4 runs valid\n",
+            "add --seeds 100.\nNext, read chapter 1: ");
     assertThat(good.status()).isZero();
   }
 
@@ -134,7 +135,7 @@ class CompareTest {
     CommandRun run = compare("--program", own.toString(), "--challenge", "3b");
     assertThat(run.output())
         .containsPattern("part-3b +valid +0 ")
-        .contains("The verdict covers the program of --program: 1 of 1 valid");
+        .contains("Verdict for the program from --program: 1 of 1 run valid");
     assertThat(run.status()).isZero();
     CommandRun json = compare("--json", "--program", own.toString(), "--challenge", "3c");
     assertThat(new JsonMapper().readTree(json.output()).get(4).at("/results/command").asString())
@@ -158,10 +159,10 @@ class CompareTest {
             "2");
     assertThat(run.output())
         .contains(
-            "\na fails 3b, 3c and 3d, which the verdict leaves out",
-            "\nb fails 3c, which the verdict leaves out",
+            "\na fails 3b, 3c and 3d. That doesn't count",
+            "\nb fails 3c. That doesn't count",
             "Costs in challenge 3b (5 nodes), with seed 2:",
-            "The verdict covers your programs: 4 of 4 valid\n")
+            "Verdict for your programs: 4 of 4 runs valid\n")
         .containsPattern("\n  a +valid( +\\d+ missing){3}\n  b +valid +valid +\\d+ missing +valid")
         .doesNotContain("chapter 1");
     assertThat(run.status()).isZero();
@@ -182,7 +183,7 @@ class CompareTest {
             project("unnamed", "", "3b"));
     assertThat(run.output())
         .containsIgnoringWhitespaces(
-            "7 of 11 valid, and 4 not: b at 3b, c at 3c, unnamed at 3c, b at 3d\n");
+            "7 of 11 runs valid (not valid: b in 3b, c in 3c, unnamed in 3c, b in 3d)\n");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -193,7 +194,9 @@ class CompareTest {
         directory.resolve("two.json"), "{\"node-count\": 2, \"time-limit\": \"2 s\"}");
     for (String flag : List.of("--challenge=3b", "--time-limit=2", "--scenario=two.json")) {
       CommandRun run = compare("--program", project, "--no-report", flag);
-      assertThat(run.output()).contains("0 of 1 valid").doesNotContain("not written", "chapter 1");
+      assertThat(run.output())
+          .contains("0 of 1 run valid")
+          .doesNotContain("not written", "chapter 1");
       assertThat(run.status()).isEqualTo(1);
     }
   }
@@ -204,16 +207,16 @@ class CompareTest {
       delimiter = '|',
       textBlock =
           """
-          3b 3c                       | 3b, 3c flood, 3c origin               | each program: 3 of 3
-          3c                          | 3c flood, 3c origin                   | each program: 2 of 2
-          3c-origin 3a-queue 3c       | 3c origin, 3a-queue, 3c flood         | each program: 2 of 3
-          3b 3b                       | 3a, 3b, 3c flood, 3c origin           | 3b: 1 of 1
-          3c-batch                    | 3a, 3b, 3c flood, 3c origin, 3c-batch | 3c-batch: 1 of 1
-          b ./b                       | 3a, 3b, 3c flood, 3c origin, b        | your program: 1 of 1
-          c --program b 3a b/../c     | c, b, 3a                              | your programs: 2 of 2
-          3a c -- --relay origin      | 3a, c                                 | your program: 1 of 1
-          3b mine/3b                  | 3b, mine/3b                           | your program: 1 of 1
-          --program b --program ./b   | 3a, 3b, 3c flood, 3c origin, b, ./b   | your programs: 2 of 2
+          3b 3c                       | 3b, 3c flood, 3c origin               | the named programs: 3 of 3 runs
+          3c                          | 3c flood, 3c origin                   | the named programs: 2 of 2 runs
+          3c-origin 3a-queue 3c       | 3c origin, 3a-queue, 3c flood         | the named programs: 2 of 3 runs
+          3b 3b                       | 3a, 3b, 3c flood, 3c origin           | 3b: 1 of 1 run
+          3c-batch                    | 3a, 3b, 3c flood, 3c origin, 3c-batch | 3c-batch: 1 of 1 run
+          b ./b                       | 3a, 3b, 3c flood, 3c origin, b        | your program: 1 of 1 run
+          c --program b 3a b/../c     | c, b, 3a                              | your programs: 2 of 2 runs
+          3a c -- --relay origin      | 3a, c                                 | your program: 1 of 1 run
+          3b mine/3b                  | 3b, mine/3b                           | your program: 1 of 1 run
+          --program b --program ./b   | 3a, 3b, 3c flood, 3c origin, b, ./b   | your programs: 2 of 2 runs
           """)
   void the_named_programs_run_in_their_order_and_none_twice(
       String words, String labels, String covered) throws Exception {
@@ -224,7 +227,7 @@ class CompareTest {
     assertThat(new JsonMapper().readTree(json).valueStream().map(row -> row.get("node").asString()))
         .containsExactly(labels.split(", "));
     assertThat(compare(("--no-report --time-limit 2 " + words).split(" ")).output())
-        .contains("The verdict covers " + covered + " valid")
+        .contains("Verdict for " + covered + " valid")
         .doesNotContain("chapter 1");
   }
 
@@ -237,7 +240,7 @@ class CompareTest {
         .contains(
             "\nCosts in challenge crash ",
             "\n3b-topology fails challenge 3c as intended: ",
-            "8 of 8 valid")
+            "8 of 8 runs valid")
         .containsPattern("3b-topology\\s+valid +valid +\\d+ missing +valid, .* \\d+ missing\n")
         .doesNotContain("your", "disk", "pom.xml");
     assertThat(run.status()).isZero();
@@ -251,9 +254,9 @@ class CompareTest {
     assertThat(run.output())
         .containsIgnoringWhitespaces(
             "a valid valid 35 missing valid",
-            "a fails 3c, which the verdict leaves out because its pom.xml names 3a. To judge it in"
-                + " 3c, add --challenge 3c.\n",
-            "1 of 1 valid");
+            "a fails 3c. That doesn't count, because its pom.xml says it is written for 3a. To make"
+                + " 3c count, add --challenge 3c.\n",
+            "1 of 1 run valid");
     assertThat(run.status()).isZero();
   }
 
@@ -261,7 +264,7 @@ class CompareTest {
   void a_valid_run_that_strict_would_fail_names_its_finding() throws Exception {
     CommandRun run = compare("3a", "3b", "--node-count", "1", "--repeat-values");
     assertThat(run.output())
-        .contains("lock   passes with duplicate-in-read\n", "once     passes\n");
+        .contains("lock   passes (findings: duplicate-in-read)\n", "once     passes\n");
     assertThat(run.status()).isZero();
     assertThat(compare("3a", "3b", "--node-count", "1", "--repeat-values", "--strict").output())
         .contains("lock   fails\n");
@@ -300,7 +303,7 @@ class CompareTest {
     assertThat(run.output())
         .containsPattern("\nanna/my-3b\\s+valid +0 ")
         .containsPattern("\nben/my-3b\\s+invalid ")
-        .contains("The verdict covers your programs: 1 of 2 valid, and 1 not: ben/my-3b\n");
+        .contains("Verdict for your programs: 1 of 2 runs valid (not valid: ben/my-3b)\n");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -323,7 +326,7 @@ class CompareTest {
         .containsPattern("\ndisk +valid +0 ")
         .contains("\ndisk      retry, and keep values on a disk passes\n")
         .containsPattern("\nmine/disk\\s+invalid ")
-        .contains("The verdict covers the program of --program: 0 of 1 valid");
+        .contains("Verdict for the program from --program: 0 of 1 run valid");
   }
 
   @Test
@@ -333,7 +336,7 @@ class CompareTest {
         compare("--real", "--nemesis", "blackout", "--node-count", "1", "--time-limit", "0.5");
     assertThat(run.output())
         .startsWith("5 tests ")
-        .contains("\ndisk ", "The verdict covers all rows: ");
+        .contains("\ndisk ", "Verdict for all programs: ");
   }
 
   @Test
@@ -345,10 +348,10 @@ class CompareTest {
         compare("--bin", own.toString(), "--node-count", "2", "--time-limit", "2", "--rate", "20");
     assertThat(run.status()).as(run.output()).isZero();
     assertThat(run.output())
-        .startsWith("5 tests in real time, one after another: about 1 minute.\n")
+        .startsWith("Running 5 tests in real time, one at a time. This takes about 1 minute.\n")
         .containsPattern("3a +invalid ")
         .containsPattern("part-3b +valid ")
-        .contains("The verdict covers the program of --bin: 1 of 1 valid\n");
+        .contains("Verdict for the program from --bin: 1 of 1 run valid\n");
     assertThat(directory.resolve("store/part-3b/latest/results.json")).exists();
   }
 

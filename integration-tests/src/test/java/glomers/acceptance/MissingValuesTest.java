@@ -87,7 +87,7 @@ class MissingValuesTest {
     assertThat(run("compare 3a 3b --challenge 3c --no-report").output())
         .containsPattern("3a +invalid +97 +- +never ")
         .containsPattern("3b +invalid +35 +- +never ")
-        .contains("35 values are missing: 53 messages were stopped");
+        .contains("35 values are missing: 53 messages were dropped");
   }
 
   @Test
@@ -97,7 +97,7 @@ class MissingValuesTest {
 
     CommandRun run = run("compare mine 3a --no-report");
 
-    assertThat(run.output()).contains("mine has missing values in 3d", "3 of 3 valid");
+    assertThat(run.output()).contains("mine has missing values in 3d", "3 of 3 runs valid");
     assertThat(run.status()).isZero();
     assertThat(run("compare mine 3a --challenge 3d --no-report").status()).isEqualTo(1);
   }
@@ -109,7 +109,8 @@ class MissingValuesTest {
 
     assertThat(run("compare mine 3a --no-report").output())
         .containsIgnoringWhitespaces(
-            "2 not: mine at 3b, mine at 3c", "checker would have passed mine at 3b");
+            "(not valid: mine in 3b, mine in 3c)",
+            "checker would have passed mine in challenge 3b");
   }
 
   @ParameterizedTest

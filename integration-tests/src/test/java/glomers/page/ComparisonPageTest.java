@@ -229,7 +229,7 @@ class ComparisonPageTest {
     String[] command = {"--nemesis", "partition", "--time-limit", "5", "--seed", "3"};
     CommandRun first = run(command);
     Path page = page();
-    assertThat(first.output()).contains("The page is store/comparison/2");
+    assertThat(first.output()).contains("The report is in store/comparison/2");
     byte[] bytes = Files.readAllBytes(page);
     run(command);
     assertThat(page()).isNotEqualTo(page).hasBinaryContent(bytes);
@@ -342,7 +342,7 @@ class ComparisonPageTest {
   @Test
   void without_a_report_nothing_is_stored() throws Exception {
     CommandRun run = run("--no-report", "--time-limit", "1", "--node-count", "2");
-    assertThat(run.output()).contains("The verdict covers all rows").doesNotContain("The page");
+    assertThat(run.output()).contains("Verdict for all programs").doesNotContain("The report");
     assertThat(directory.resolve("store")).doesNotExist();
   }
 

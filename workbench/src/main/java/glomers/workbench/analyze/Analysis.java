@@ -44,12 +44,12 @@ import java.util.Optional;
  */
 public record Analysis(Path file, boolean strict, Output output) {
   private static final String WATCH =
-      "This command watches the processes, and finds causes such as a missing flush:";
+      "To look for causes such as a missing flush, test the program in the workbench:";
   private static final String LUCK =
-      "By Maelstrom's rules this run is valid, but %s test would call it invalid because of %s.";
+      "By Maelstrom's rules this run is valid, but %s test would call it invalid (finding: %s).";
 
   private static final String LAST_READ =
-      " Maelstrom overlooks the missing values because it believes only the read that began last.";
+      " Maelstrom overlooks the missing values because it relies only on the last read.";
 
   /** Analyzes the run, and returns the exit status. */
   public int run() throws UserException {
@@ -108,7 +108,7 @@ public record Analysis(Path file, boolean strict, Output output) {
       output.open(page);
       return run;
     } catch (IOException | UncheckedIOException e) {
-      throw new UserException(e.getMessage() + " --no-report writes nothing.");
+      throw new UserException(e.getMessage() + " To store nothing, use --no-report.");
     }
   }
 
@@ -200,7 +200,7 @@ public record Analysis(Path file, boolean strict, Output output) {
       Optional<Path> other = history.isEmpty() ? HistoryReader.beside(file) : Optional.empty();
       throw new UsageException(
           other
-              .map(path -> file + " is not a history. The history of the same test is " + path)
+              .map(path -> file + " is not a history. That test's history is in " + path)
               .orElse(e.getMessage()));
     } catch (IOException e) {
       String without = Files.isDirectory(file) ? " without a history.jsonl or history.edn" : "";

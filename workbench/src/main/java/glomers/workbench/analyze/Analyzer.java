@@ -68,7 +68,7 @@ final class Analyzer {
       return Optional.empty();
     }
     return Optional.of(
-        "warning: %s is %s, so only the history was judged. The run may have had another verdict."
+        "warning: %s is %s, so only the history was checked. The original verdict may differ."
             .formatted(results, exists ? "unusable" : "missing"));
   }
 
@@ -132,8 +132,8 @@ final class Analyzer {
       String why =
           e instanceof IOException io
               ? FileError.text(io)
-              : "net-journal is not a journal of Maelstrom";
-      findings.add(new Finding(FindingKind.NO_MESSAGES, "the messages are left out: " + why));
+              : "net-journal is not a valid Maelstrom journal";
+      findings.add(new Finding(FindingKind.NO_MESSAGES, "messages can't be shown: " + why));
       return Optional.empty();
     }
   }

@@ -40,7 +40,7 @@ public final class Maelstrom {
       Path file = Files.isDirectory(path) ? path.resolve(NAME) : path;
       if (!isExecutable(file)) {
         throw new UserException(
-            VARIABLE + " is " + given + ", but " + file + " is not executable.");
+            VARIABLE + " is set to " + given + ", but " + file + " is not executable.");
       }
       return Optional.of(file);
     }

@@ -139,7 +139,7 @@ final class BenchClient implements AutoCloseable {
     reads.lazySet(reads.get() + 1);
     if (silent && skipped.isPresent()) {
       throw failure(
-          "sent no reply for %d s when %s was expected. The bench does not deliver its other messages, such as %s"
+          "sent no reply for %d s when %s was expected. The benchmark does not deliver messages to nodes or services, such as %s"
               .formatted(launcher.timeoutSeconds(), due, quoted(skipped.get())));
     }
     if (silent || line.isEmpty()) {
@@ -222,10 +222,10 @@ final class BenchClient implements AutoCloseable {
     Packet reply =
         parse(line, type)
             .orElseThrow(
-                () -> failure("should have answered with " + type + ", and wrote " + quoted(line)));
+                () -> failure("should have replied with " + type + ", but wrote " + quoted(line)));
     if (reply.inReplyTo().orElse(-1) != msgId) {
       throw failure(
-          "should have answered with in_reply_to " + msgId + ", and wrote " + quoted(line));
+          "should have replied with in_reply_to " + msgId + ", but wrote " + quoted(line));
     }
     return reply;
   }
@@ -235,7 +235,7 @@ final class BenchClient implements AutoCloseable {
       String hint =
           unfinished.isEmpty()
               ? ""
-              : " Its STDOUT holds a line without an end: '" + unfinished + "'.";
+              : " Its last line on STDOUT does not end with a newline: '" + unfinished + "'.";
       return "was silent for %d s when %s was expected.%s"
           .formatted(launcher.timeoutSeconds(), due, hint);
     }

@@ -1,5 +1,6 @@
 package glomers.workbench.bench;
 
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.text.Columns;
 import java.util.ArrayList;
@@ -81,28 +82,23 @@ public record BenchResult(
 
   private String legend() {
     String memory =
-        platform.reportsMemory()
-            ? ""
-            : "Memory is -: it is read from /proc, and this system has none.\n";
-    String quick =
-        config.quick() ? "A quick run: too little is measured for figures to rely on.\n" : "";
+        platform.reportsMemory() ? "" : "Memory was not measured: this system has no /proc.\n";
+    String quick = config.quick() ? "This was a quick run, so the figures are not reliable.\n" : "";
     return String.format(
         Locale.ROOT,
-        "%s%sRatios are to %s.%n"
-            + "Medians of %d starts, of %d times %d nodes at once, of %d rounds of broadcasts and"
-            + " of round trips,%n"
-            + "each by a new process, and of %d reads. The first and the next are %,d broadcasts"
-            + " each, from one%n"
-            + "client with up to %,d unanswered; CPU is of both. Filled is after the first, peak"
-            + " after both.%n"
-            + "On %d cores with a load of %s before, %s, by%n%s%n",
+        "%s%sRatios are relative to %s.%nStart times are medians of %d starts of one node, and of"
+            + " %s of %d nodes at once.%nMemory, broadcasts and round trips are medians of %s, and"
+            + " reads are medians of %d requests.%nEach round sends a new process two batches of"
+            + " %,d broadcasts, with up to %,d in flight.%nFilled memory is measured after the"
+            + " first batch. Peak memory and CPU time cover both batches.%nMachine: %d cores, load"
+            + " %s before the run, %s%nJava: %s%n",
         quick,
         memory,
         systems.get(0).label(),
         config.starts(),
-        config.concurrentStartRounds(),
+        Phrases.count(config.concurrentStartRounds(), "start"),
         config.concurrentStarts(),
-        config.rounds(),
+        Phrases.count(config.rounds(), "round"),
         config.reads(),
         config.messages(),
         config.window(),

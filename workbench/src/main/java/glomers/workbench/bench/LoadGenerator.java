@@ -81,8 +81,8 @@ final class LoadGenerator {
     TimedReply read = node.rpc(new Body.Read(), "read_ok");
     int shown = read.reply().shown().map(List::size).orElse(-1);
     if (shown != count) {
-      throw node.failure(
-          "has " + count + " values, and showed " + shown + ": " + read.reply().bodyText());
+      String got = (shown < 0 ? "no valid list" : shown) + ": " + read.reply().bodyText();
+      throw node.failure("should have returned " + count + " values, but returned " + got);
     }
     return read.nanos();
   }

@@ -14,8 +14,8 @@ record Metric(Group group, String key, String label, int decimals) {
   static final Metric IDLE = new Metric(Group.MEMORY, "idle-mb", "idle MB", 1);
   static final Metric FILLED = new Metric(Group.MEMORY, "filled-mb", "filled MB", 1);
   static final Metric PEAK = new Metric(Group.MEMORY, "peak-mb", "peak MB", 1);
-  static final Metric FIRST = new Metric(Group.THROUGHPUT, "first-per-s", "the first/s", 0);
-  static final Metric NEXT = new Metric(Group.THROUGHPUT, "next-per-s", "the next/s", 0);
+  static final Metric FIRST = new Metric(Group.THROUGHPUT, "first-per-s", "1st batch, ops/s", 0);
+  static final Metric NEXT = new Metric(Group.THROUGHPUT, "next-per-s", "2nd batch, ops/s", 0);
   static final Metric CPU = new Metric(Group.THROUGHPUT, "cpu-s-per-million", "CPU s/M", 1);
   static final Metric P50 = new Metric(Group.LATENCY, "p50-us", "p50 us", 0);
   static final Metric P99 = new Metric(Group.LATENCY, "p99-us", "p99 us", 0);
@@ -26,8 +26,8 @@ record Metric(Group group, String key, String label, int decimals) {
     MEMORY("resident memory"),
     THROUGHPUT("broadcasts through one node"),
     LATENCY("round trip, one request at a time"),
-    READS("a read, each after one more broadcast"),
-    FIRST_READS("the first read after as many broadcasts");
+    READS("read after one new broadcast, by number of values stored"),
+    FIRST_READS("first read after a batch of broadcasts, by number of values stored");
 
     private final String title;
 

@@ -32,7 +32,7 @@ final class NodeLauncher implements AutoCloseable {
     try {
       directory = Files.createTempDirectory("glomers-bench");
     } catch (IOException e) {
-      throw new UncheckedIOException("no temporary directory can be made", e);
+      throw new UncheckedIOException("can't create a temporary directory", e);
     }
   }
 
@@ -89,7 +89,7 @@ final class NodeLauncher implements AutoCloseable {
           processes
               .start(system.command(), log)
               .orElseThrow(
-                  () -> new BenchException(system, "can't be started: this run is ending."));
+                  () -> new BenchException(system, "can't be started: glomers is exiting."));
       BenchClient client = new BenchClient(this, system, id, process, startNanos);
       client.write(init);
       return client;

@@ -17,9 +17,9 @@ import java.util.Map;
 public record Scaling(List<ScalingTable<?>> tables, boolean quick) {
   private static final String LEGEND =
       """
-      The power is the one that a column grows with, from the first line to the last: 0 is a level,
-      1 a straight line, 2 a square. Msgs are messages between nodes. Half and all are how long reads
-      went on to miss a value, for half of the values and for all.
+      The "power of" rows show how each column grows from the first row to the last: 0 is constant,
+      1 is linear, and 2 is quadratic. "msgs" counts messages between nodes. "delay" is how long reads
+      still lacked an acknowledged value.
       """;
 
   public Scaling {
@@ -62,7 +62,7 @@ public record Scaling(List<ScalingTable<?>> tables, boolean quick) {
 
   /** Tables of at most 100 columns. */
   public String text() {
-    String note = quick ? "A quick run: too short to see a trend.\n" : "";
+    String note = quick ? "This was a quick run, too short to show a trend.\n" : "";
     return tables.stream().map(ScalingTable::text).collect(joining("\n")) + "\n" + note + LEGEND;
   }
 

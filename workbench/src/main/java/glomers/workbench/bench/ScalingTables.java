@@ -67,7 +67,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   ScalingTable<Outcome> simulatedByNodes() throws BenchException, InterruptedException {
     return new ScalingTable<>(
             "simulated-by-nodes",
-            "simulated: %d operations a second for %d s, %d ms from node to node"
+            "simulated: %d operations per second for %d s, %d ms latency"
                 .formatted(RATE, config.seconds(), LATENCY_MILLIS),
             "nodes",
             List.of(
@@ -86,7 +86,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   ScalingTable<Outcome> simulatedByRate() throws BenchException, InterruptedException {
     return new ScalingTable<>(
             "simulated-by-rate",
-            "simulated: %d nodes for %d s, %d ms from node to node"
+            "simulated: %d nodes for %d s, %d ms latency"
                 .formatted(MANY_NODES, config.seconds(), LATENCY_MILLIS),
             "rate",
             List.of(
@@ -105,7 +105,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
     ScalingTable<Outcome> table =
         new ScalingTable<>(
             "simulated-by-values",
-            "simulated: %d nodes, %d operations a second, %d ms from node to node"
+            "simulated: %d nodes, %d operations per second, %d ms latency"
                 .formatted(FEW_NODES, RATE, LATENCY_MILLIS),
             "values",
             List.of(PER_VALUE, HALF, ALL));
@@ -121,7 +121,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   ScalingTable<ConcurrentStart> started() throws BenchException, InterruptedException {
     return new ScalingTable<ConcurrentStart>(
             "processes-started",
-            "processes: started at once, until all are ready",
+            "processes: starting all nodes at once",
             "nodes",
             List.of(
                 new Column<>("ready ms", 0, true, ConcurrentStart::millis),
@@ -137,7 +137,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   ScalingTable<Outcome> processesByNodes() throws BenchException, InterruptedException {
     return new ScalingTable<>(
             "processes-by-nodes",
-            "processes: %d operations a second for %d s, no latency but the machine's"
+            "processes: %d operations per second for %d s, no added latency"
                 .formatted(RATE_OF_PROCESSES, config.seconds()),
             "nodes",
             List.of(
@@ -156,8 +156,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   ScalingTable<Outcome> processesByRate() throws BenchException, InterruptedException {
     return new ScalingTable<>(
             "processes-by-rate",
-            "processes: %d nodes for %d s, no latency but the machine's"
-                .formatted(FEW_NODES, config.seconds()),
+            "processes: %d nodes for %d s, no added latency".formatted(FEW_NODES, config.seconds()),
             "rate",
             List.of(LOST, PER_SECOND, PER_VALUE, HALF.withoutExponent(), ALL.withoutExponent()))
         .fill(systems, config.processRates(), (system, rate) -> test(system, FEW_NODES, rate));
@@ -169,7 +168,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
     ScalingTable<Holding> table =
         new ScalingTable<>(
             "processes-by-values",
-            "processes: one node, and what it holds",
+            "processes: one node, by number of values stored",
             "values",
             List.of(
                 new Column<>("MB", 1, true, Holding::megabytes),
@@ -227,7 +226,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   private static Outcome completed(SystemUnderTest system, Outcome outcome) throws BenchException {
     if (!outcome.completed()) {
       String why =
-          outcome.findings().stream().findFirst().map(Finding::message).orElse("no reason known");
+          outcome.findings().stream().findFirst().map(Finding::message).orElse("reason unknown");
       throw new BenchException(system, "could not be tested: " + why);
     }
     return outcome;

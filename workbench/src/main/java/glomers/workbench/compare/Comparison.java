@@ -163,11 +163,11 @@ public record Comparison(
       ExitStatus status, Optional<Path> page, boolean isOneSeed, boolean stopped) {
     Paint paint = Paint.stdout();
     if (isOneSeed && !isReal()) {
-      System.out.println("One seed may be lucky: --seeds 100 compares the programs over many.");
+      System.out.println("One seed can be lucky. To compare over 100 seeds, add --seeds 100.");
     }
-    page.ifPresent(file -> System.out.println("The page is " + file));
+    page.ifPresent(file -> System.out.println("The report is in " + file));
     if (given.isEmpty()) {
-      String next = page.isPresent() ? "Next, open that page, and read" : "Next, read";
+      String next = page.isPresent() ? "Next, open the report and read" : "Next, read";
       System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
     }
     System.out.println(stopped ? paint.stopped() : paint.lastLine(status.verdict()));
@@ -206,14 +206,15 @@ public record Comparison(
   /** Names the runs that the verdict covers. */
   private String about(List<ComparedProgram> judged) {
     if (judged.isEmpty()) {
-      return isOneScenario ? "all rows" : "each part in its own challenge";
+      return isOneScenario ? "all programs" : "our programs in their own challenges";
     }
     boolean isOne = judged.size() == 1;
     if (judged.get(0).isOurs()) {
-      String which = isOne ? judged.get(0).system().label() : "each program";
-      return isOneScenario ? which : "what " + which + " is written for";
+      String which = isOne ? judged.get(0).system().label() : "the named programs";
+      String where = " in the challenges " + (isOne ? "it" : "they") + " should pass";
+      return isOneScenario ? which : which + where;
     }
     Optional<String> flag = given.stream().flatMap(it -> it.flag().stream()).findFirst();
-    return isOne ? flag.map("the program of "::concat).orElse("your program") : "your programs";
+    return isOne ? flag.map("the program from "::concat).orElse("your program") : "your programs";
   }
 }

@@ -87,7 +87,7 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
 
   private String estimate() {
     long seconds = entries.stream().mapToLong(entry -> ProcessTest.seconds(entry.scenario)).sum();
-    return "%s in real time, one after another: about %s."
+    return "Running %s in real time, one at a time. This takes about %s."
         .formatted(
             Phrases.count(entries.size(), "test"),
             Phrases.count(Math.max(1, Math.round(seconds / 60.0)), "minute"));

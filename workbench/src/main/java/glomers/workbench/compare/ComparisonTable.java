@@ -38,7 +38,8 @@ public final class ComparisonTable {
       """
       %s; retries: messages sent again
       %s
-      quiet: no more messages between nodes; met, missed: targets for cost and speed
+      ms to quiet: how long nodes kept sending after the last request or fault
+      met, missed: whether the run met the challenge's targets
 
       """
           .formatted(RunFigures.MISSING, RunFigures.DELAY);
@@ -46,6 +47,7 @@ public final class ComparisonTable {
   /** Longest line of a problem, in characters. */
   private static final int WIDTH = 100;
 
+  private static final String ALTHOUGH = "even though ";
   private static final String INDENT = "          ";
 
   private ComparisonTable() {}
@@ -139,9 +141,8 @@ public final class ComparisonTable {
    * if there is none.
    */
   public static String why(Row row) {
-    return why(
-        row,
-        missing -> missing(missing) + (threw(row) ? " (finding: exception): " : ": ") + cause(row));
+    String cause = (cause(row).startsWith(ALTHOUGH) ? " " : ": ") + cause(row);
+    return why(row, it -> missing(it) + (threw(row) ? " (finding: exception)" : "") + cause);
   }
 
   private static String why(Row row, Function<List<Long>, String> whyMissing) {
@@ -163,8 +164,12 @@ public final class ComparisonTable {
 
   /** Returns a row's problem for the grid, whose cell already counts the missing values. */
   static String reason(Row row) {
-    String why = why(row, missing -> cause(row) + (threw(row) ? " (finding: exception)" : ""));
-    // Drop a last sentence that was cut short, because its beginning alone can mislead.
+    String cause = (cause(row).startsWith(ALTHOUGH) ? "values are missing " : "") + cause(row);
+    return shortened(why(row, missing -> cause + (threw(row) ? " (finding: exception)" : "")));
+  }
+
+  /** Cuts a long reason. Drops a sentence that was cut short, because its beginning can mislead. */
+  static String shortened(String why) {
     return cut(why, 2 * WIDTH).replaceFirst("^(.*)\\. .*\\.{3}$", "$1");
   }
 
@@ -182,7 +187,7 @@ public final class ComparisonTable {
 
   private static String cause(Row row) {
     if (row.outcome.net().servers().sent() == 0) {
-      return "its nodes send each other no messages";
+      return "its nodes never send messages to each other";
     }
     long stopped = row.retries.stopped();
     long replies = row.retries.stoppedReplies();
@@ -191,13 +196,13 @@ public final class ComparisonTable {
       return "the run had %s and %s"
           .formatted(
               crashes == 1 ? "1 crash" : crashes + " crashes",
-              Phrases.count(stopped + replies, "stopped message"));
+              Phrases.count(stopped + replies, "dropped message"));
     }
     if (stopped + replies == 0) {
-      return "no message was stopped";
+      return ALTHOUGH + "the network dropped no messages";
     }
     if (stopped == 0) {
-      return "no message was stopped except " + Phrases.count(replies, "reply");
+      return ALTHOUGH + "the network dropped only " + Phrases.count(replies, "reply");
     }
     boolean copies = row.outcome.hasCopies();
     String what =
@@ -206,22 +211,22 @@ public final class ComparisonTable {
             : copies ? " copies of messages were" : " messages were";
     return stopped
         + what
-        + " stopped"
+        + " dropped"
         // An exception may have ended the retries, and then their number misleads.
-        + (threw(row) && row.retries.repeated() > 0 ? "" : ", " + repeated(row.retries))
-        + (replies == 0 ? "" : "; " + Phrases.count(replies, "reply") + " stopped, too");
+        + (threw(row) && row.retries.repeated() > 0 ? "" : repeated(row.retries))
+        + (replies == 0 ? "" : " (plus " + Phrases.count(replies, "dropped reply") + ")");
   }
 
   private static String repeated(RetransmissionCounter.Counts retries) {
     if (!retries.complete()) {
-      return retries.repeated() + " or more were repeated";
+      return " and at least " + retries.repeated() + " resent";
     }
     if (retries.repeated() == 0) {
-      return "none was repeated";
+      return " and never resent";
     }
     return retries.repeated() == retries.stopped()
-        ? "all were repeated"
-        : retries.repeated() + (retries.repeated() == 1 ? " was repeated" : " were repeated");
+        ? " and later resent"
+        : " and only " + retries.repeated() + " resent";
   }
 
   /** A text in one line, cut to {@code room} characters. */

@@ -89,10 +89,10 @@ record ExitStatus(Verdict verdict, String text) {
     long runs = counted.stream().mapToLong(it -> it.summary().runs()).sum();
     long failures = counted.stream().mapToLong(it -> it.summary().failures()).sum();
     String names = counted.stream().map(ProgramSweep::name).collect(Collectors.joining(", "));
-    String end = hung.map(name -> "; stopped because " + name + " hangs").orElse("");
+    String end = hung.map(name -> " (stopped early because " + name + " hangs)").orElse("");
     return new ExitStatus(
         counted.stream().map(it -> it.summary().verdict()).reduce(atBest, Verdict::and),
-        "The verdict covers %s: %s of %s valid%s"
+        "Verdict for %s: %s of %s valid%s"
             .formatted(
                 isAll ? "all programs" : names, runs - failures, Phrases.count(runs, "run"), end));
   }
@@ -104,10 +104,10 @@ record ExitStatus(Verdict verdict, String text) {
     boolean oneScenario = rows.stream().map(Row::settings).distinct().count() <= 1;
     String names =
         others.stream()
-            .map(row -> oneScenario ? row.name() : row.name() + " at " + row.settings())
+            .map(row -> oneScenario ? row.name() : row.name() + " in " + row.settings())
             .collect(Collectors.joining(", "));
-    String count = others.isEmpty() ? "" : ", and " + others.size() + " not: " + names;
-    return "The verdict covers %s: %d of %d valid%s"
-        .formatted(about, rows.size() - others.size(), rows.size(), count);
+    String count = others.isEmpty() ? "" : " (not valid: " + names + ")";
+    return "Verdict for %s: %d of %s valid%s"
+        .formatted(about, rows.size() - others.size(), Phrases.count(rows.size(), "run"), count);
   }
 }

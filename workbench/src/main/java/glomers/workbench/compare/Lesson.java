@@ -2,6 +2,7 @@ package glomers.workbench.compare;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.SeedResult;
@@ -31,16 +32,16 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   private static final String MEETS_TARGETS = "meets%s targets";
 
   private static final String EXCUSED =
-      "%s has missing values in 3d, which the verdict leaves out because even correct gossip may be too slow"
-          + " for 25 nodes. To judge it in 3d, add --challenge 3d.";
+      "%s has missing values in 3d. That run doesn't count, because even correct gossip may be too"
+          + " slow for 25 nodes. To make it count, add --challenge 3d.";
 
   /** Formats each program's result in a single scenario, followed by any {@link #notes}. */
   static String text(List<Lesson> lessons) {
     List<String> lines = new ArrayList<>();
     lines.add(
         lessons.stream().allMatch(lesson -> lesson.program.isOurs())
-            ? "Each of our programs, or parts, is written for one challenge, not for the next:"
-            : "What each program passes:");
+            ? "Each of our programs is written for one challenge, and may fail later ones:"
+            : "Results by program:");
     int width = ComparisonTable.nameWidth(lessons.stream().map(Lesson::label));
     lessons.forEach(lesson -> lines.add(lesson.line(width)));
     lessons.forEach(lesson -> lesson.notes().map(Lines::wrapped).forEach(lines::add));
@@ -84,9 +85,11 @@ record Lesson(ComparedProgram program, List<Row> rows) {
                         ComparisonTable.reason(row))));
     Set<String> reported = new LinkedHashSet<>();
     for (Row row : rows) {
-      List<String> kinds = row.outcome().strictFindings();
-      if (reported.addAll(kinds)) {
-        reasons.add(sentence(row, "would fail%s with --strict", String.join(", ", kinds)));
+      for (Finding it : row.outcome().findings()) {
+        if (row.outcome().strictFindings().contains(it.kind()) && reported.add(it.kind())) {
+          String why = ComparisonTable.shortened(it.message());
+          reasons.add(sentence(row, "would fail%s with --strict (" + it.kind() + ")", why));
+        }
       }
       row.outcome()
           .targets()
@@ -150,7 +153,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   }
 
   private Stream<String> checkersLuck(Row row) {
-    String run = label() + (rows.size() == 1 ? "" : " at " + row.settings());
+    String run = label() + (rows.size() == 1 ? "" : " in challenge " + row.settings());
     return VerdictText.checkersLuck(row.outcome(), run).stream();
   }
 
@@ -162,8 +165,8 @@ record Lesson(ComparedProgram program, List<Row> rows) {
     List<String> failed = uncountedFailures();
     String all = String.join(", ", failed).replaceFirst(", (\\w+)$", " and $1");
     String text =
-        "%s fails %s, which the verdict leaves out because its pom.xml names %s."
-            + " To judge it in %s, add --challenge %4$s.";
+        "%s fails %s. That doesn't count, because its pom.xml says it is written for %s. To make"
+            + " %s count, add --challenge %4$s.";
     return failed.stream()
         .findFirst()
         .map(id -> text.formatted(label(), all, challenge().id(), id));
@@ -200,7 +203,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
 
   private static String findings(Row row) {
     List<String> kinds = row.outcome().strictFindings();
-    return kinds.isEmpty() ? "" : " with " + String.join(", ", kinds);
+    return kinds.isEmpty() ? "" : " (findings: " + String.join(", ", kinds) + ")";
   }
 
   private boolean isUnexpectedFailure(Row row) {

@@ -122,7 +122,7 @@ record Overview(
     String seeds =
         sweeps.isEmpty()
             ? "with seed " + seed()
-            : "as medians of " + Comparison.COST_SEEDS.size() + " seeds";
+            : "median over " + Comparison.COST_SEEDS.size() + " seeds";
     return "Costs in challenge %s (%s), %s:\n%s  %s\n\n"
         .formatted(
             challenge.settings(),

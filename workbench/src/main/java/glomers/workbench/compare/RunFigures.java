@@ -20,7 +20,7 @@ public record RunFigures(
     int missing, double halfMillis, double allMillis, double messagesPerValue, boolean completed) {
   static final String MISSING = "missing: values that some node lacks at the end";
   static final String DELAY =
-      "delay: how long reads still lacked a value after it was acknowledged";
+      "delay: how long reads still lacked an acknowledged value (0 ms if none did)";
 
   public static RunFigures of(Outcome outcome) {
     int missing = outcome.verdict() == Verdict.VALID ? 0 : MissingValues.of(outcome).size();

@@ -86,7 +86,7 @@ final class SweepComparison {
       Path page = Store.createComparison(output.store().path());
       Heading heading = new Heading(status.verdict(), status.text(), List.of(), command);
       ComparisonPage.write(page, heading, lineup, runs, sweeps);
-      output.say("The page is " + page);
+      output.say("The report is in " + page);
       output.open(Optional.of(page));
     }
     return runner.conclude(status.verdict(), stopped);

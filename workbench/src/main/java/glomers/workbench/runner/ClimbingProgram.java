@@ -105,7 +105,7 @@ public record ClimbingProgram(
     }
     Optional<String> remark =
         ours.filter(any -> Files.isDirectory(here.resolve(named.name())))
-            .map("This tests our %1$s. For your directory of that name, write ./%1$s"::formatted);
+            .map("This tests our %1$s. To test your directory instead, use ./%1$s"::formatted);
     try {
       JavaProject project = JavaProject.of(named.path());
       Optional<Path> logs = real ? Optional.of(logs()) : Optional.empty();

@@ -134,7 +134,7 @@ public sealed interface NamedProgram {
      */
     public void refuseJavaSource() throws UserException {
       if (flag.isEmpty() && name().endsWith(".java") && !Files.isExecutable(path)) {
-        throw refusal(name() + " is a source file: name the directory of its program");
+        throw refusal(name() + " is a source file: pass its project directory instead");
       }
     }
 

@@ -23,7 +23,7 @@ public final class PartNames {
 
   /** How to run a challenge that has no part, for the end of an error. */
   static String challengeHint(String challenge) {
-    return ". To run %s in challenge %s: %1$s --challenge %2$s"
+    return ". To run %s in challenge %s, use %1$s --challenge %2$s"
         .formatted(OurProgram.solving(Challenge.of(challenge).orElseThrow()).name(), challenge);
   }
 

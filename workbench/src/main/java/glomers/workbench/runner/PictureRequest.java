@@ -42,7 +42,7 @@ public record PictureRequest(Optional<Path> svg, Optional<Long> value) {
             .anyMatch(op -> op.isBroadcast() && op.broadcastValue() == wanted);
     if (!broadcast) {
       throw new UsageException(
-          "--svg-value " + wanted + " can't be drawn: no client broadcast it in this run");
+          "--svg-value " + wanted + " can't be drawn: no client broadcast that value in this run");
     }
   }
 }

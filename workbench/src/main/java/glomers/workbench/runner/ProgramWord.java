@@ -21,11 +21,11 @@ import java.util.Optional;
 public record ProgramWord(String word, Path directory) {
   /** Describes the accepted kinds of program, for help and error messages. */
   public static final String KINDS =
-      "a directory with Java source, an executable file, or one of ours";
+      "a directory with Java source, an executable file, or one of our programs";
 
   /** The error message for a command line that specifies no program. */
   public static final String NONE =
-      "say which program to test: " + KINDS + ", such as " + PartNames.ANY;
+      "specify a program to test: " + KINDS + ", such as " + PartNames.ANY;
 
   /**
    * Returns the program that the argument refers to.
@@ -87,7 +87,7 @@ public record ProgramWord(String word, Path directory) {
 
   /** Returns the error message for an argument that matches no program. */
   public static String unknown(String word) {
-    return "there is no '%s': name %s: %s%s"
+    return "there is no '%s'. Specify %s: %s%s"
         .formatted(word, KINDS, String.join(", ", OurProgram.NAMES), hint(word));
   }
 

@@ -39,7 +39,7 @@ public final class Programs {
     SystemUnderTest system = part(part, args);
     if (use != Use.SIMULATION && !Files.exists(system.executable())) {
       throw new UserException(
-          system.executable() + " does not exist: is this run by the launcher, glomers?");
+          system.executable() + " does not exist. Start the workbench with the glomers script.");
     }
     checkArgs(system);
     return system;
@@ -100,7 +100,7 @@ public final class Programs {
       if (problem.isPresent()) {
         throw UserException.badArgument(
             problem.get().isOfArguments()
-                ? "the words after -- are wrong: " + problem.get().text()
+                ? "invalid arguments after --: " + problem.get().text()
                 : problem.get().text());
       }
     }
@@ -108,7 +108,9 @@ public final class Programs {
 
   private static String notOnClassPath(String name) {
     return PartNames.NAMES.contains(name)
-        ? "there is no program '" + name + "' on the class path: start this with the launcher"
+        ? "there is no program '"
+            + name
+            + "' on the class path: start the workbench with the glomers script"
         : ProgramWord.unknown(name);
   }
 

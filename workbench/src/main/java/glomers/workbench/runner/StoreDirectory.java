@@ -39,7 +39,7 @@ public final class StoreDirectory {
     try {
       Path temporary = Files.createTempDirectory("glomers-store");
       System.err.println(
-          "glomers: %s can't be written, so %s has the results. --store DIR is another."
+          "glomers: %s can't be written, so the results are in %s. To choose another directory, use --store DIR."
               .formatted(directory.toAbsolutePath().normalize(), temporary));
       return temporary;
     } catch (IOException e) {
@@ -56,9 +56,9 @@ public final class StoreDirectory {
     } catch (IOException e) {
       String why = FileError.text(e);
       throw new UncheckedIOException(
-          "can't make a temporary file for the messages: "
+          "can't create a temporary file for the messages: "
               + why
-              + ". With --no-report, none is needed.",
+              + ". Use --no-report to run without this file.",
           e);
     }
   }

@@ -46,7 +46,7 @@ public record SweepRunner(SeedRange seeds, Output output, StopSignal stop) {
             line.show(seed - seeds.first() + 1, failures + " failed");
             boolean hangs = results.stream().anyMatch(SeedResult::isHandlerTimeout);
             if (hangs) {
-              output.say(new Row("stopped", "after seed " + seed + ", whose run does not end"));
+              output.say(new Row("stopped", "after seed " + seed + ", because that run hangs"));
             }
             boolean isRead = !output.json() || !System.out.checkError(); // not after | head -1
             return isRead && !hangs;
@@ -54,7 +54,7 @@ public record SweepRunner(SeedRange seeds, Output output, StopSignal stop) {
       return false;
     } catch (InterruptedException e) {
       output.say(
-          new Row("stopped", "by a signal: the lines below count only the runs that had ended"));
+          new Row("stopped", "by a signal: the lines below count only the runs that finished"));
       return true;
     } finally {
       running.over();

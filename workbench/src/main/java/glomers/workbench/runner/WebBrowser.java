@@ -22,7 +22,7 @@ public final class WebBrowser {
           .start();
     } catch (IOException e) {
       System.err.println(
-          "glomers: can't open the page: there is no '%s'. Open %s yourself, or set $%s to a browser."
+          "glomers: can't run '%s' to open the page. Open %s yourself, or set $%s to a browser."
               .formatted(command, file, VARIABLE));
     }
   }

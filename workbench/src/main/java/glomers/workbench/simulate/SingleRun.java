@@ -126,7 +126,7 @@ public record SingleRun(
       return;
     }
     if (outcome.isHandlerTimeout()) {
-      output.say("Not shrunk: each try would wait for the handler that does not return.");
+      output.say("Can't shrink this failure: every attempt would wait for the handler that hangs.");
       return;
     }
     Budget.Runner run =
@@ -140,7 +140,7 @@ public record SingleRun(
               system, outcome, Budget.ample(run), progress, directory.shrunkMessages());
     }
     if (shrunk.isEmpty()) {
-      output.say("Not shrunk: the same requests and faults did not fail again.");
+      output.say("Can't shrink this failure: it did not recur with the same requests and faults.");
       return;
     }
     Scenario smallest = shrunk.get().scenario();

@@ -53,8 +53,10 @@ class BenchResultTest {
   @Test
   void a_system_that_reports_no_memory_has_dashes_and_a_reason() {
     measurements.add(Metric.IDLE, "one", Double.NaN);
-    assertThat(result(false).text()).containsPattern("one +- +-").contains("this system has none");
-    assertThat(result(true).text()).doesNotContain("this system has none");
+    assertThat(result(false).text())
+        .containsPattern("one +- +-")
+        .contains("this system has no /proc");
+    assertThat(result(true).text()).doesNotContain("this system has no /proc");
   }
 
   @Test

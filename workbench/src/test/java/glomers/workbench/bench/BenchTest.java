@@ -91,15 +91,15 @@ class BenchTest {
       delimiter = '|',
       textBlock =
           """
-          init-refused          | should have answered with init_ok, and wrote
-          stray-print           | should have answered with init_ok, and wrote hello from n0
+          init-refused          | should have replied with init_ok, but wrote
+          stray-print           | should have replied with init_ok, but wrote hello from n0
           wrong-in-reply-to     | should have answered each broadcast once
           no-in-reply-to        | should have answered each broadcast once
           dies-on-the-third     | exit status 3. From its STDERR:\\n  I have had enough
           killed                | exit status 137 (signal 9)
-          forgets-a-value       | has 40 values, and showed 39
-          wrong-reply-type      | should have answered with read_ok
-          read-without-messages | values, and showed -1
+          forgets-a-value       | should have returned 40 values, but returned 39
+          wrong-reply-type      | should have replied with read_ok
+          read-without-messages | values, but returned no valid list
           """)
   void a_program_at_fault_is_named_with_what_it_did(String fault, String words) {
     assertThatThrownBy(() -> bench(system("none"), system(fault)))
@@ -117,7 +117,7 @@ class BenchTest {
         .hasMessageStartingWith("silent-at-init was silent for 1 s when init_ok was expected.");
     BenchConfig patient = config(5); // the program must have started and written by then
     assertThatThrownBy(() -> Bench.run(List.of(system("no-newline")), patient, (w, n, t) -> {}))
-        .hasMessageContaining("a line without an end: '{\"src\":\"n0\"");
+        .hasMessageContaining("does not end with a newline: '{\"src\":\"n0\"");
   }
 
   @Test

@@ -61,7 +61,7 @@ class AnalyzeCommandTest {
     assertThat(CommandLineRun.of(directory, command).out())
         .startsWith("warning: results.json is missing,");
     Files.writeString(directory.resolve("results.json"), "{\"valid?\": fal");
-    String warning = "warning: results.json is unusable, so only the history was judged.";
+    String warning = "warning: results.json is unusable, so only the history was checked.";
     assertThat(CommandLineRun.of(directory, command).out()).startsWith(warning);
     CommandLineRun json = CommandLineRun.of(directory, "analyze", "history.jsonl", "--json");
     assertThat(json.out()).startsWith("{");
@@ -188,8 +188,8 @@ class AnalyzeCommandTest {
     Files.writeString(directory.resolve("jepsen.log"), CRASH + log.replace('~', '\n'));
     String advice =
         reason.matches(".*did not (respond|answer).*")
-            ? " We found no cause for the missing replies. This command watches the processes,"
-                + " and finds causes such as a missing flush: ./glomers test --bin FILE"
+            ? " We found no cause for the missing replies. To look for causes such as a missing"
+                + " flush, test the program in the workbench: ./glomers test --bin FILE"
             : "";
     for (String path : List.of(".", "jepsen.log")) {
       CommandLineRun run = CommandLineRun.of(directory, "analyze", path);
@@ -300,7 +300,7 @@ class AnalyzeCommandTest {
     CommandLineRun run = CommandLineRun.of(directory, "analyze", name);
     assertThat(run.err())
         .startsWith(
-            "glomers: " + name + " is not a history. The history of the same test is history.edn");
+            "glomers: " + name + " is not a history. That test's history is in history.edn");
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 

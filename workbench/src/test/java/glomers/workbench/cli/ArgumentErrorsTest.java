@@ -39,13 +39,13 @@ class ArgumentErrorsTest {
           help tset                 | there is no command 'tset'. Did you mean test?
           serve                     | there is no command 'serve': a run's page needs no server. Open store/latest/report.html, or add --open to a test
           learning                  | there is no command 'learning'
-          test 3bb                  | there is no '3bb': name {kinds}: {ours}. Did you mean 3b?
-          bench part-3c             | there is no 'part-3c': name {kinds}: {ours}. Did you mean 3c?
-          test 3d                   | there is no '3d': name {kinds}: {ours}. To run 3c in challenge 3d: 3c --challenge 3d
-          test ''                   | there is no '': name {kinds}: {ours}
-          test                      | say which program to test: {kinds}, such as 3a, 3b or 3c
+          test 3bb                  | there is no '3bb'. Specify {kinds}: {ours}. Did you mean 3b?
+          bench part-3c             | there is no 'part-3c'. Specify {kinds}: {ours}. Did you mean 3c?
+          test 3d                   | there is no '3d'. Specify {kinds}: {ours}. To run 3c in challenge 3d, use 3c --challenge 3d
+          test ''                   | there is no ''. Specify {kinds}: {ours}
+          test                      | specify a program to test: {kinds}, such as 3a, 3b or 3c
           test 3b 3c                | unexpected argument: '3c'
-          compare 3b 3c-bacth       | there is no '3c-bacth': name {kinds}: {ours}. Did you mean 3c-batch?
+          compare 3b 3c-bacth       | there is no '3c-bacth'. Specify {kinds}: {ours}. Did you mean 3c-batch?
           analyze a b               | unexpected argument: 'b'
           test 3b --tme-limit 5     | test has no flag --tme-limit. Did you mean --time-limit?
           test 3b --tme-limit=5     | test has no flag --tme-limit. Did you mean --time-limit?
@@ -92,7 +92,7 @@ class ArgumentErrorsTest {
           analyze                   | analyze takes a history file or its directory, such as store/latest, but got nothing
           analyze ''                | analyze takes a history file or its directory, such as store/latest, not ''
           analyze store -- x        | arguments after -- are passed to the nodes, but analyze runs no nodes
-          test @file                | there is no '@file': name {kinds}: {ours}
+          test @file                | there is no '@file'. Specify {kinds}: {ours}
           simulate relay --seeds 0  | --seeds must be at least 1, but is 0
           simulate relay --seeds many | --seeds must be a number of seeds such as 1000, or a range such as 5..9, but is 'many'
           simulate relay --seeds 9..5 | --seeds must begin with the smaller seed, but is 9..5
@@ -127,7 +127,7 @@ class ArgumentErrorsTest {
           simulate 3a --test-count 3 | --test-count is for the test command. To simulate many runs, use --seeds
           simulate relay --log-stderr --seeds 2 | --log-stderr needs a single run, so use --seed, not --seeds
           compare --log-net-send    | --log-net-send is for the test command. A stored run has its messages in messages.jsonl
-          learn                     | say which program to test: {kinds}, such as 3a, 3b or 3c
+          learn                     | specify a program to test: {kinds}, such as 3a, 3b or 3c
           learn 3a --bin x          | specify the program either as an argument or with --bin FILE, not both
           learn mine --json         | --json needs --once
           learn mine --repeat 2     | --repeat needs --once
@@ -135,8 +135,8 @@ class ArgumentErrorsTest {
           learn mine --challenge 3f | there is no challenge '3f': choose one of 3a, 3b, 3c, 3d, 3e, crash
           test --program mine --bin mine | --bin can't be used with --program: both specify the program to test
           maelstrom --program mine --bin mine | --bin can't be used with --program: both specify the program to test
-          new 3d x                  | there is no '3d': choose one of 3a, 3b, 3c, crash. To run 3c in challenge 3d: 3c --challenge 3d
-          bench 3x --quick          | there is no '3x': name {kinds}: {ours}
+          new 3d x                  | there is no '3d': choose one of 3a, 3b, 3c, crash. To run 3c in challenge 3d, use 3c --challenge 3d
+          bench 3x --quick          | there is no '3x'. Specify {kinds}: {ours}
           bench --growth 3b         | --growth measures our own solutions, and takes no programs
           bench --growth --bin node | --growth measures our own solutions, and takes no programs
           bench --growth --quick    | our 3b is not on the class path
@@ -151,7 +151,9 @@ class ArgumentErrorsTest {
             .toArray(String[]::new);
     String text =
         message
-            .replace("{kinds}", "a directory with Java source, an executable file, or one of ours")
+            .replace(
+                "{kinds}",
+                "a directory with Java source, an executable file, or one of our programs")
             .replace("{ours}", String.join(", ", OurProgram.NAMES))
             .replace("{faults}", Fault.Kind.names())
             .replace("{transactions}", TRANSACTIONS)

@@ -61,8 +61,12 @@ class BenchCommandTest {
     CommandLineRun run = bench("3b", "--quick");
     assertThat(run.out())
         .startsWith("start\n")
-        .contains("A quick run", "Ratios are to 3b", "2,000 broadcasts", "up to 100 unanswered")
-        .contains("On " + Runtime.getRuntime().availableProcessors() + " cores");
+        .contains(
+            "This was a quick run",
+            "Ratios are relative to 3b",
+            "2,000 broadcasts",
+            "up to 100 in flight")
+        .contains("Machine: " + Runtime.getRuntime().availableProcessors() + " cores");
     assertThat(run.out().lines()).allMatch(line -> line.length() <= 140);
   }
 

@@ -62,7 +62,8 @@ class MaelstromCausesTest {
   void a_run_that_test_would_fail_says_so_above_the_last_line() throws Exception {
     unpack("debug-print");
     assertThat(analyze().out())
-        .containsPattern("test would call it invalid because of malformed-line.\nEverything looks")
+        .containsPattern(
+            "test would call it invalid \\(finding: malformed-line\\).\nEverything looks")
         .doesNotContain(POINTER);
     assertThat(analyze("--strict").out()).doesNotContain("would").contains("Analysis invalid!");
     unpack("endless-retry");

@@ -82,7 +82,7 @@ class MaelstromStoreTest {
                 + " more",
             "Other nodes with this finding: n2, n3, n4")
         .contains("With --strict, the test would be invalid.")
-        .contains("test would call it invalid because of not-everywhere.");
+        .contains("test would call it invalid (finding: not-everywhere).");
     assertThat(run.status()).isZero();
     assertThat(again("--strict").status()).isEqualTo(1);
     Directories.delete(run().resolve("net-journal"));
@@ -135,7 +135,7 @@ class MaelstromStoreTest {
     assertThat(run.out().lines().filter(line -> line.contains("net-journal")))
         .singleElement()
         .asString()
-        .startsWith("  no-messages   the messages are left out: ")
+        .startsWith("  no-messages   messages can't be shown: ")
         .contains(why);
     assertThat(run.out()).contains("19 lost", "The node of process 2 was asked to broadcast it");
     assertThat(run.err()).isEmpty();

@@ -25,7 +25,7 @@ class ManualCommandTest {
     assertThat(manual("part-3a").out()).isEqualTo(home.resolve("manual/part-3a.html") + "\n");
     CommandLineRun shortened = manual("3b");
     assertThat(shortened.out()).isEqualTo(home.resolve("manual/part-3b.html") + "\n");
-    assertThat(shortened.err()).contains("can't open the page: there is no 'no-such'");
+    assertThat(shortened.err()).contains("can't run 'no-such' to open the page");
     assertThat(shortened.status()).isZero();
   }
 

@@ -120,7 +120,7 @@ class OwnProgramTest {
     write(SOURCE.replace("values.add(", "for (; values.size() > 2; ) { }\nvalues.add("));
     CommandLineRun sweep = glomers("simulate", "3a", "--program", "mine", "--seeds", "1000");
     assertThat(sweep.out())
-        .contains("  stopped       after seed 0, whose run does not end\n")
+        .contains("  stopped       after seed 0, because that run hangs\n")
         .contains("runs          1: 0 valid, 1 invalid, 0 unknown\n");
     assertThat(sweep.status()).isEqualTo(1);
     CommandLineRun run = glomers("simulate", "3a", "--program", "mine", "--shrink");
@@ -129,7 +129,8 @@ class OwnProgramTest {
             "  handler-timeout\n",
             "  n0 did not end handling ",
             "was running at Mine.java:15, in start")
-        .contains("Not shrunk: each try would wait for the handler that does not return.\n");
+        .contains(
+            "Can't shrink this failure: every attempt would wait for the handler that hangs.\n");
   }
 
   @Tag("slow")
@@ -144,7 +145,7 @@ class OwnProgramTest {
     assertThat(run.status()).as(run.out() + run.err()).isZero();
     assertThat(program.resolve("target/classes/Mine.class")).exists();
     CommandLineRun bench = glomers("bench", "--program", "mine", "--quick");
-    assertThat(bench.out()).contains("\n  mine ", "A quick run");
+    assertThat(bench.out()).contains("\n  mine ", "This was a quick run");
     assertThat(bench.status()).as(bench.err()).isZero();
   }
 
@@ -190,7 +191,7 @@ class OwnProgramTest {
   void bad_directories_and_arguments_are_bad_arguments() throws Exception {
     assertError("glomers: --program: none does not exist\n", "simulate", "--program", "none");
     assertError(
-        "glomers: the words after -- are wrong: mine takes no arguments\n",
+        "glomers: invalid arguments after --: mine takes no arguments\n",
         "simulate",
         "--program",
         "mine",
@@ -250,7 +251,8 @@ class OwnProgramTest {
     assertThat(from.out()).doesNotContain("not copied");
     assertThat(glomers("simulate", "my-3b").out()).startsWith("my-3b: 5 nodes, 20 s, rate 10, ");
     String source = "my-3b/src/main/java/broadcast/BroadcastNode.java";
-    assertError("glomers: " + source + " is a source file: name the directory", "learn", source);
+    assertError(
+        "glomers: " + source + " is a source file: pass its project directory", "learn", source);
   }
 
   @Test

@@ -40,7 +40,8 @@ class PictureFlagsTest {
   void a_value_that_no_client_broadcast_is_refused() throws Exception {
     CommandLineRun run = simulate("--seed", "1", "--svg-value", "9999");
     assertThat(run.status()).isEqualTo(254);
-    assertThat(run.err()).contains("--svg-value 9999 can't be drawn: no client broadcast it");
+    assertThat(run.err())
+        .contains("--svg-value 9999 can't be drawn: no client broadcast that value");
   }
 
   private CommandLineRun simulate(String... more) throws Exception {

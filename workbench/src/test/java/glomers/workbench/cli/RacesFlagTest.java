@@ -41,7 +41,7 @@ class RacesFlagTest {
             The same problem occurs at lines 49, 51, 58, 65
                 BroadcastNode.java:50  unacked.put(value, targets);
                 BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet()) {
-            mine: this order of calls breaks it
+            mine: this order of calls breaks the program
             """)
         .endsWith("  two threads use one HashMap at the same time, and no lock protects it\n");
     assertThat(run.status()).isEqualTo(1);
@@ -66,8 +66,8 @@ class RacesFlagTest {
     CommandLineRun run = races("--program", "mine");
     assertThat(run.out())
         .isEqualTo(
-            "mine: no state is shared between threads without a lock, and no order of calls that"
-                + " was tried breaks the program\n");
+            "mine: no state is shared between threads without a lock, and the program worked in"
+                + " every order of calls that was tried\n");
     assertThat(run.status()).isZero();
   }
 

@@ -71,7 +71,7 @@ class ReportFlagsTest {
   void a_browser_that_is_not_there_is_named_and_the_run_stands() throws Exception {
     CommandLineRun run = open("no-such");
     assertThat(run.status()).isZero();
-    assertThat(run.err()).contains("there is no 'no-such'").contains(pages().get(0));
+    assertThat(run.err()).contains("can't run 'no-such'").contains(pages().get(0));
   }
 
   private CommandLineRun simulate(String... more) throws Exception {

@@ -39,28 +39,29 @@ class ComparisonTableTest {
   @Test
   void messages_that_were_stopped_and_never_sent_again_are_reported() {
     assertThat(why(schedule(cut("n1", "n0")), RelayNode::new))
-        .isEqualTo("value 7 is missing: 1 message was stopped, none was repeated");
+        .isEqualTo("value 7 is missing: 1 message was dropped and never resent");
   }
 
   @Test
   void each_count_of_messages_is_reported() {
     Outcome lost = outcome(schedule(cut("n1", "n0")), RelayNode::new, Journal.NONE);
     assertThat(why(lost, new RetransmissionCounter.Counts(5, 0, 0, 0, true)))
-        .isEqualTo("value 7 is missing: no message was stopped");
+        .isEqualTo("value 7 is missing even though the network dropped no messages");
     assertThat(why(lost, new RetransmissionCounter.Counts(5, 0, 1, 0, true)))
-        .isEqualTo("value 7 is missing: no message was stopped except 1 reply");
+        .isEqualTo("value 7 is missing even though the network dropped only 1 reply");
     assertThat(why(lost, new RetransmissionCounter.Counts(5, 2, 0, 2, true)))
-        .isEqualTo("value 7 is missing: 2 messages were stopped, all were repeated");
+        .isEqualTo("value 7 is missing: 2 messages were dropped and later resent");
     assertThat(why(lost, new RetransmissionCounter.Counts(5, 3, 2, 1, true)))
         .isEqualTo(
-            "value 7 is missing: 3 messages were stopped, 1 was repeated; 2 replies stopped, too");
+            "value 7 is missing: 3 messages were dropped and only 1 resent (plus 2 dropped"
+                + " replies)");
   }
 
   @Test
   void crashes_are_reported_before_the_messages() {
     Fault crash = Fault.stop(CrashKind.CRASH, List.of("n0"), 0);
     assertThat(why(schedule(new ScheduledFault(SECOND, SECOND + 1, crash)), RelayNode::new))
-        .isEqualTo("value 7 is missing: the run had 1 crash and 0 stopped messages");
+        .isEqualTo("value 7 is missing: the run had 1 crash and 0 dropped messages");
   }
 
   @Test
@@ -98,11 +99,19 @@ class ComparisonTableTest {
             });
     assertThat(why(schedule(cut("n1", "n0")), program))
         .isEqualTo(
-            "value 7 is missing (finding: exception): 1 message was stopped, none was repeated");
+            "value 7 is missing (finding: exception): 1 message was dropped and never resent");
     Outcome outcome = outcome(schedule(cut("n1", "n0")), program, Journal.NONE);
     assertThat(why(outcome, new RetransmissionCounter.Counts(2, 2, 2, 2, true)))
-        .contains("(finding: exception): 2 messages were stopped")
-        .doesNotContain("repeated");
+        .contains("(finding: exception): 2 messages were dropped")
+        .doesNotContain("resent");
+  }
+
+  @Test
+  void a_long_reason_ends_with_its_last_whole_sentence() {
+    String tooLong = "x".repeat(201);
+    assertThat(ComparisonTable.shortened("One. Two. " + tooLong)).isEqualTo("One. Two");
+    assertThat(ComparisonTable.shortened("One. Two")).isEqualTo("One. Two");
+    assertThat(ComparisonTable.shortened(tooLong)).hasSize(200).endsWith("x...");
   }
 
   /** Sends replies that no node requested. */

@@ -16,6 +16,7 @@ import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Topology;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +95,22 @@ class LessonTest {
         new Lesson(
             new ComparedProgram(system, Optional.empty(), Optional.empty(), List.of()), List.of());
     assertThat(Lesson.text(List.of(ours))).startsWith("Each of our programs");
-    assertThat(Lesson.text(List.of(own, ours))).startsWith("What each program passes:");
+    assertThat(Lesson.text(List.of(own, ours))).startsWith("Results by program:");
+  }
+
+  @Test
+  void a_finding_that_strict_would_fail_is_explained_once() {
+    Supplier<NodeProgram> throwing =
+        SampleProgram.stateless(
+            (node, args) -> {
+              new RelayNode().start(node, args);
+              node.runLater(Duration.ofSeconds(1), () -> Integer.parseInt("x"));
+            });
+    Row row = row("3a", ScenarioBuilder.of(Challenge.C3A), throwing);
+    assertThat(reason(Challenge.C3A, row, row))
+        .startsWith("3a would fail challenge 3a with --strict (exception): ")
+        .contains("NumberFormatException")
+        .hasLineCount(1);
   }
 
   private static String line(Challenge solves, Row row) {
