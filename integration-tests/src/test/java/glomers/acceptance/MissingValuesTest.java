@@ -78,7 +78,7 @@ class MissingValuesTest {
   void a_lost_value_stays_the_only_failure_to_shrink() throws Exception {
     assertThat(
             run("simulate 3a --node-count 2 --time-limit 2 --seed 1 --shrink --no-report").output())
-        .contains("fails the same way (lost)")
+        .contains("with the same failure (lost)")
         .doesNotContain("Maelstrom");
   }
 

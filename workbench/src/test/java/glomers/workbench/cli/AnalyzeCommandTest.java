@@ -44,7 +44,7 @@ class AnalyzeCommandTest {
         .isEqualTo(
             """
               operations    2: 2 ok, 0 failed, 0 unknown
-              values        1 broadcast: 1 stable (0 had been stale), 0 lost, 0 never read
+              values        1 broadcast: 1 stable (0 of them stale), 0 lost, 0 never read
               stable after  0 ms for half of the values, 0 for 95%, 0 for 99%, 0 for all
               report        store/analyzed/TIME/report.html
             Everything looks good! ヽ(‘ー`)ノ
@@ -78,8 +78,9 @@ class AnalyzeCommandTest {
     assertThat(run.out())
         .contains("why was       value 3 lost?")
         .contains("The node of process 0 was asked to broadcast it at 0.000 s, and acknowledged it")
-        .contains("The last read to show it, of the node of process 0, began at 0.000 s.")
-        .contains("The last successful read, of the node of process 0 at 0.007 s, did not show it");
+        .contains("It was last seen in a read from the node of process 0 at 0.000 s.")
+        .contains(
+            "The last successful read, from the node of process 0 at 0.007 s, did not show it");
     assertThat(run.status()).isEqualTo(1);
   }
 

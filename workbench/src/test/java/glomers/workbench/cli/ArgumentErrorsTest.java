@@ -204,8 +204,8 @@ class ArgumentErrorsTest {
         CommandLineRun.of(directory, "simulate", "relay", "--store", "file/store", "--json");
     assertThat(run.err())
         .isEqualTo(
-            "glomers: the store file/store can't be written: file is a file. --store DIR is"
-                + " another.\n");
+            "glomers: the store file/store can't be written: file is a file. To choose another"
+                + " directory, use --store DIR.\n");
     assertThat(run.out()).isEmpty();
     assertThat(run.status()).isEqualTo(UserException.INTERNAL_ERROR);
   }

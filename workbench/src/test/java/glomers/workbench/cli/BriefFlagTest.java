@@ -46,7 +46,8 @@ class BriefFlagTest {
             "--seed",
             "3",
             "--brief");
-    assertThat(run.out()).contains(", 0 lost, ", "value 0 missing?", "came back without it.");
+    assertThat(run.out())
+        .contains(", 0 lost, ", "value 0 missing?", "restarted without the value.");
   }
 
   @Test

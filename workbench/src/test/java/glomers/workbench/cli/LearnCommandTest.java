@@ -124,9 +124,9 @@ class LearnCommandTest {
         .anyMatch(line -> line.startsWith("          Inside the program"))
         .allMatch(line -> line.length() <= 72);
     assertThat(failure)
-        .anyMatch(line -> line.contains("The smallest case"))
+        .anyMatch(line -> line.contains("Smallest case"))
         .allMatch(line -> line.matches("( {10}.{0,62})?"));
-    assertThat(inNarrowTerminal("--json")).containsPattern("The smallest case[^\\\\\"]*, 0 faults");
+    assertThat(inNarrowTerminal("--json")).containsPattern("Smallest case[^\\\\\"]*, 0 faults");
   }
 
   @Test
@@ -135,7 +135,7 @@ class LearnCommandTest {
     assertThat(run.out())
         .contains("  fails   tells its peers ")
         .contains("          got       value 100 is lost")
-        .contains("n0 sent it to no other node.")
+        .contains("n0 did not send it to any other node.")
         .contains("\n  later   shows each value once\n")
         .contains("5 of 9 steps");
     assertThat(run.status()).isEqualTo(1);

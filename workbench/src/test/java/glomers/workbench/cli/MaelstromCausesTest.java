@@ -129,11 +129,12 @@ class MaelstromCausesTest {
   void nothing_is_claimed_about_what_a_node_sent_after_maelstrom_stopped_reading_it()
       throws Exception {
     unpack("java-exception");
-    assertThat(results().at("/explanations/0/text").toString()).contains("n0 sent it to no other");
+    assertThat(results().at("/explanations/0/text").toString())
+        .contains("n0 did not send it to any other");
     writeLog(HEAD.formatted("n0 stdout") + "Error!\njava.lang.Error: odd\n");
     assertThat(results().at("/explanations/0/text").toString())
-        .contains("Maelstrom stopped reading n0, which had it.")
-        .doesNotContain("no other node", "Nobody sent");
+        .contains("Maelstrom stopped reading the output of n0, which had the value.")
+        .doesNotContain("any other node", "Nobody sent");
   }
 
   @ParameterizedTest

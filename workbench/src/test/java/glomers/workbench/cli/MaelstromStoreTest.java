@@ -34,7 +34,7 @@ class MaelstromStoreTest {
     copy(LOST, run());
     CommandLineRun run = CommandLineRun.of(directory, "analyze", "run");
     assertThat(run.out())
-        .contains("  messages      160 between nodes, 1.6 an operation; 218 with clients\n")
+        .contains("  messages      160 between nodes (1.6 per operation), 218 with clients\n")
         .contains("  partition     3 in total, which affected 54 messages\n")
         .contains(
             "n2 sent it to n1 at 0.327 s (message 26, type broadcast), but partition 1 stopped it"

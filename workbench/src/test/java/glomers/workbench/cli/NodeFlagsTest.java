@@ -75,9 +75,7 @@ class NodeFlagsTest {
             "--rate=30",
             "--seed=1",
             "--shrink");
-    assertThat(run.out())
-        .contains("The smallest case found that fails the same way (lost")
-        .contains("2 nodes");
+    assertThat(run.out()).contains("Smallest case with the same failure (lost").contains("2 nodes");
     assertThat(directory.resolve("store/latest/shrunk.json"))
         .content()
         .containsPattern("\"nodes\": \\[\"[uvw]\", \"[uvw]\"]")

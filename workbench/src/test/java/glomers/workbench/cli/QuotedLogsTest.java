@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code analyze} quotes the log of a node that went silent, if it ends with an error. */
 class QuotedLogsTest {
   private static final String PANIC =
-      "panic: index %d out of range\n\ngoroutine 6 [running]:\nmain.read()\n\t/src/main.go:%d +0x1a\n";
+      "panic: index %d out of range\n\n"
+          + "goroutine 6 [running]:\n"
+          + "main.read()\n"
+          + "\t/src/main.go:%d +0x1a\n";
 
   @TempDir private Path directory;
 
@@ -113,7 +116,7 @@ class QuotedLogsTest {
         .containsSubsequence(
             "value 13 lost?",
             "Nobody sent it to n2: it got no further than n0.\n",
-            "n1, to which it was sent, had stopped replying: n1 sent nothing after 1.79",
+            "n1 had stopped replying before the value arrived: it sent nothing after 1.79",
             "value 17 lost?");
   }
 

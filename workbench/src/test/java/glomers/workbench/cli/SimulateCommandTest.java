@@ -19,7 +19,7 @@ class SimulateCommandTest {
     assertThat(run.err()).isEmpty();
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.out())
-        .contains("The smallest case found that fails the same way (lost)")
+        .contains("Smallest case with the same failure (lost)")
         .contains("2 nodes, 1 broadcast, 1 read, 1 fault")
         .containsPattern("to run it: \\./glomers simulate relay --scenario store/\\S+/shrunk.json");
     Path shrunk = directory.resolve("store/latest/shrunk.json").toRealPath();
@@ -39,7 +39,7 @@ class SimulateCommandTest {
     CommandLineRun run =
         simulate("relay", "--node-count=2", "--time-limit=5", "--latency=20000", "--seed=1");
     assertThat(run.status()).isEqualTo(1);
-    assertThat(run.out()).contains("It is only late");
+    assertThat(run.out()).contains("The value is just late");
   }
 
   @Test

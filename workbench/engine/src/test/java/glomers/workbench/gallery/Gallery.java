@@ -60,7 +60,7 @@ public final class Gallery {
                 "2 nodes: 0 s n1 100, 0 s n0 read; partition n1 -> n0 0 s to 0.1 s",
                 "lost",
                 "not-everywhere"),
-        Exhibit.of(StoresFromClientsOnly::new, "peers", "No read of n1 ever showed it")
+        Exhibit.of(StoresFromClientsOnly::new, "peers", "No read from n1 ever showed it")
             .fails(healthy(12), "2 nodes: 0 s n0 100, 0 s n1 read", "lost", "not-everywhere"),
         Exhibit.of(StaleReads::new, "stores", "is lost")
             .fails(healthy(13), "1 node: 0 s n0 100", "lost"),

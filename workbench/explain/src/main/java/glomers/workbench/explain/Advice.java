@@ -13,23 +13,26 @@ record Advice(Kind kind, String text) {
   }
 
   static final Advice STARTED_OVER =
-      new Advice(Kind.FORGOTTEN, "A usual cause: code that starts over, or empties its own list.");
+      new Advice(
+          Kind.FORGOTTEN,
+          "A common cause is code that resets the node's state or clears its list of values.");
   static final Advice OLD_COPY =
       new Advice(
           Kind.OLD_COPY,
-          "Usual causes: it acknowledges before it stores, or answers reads from an old copy.");
+          "The node may be acknowledging values before it stores them, or answering reads from an"
+              + " old copy.");
   static final Advice UNLOCKED =
       new Advice(
           Kind.UNLOCKED,
-          "Another broadcast was in progress at the same time. In processes, a usual cause is that"
-              + " handlers overwrite each other's values because there is no lock.");
+          "Another broadcast was in progress at the same time. When nodes run as real processes,"
+              + " handlers without a lock can overwrite each other's values.");
 
   /**
    * Returns advice to inspect both a message and its handler, because the recorded run does not
    * show which of them is wrong.
    */
   static Advice lookAt(Transmission message) {
-    String what = message.type().isEmpty() ? "the message" : "the " + message.type();
+    String what = message.type().isEmpty() ? "the message" : "the " + message.type() + " message";
     return new Advice(
         Kind.HANDLER,
         "Look at what the sender put in " + what + ", and at what the receiver does with it.");

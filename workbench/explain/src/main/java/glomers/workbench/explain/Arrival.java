@@ -36,7 +36,7 @@ final class Arrival {
         hops.size() == path.size()
             ? ""
             : " (the last " + hops.size() + " of " + path.size() + " hops)";
-    return "It finally reached " + node + ": " + String.join(", ", hops) + end + ".";
+    return "It finally reached " + node + " via " + String.join(", ", hops) + end + ".";
   }
 
   private static Optional<String> asked(String node, Question question, Calls calls) {
@@ -59,10 +59,10 @@ final class Arrival {
             .filter(read -> read.begin().time() > question.before())
             .toList();
     if (later.isEmpty()) {
-      return "No client read " + node + " again.";
+      return "No client read from " + node + " again.";
     }
     return later.stream().anyMatch(ClientCall::isReadThatWorked)
-        ? "No read of " + node + " showed it later either."
-        : "No later read of " + node + " worked.";
+        ? "No later read from " + node + " showed it either."
+        : "No later read from " + node + " succeeded.";
   }
 }

@@ -112,13 +112,13 @@ final class Attempts {
       parts.add(rest + " had not arrived" + (byThen.isEmpty() ? " by the end" : byThen));
     }
     return Fact.of(
-        "%s sent it to %s %d more times, the last time at %s: %s."
+        "%s sent it to %s another %d times (most recently at %s), but %s."
             .formatted(
                 last().src(),
                 last().dest(),
                 more,
                 TransmissionText.seconds(last().sent()),
-                String.join(", ", parts)));
+                String.join(" and ", parts)));
   }
 
   boolean allStopped() {

@@ -58,7 +58,7 @@ final class Calls {
         ? "acknowledged it at " + TransmissionText.seconds(call.end().orElseThrow().time())
         : call.end()
             .map(end -> failures.of(call.begin(), end))
-            .orElse("had not answered when the history ended");
+            .orElse("had not replied when the history ended");
   }
 
   /** The reads of one node. */

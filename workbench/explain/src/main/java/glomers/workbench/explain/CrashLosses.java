@@ -68,9 +68,9 @@ final class CrashLosses {
           boolean noOtherHadIt =
               others.stream().allMatch(node -> dissemination.hadAt(node) > crash.begin());
           if (!mayArriveUnseen && !holders.isEmpty()) {
-            facts.add(Fact.of(names(holders) + " had it then."));
+            facts.add(Fact.of(names(holders) + " had it at that time."));
           } else if (!mayArriveUnseen && noOtherHadIt && !others.isEmpty()) {
-            facts.add(Fact.of("No other node had it then."));
+            facts.add(Fact.of("No other node had it at that time."));
           }
           facts.addAll(sentAgain(crash, crashed, mayArriveUnseen || noOtherHadIt));
         });
@@ -107,7 +107,7 @@ final class CrashLosses {
         .map(
             read ->
                 Fact.of(
-                    "%s had shown it in the read at %s, so it counts without an acknowledgement."
+                    "%s had shown it in the read at %s, so it must not be lost, even though it was never acknowledged."
                         .formatted(read.node(), read.began())));
   }
 
@@ -118,7 +118,7 @@ final class CrashLosses {
         ? Optional.empty()
         : Optional.of(
             Fact.of(
-                "%s had appended %s to its disk, without a sync."
+                "%s had appended %s to its disk, but had not synced yet."
                     .formatted(node, Phrases.some(lines, MAX_LINES))));
   }
 
@@ -132,8 +132,8 @@ final class CrashLosses {
             && crash.begin() < crash.end().orElse(Long.MAX_VALUE)
             && nodes.contains(first);
     String where = inHandler ? ", in the middle of a handler" : "";
-    String whose = inHandler && nodes.size() > 1 ? " of " + first : "";
-    return "%s crashed at %s%s%s (%s), and came back without it."
+    String whose = inHandler && nodes.size() > 1 ? " on " + first : "";
+    return "%s crashed at %s%s%s (%s), and restarted without the value."
         .formatted(names(nodes), seconds(crash.begin()), where, whose, crash.name());
   }
 

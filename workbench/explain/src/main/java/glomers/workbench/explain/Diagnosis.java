@@ -102,7 +102,7 @@ final class Diagnosis {
     }
     if (!unread.isEmpty() && tried.size() + untried.size() > 0) {
       say(
-          "Maelstrom stopped reading %s, which had it. The store does not show what %s sent afterwards."
+          "Maelstrom stopped reading the output of %s, which had the value. There is no record of what %s sent afterwards."
               .formatted(names(unread), unread.size() == 1 ? "that node" : "these nodes"));
     }
     suspects.stream()
@@ -132,7 +132,7 @@ final class Diagnosis {
           .ifPresent(
               first ->
                   say(
-                      "%s sent it to %s only at %s, after the last reads had begun. Before them, clients are silent: perhaps it passes values on only when a message arrives."
+                      "%s did not send it to %s until %s, after the final reads had begun. Clients are silent for a while before those reads, so perhaps %1$s passes values on only when a message arrives."
                           .formatted(first.src(), first.dest(), seconds(first.sent()))));
     }
     return facts;
@@ -201,7 +201,7 @@ final class Diagnosis {
           more == 1
               ? Fact.sent(last)
               : messages ->
-                  "There were %d more%s. The last one: %s"
+                  "There were %d more attempts%s. In the last one, %s"
                       .formatted(more, until, messages.of(last)));
     }
     if (all.stream().allMatch(Attempts::allStopped) && !unseen) {
@@ -219,17 +219,17 @@ final class Diagnosis {
   /** Reports nodes to which no message with the value was sent, and where the value was stuck. */
   private void reportNotSent(List<String> untried, Set<String> reported) {
     if (!unread.isEmpty()) {
-      say("No message is known to have brought it to " + names(untried) + question.byThen() + ".");
+      say("No message is known to have carried it to " + names(untried) + question.byThen() + ".");
       return;
     }
     if (unseen) {
       Collection<String> services = outcome.net().services();
       String others =
           services.isEmpty()
-              ? "nodes showed values that no message had brought them"
-              : "nodes also asked " + String.join(" and ", services);
+              ? "nodes also got values in ways that the workbench can't trace"
+              : "nodes also used " + String.join(" and ", services);
       say(
-          "No message %sis known to have brought it to %s%s. But %s, so it is not known how far it got."
+          "No message %sis known to have carried it to %s%s. But %s, so it is unclear how far this value spread."
               .formatted(
                   services.isEmpty() ? "" : "between nodes ",
                   names(untried),
@@ -265,7 +265,7 @@ final class Diagnosis {
               .formatted(more, more == 1 ? "link" : "links", question.byThen()));
     }
     if (links.isEmpty() && reported.isEmpty() && holders.size() == 1) {
-      say(holders.get(0) + " sent it to no other node" + question.byThen() + ".");
+      say(holders.get(0) + " did not send it to any other node" + question.byThen() + ".");
     }
     holders.stream()
         .filter(this::isHeard)
@@ -301,11 +301,9 @@ final class Diagnosis {
         dissemination.pathTo(node).stream()
             .anyMatch(hop -> hop.dest().equals(node) && hasStopped(node, hop.arrived()));
     String stopped =
-        cameTooLate
-            ? ", to which it was sent, had stopped replying: " + node
-            : " stopped replying: it";
+        cameTooLate ? " had stopped replying before the value arrived" : " stopped replying";
     String last = seconds(Math.max(0, lastSent.get(node)));
-    say(node + stopped + " sent nothing after " + last + ", although clients asked it.");
+    say(node + stopped + ": it sent nothing after " + last + ", despite requests from clients.");
   }
 
   /** Reports the pauses of a node that had the value. */

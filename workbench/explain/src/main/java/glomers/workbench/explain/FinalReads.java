@@ -70,7 +70,7 @@ public final class FinalReads {
     Optional<Operation> end = last.get(node).end();
     boolean answered =
         end.isPresent() && !end.get().error().equals(Optional.of(Operation.NO_ANSWER));
-    return answered ? end.get().failure() + ", to its last read" : "did not answer its last read";
+    return answered ? end.get().failure() + " on its final read" : "did not answer its final read";
   }
 
   /** Returns the run's {@link MissingValues}. */

@@ -90,17 +90,17 @@ final class Holder {
         .ifPresent(
             read ->
                 addFact(
-                    "%s showed it in the read at %s. The read at %s, which did not show it, began before that read ended, so %s may have handled it first."
+                    "%s showed it in the read at %s. The read at %s did not show it, but the two reads overlapped, so %s may have handled them in reverse order."
                         .formatted(node, with.began(), read.began(), node)));
   }
 
   private void reportNeverShown() {
     boolean acknowledged = isAcknowledged();
     if (acknowledged) {
-      String whose = calls.lastWith(question.value()).isPresent() ? "of " + node + " " : "";
+      String whose = calls.lastWith(question.value()).isPresent() ? "from " + node + " " : "";
       addFact(node + " acknowledged it, but no read " + whose + "ever showed it.");
     } else {
-      addFact("No read of " + node + " ever showed it.");
+      addFact("No read from " + node + " ever showed it.");
     }
     Optional<ClientCall> odd = calls.lastOddRead(node);
     if (odd.isPresent()) {
@@ -108,7 +108,7 @@ final class Holder {
     } else if (!acknowledged) {
       firstDelivery.ifPresent(message -> advice.add(Advice.lookAt(message)));
     } else if (reads.stream().filter(ClientCall::worked).allMatch(read -> read.shown().isEmpty())) {
-      addFact("Every read of " + node + " was empty.");
+      addFact("Every read from " + node + " was empty.");
     } else if (calls.isConcurrent(question.value())) {
       advice.add(Advice.UNLOCKED);
     }
@@ -125,9 +125,8 @@ final class Holder {
         .filter(read -> read.shows(question.value()))
         .findFirst()
         .ifPresentOrElse(
-            read ->
-                addFact("The first read of " + node + " to show it began at " + read.began() + "."),
-            () -> addFact("No read of " + node + " ever showed it."));
+            read -> addFact(node + " first showed it in the read at " + read.began() + "."),
+            () -> addFact("No read from " + node + " ever showed it."));
     if (firstDelivery.isEmpty() && isAcknowledged()) {
       advice.add(Advice.OLD_COPY);
     } else if (firstDelivery.isPresent()

@@ -94,9 +94,12 @@ public final class LateValues {
 
   private static List<String> sentences(String arrival, FinalReads end) {
     return List.of(
-        "It is only late: if the run continues and the clients stay silent, " + arrival + ".",
-        "But the test allows only ten seconds for recovery, so the last reads began at %s."
+        "The value is just late: if the run continues and the clients stay silent, "
+            + arrival
+            + ".",
+        "But the test allows only ten seconds for recovery, so the final reads began at %s."
             .formatted(seconds(end.began())),
-        "The usual cause is a wait that is too long: a growing backoff, a long timeout, a slow timer, or a slow link.");
+        "The usual cause is a wait that is too long: a growing backoff, a long timeout, a slow"
+            + " timer, or a slow link.");
   }
 }

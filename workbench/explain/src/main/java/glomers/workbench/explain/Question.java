@@ -13,8 +13,8 @@ record Question(long value, long before, boolean isLate) {
   /** The end of a sentence about the time before the deadline; empty if nothing follows it. */
   String byThen() {
     if (isLate) {
-      return " before the last reads";
+      return " before the final reads";
     }
-    return before == END ? "" : " by then";
+    return before == END ? "" : " before that read";
   }
 }

@@ -31,7 +31,7 @@ final class Seen {
             .lastWith(value)
             .map(
                 read ->
-                    "The last read to show it, of %s, began at %s."
+                    "It was last seen in a read from %s at %s."
                         .formatted(read.node(), read.began()))
             .orElse("No read ever showed it."));
     lastWithout(value, calls).ifPresent(seen::add);
@@ -58,7 +58,7 @@ final class Seen {
     }
     int more = broadcasts.size() - seen.size();
     if (more > 0) {
-      seen.add("It was broadcast " + (more == 1 ? "once" : more + " times") + " more.");
+      seen.add("It was broadcast " + (more == 1 ? "once more." : more + " more times."));
     }
     return seen;
   }
@@ -100,7 +100,7 @@ final class Seen {
                     + " "
                     + (same.size() == 1
                         ? failure
-                        : failure.replace("its last read", "their last reads"))));
+                        : failure.replace("its final read", "their final reads"))));
     return parts;
   }
 
@@ -109,14 +109,14 @@ final class Seen {
         .lastWithout(value)
         .map(
             read ->
-                "The last successful read, of %s at %s, did not show it."
+                "The last successful read, from %s at %s, did not show it."
                     .formatted(read.node(), read.began()));
   }
 
   /** A read without it that shows what nobody had broadcast, or a value more than once. */
   static String instead(ClientCall read) {
     String shown = Printable.text(read.end().orElseThrow().reading().toString(), MAX_SHOWN);
-    return "The read of %s at %s showed %s.".formatted(read.node(), read.began(), shown);
+    return "The read from %s at %s showed %s.".formatted(read.node(), read.began(), shown);
   }
 
   private static String capital(String text) {

@@ -85,7 +85,7 @@ final class SharedMsgId {
     both.retainAll(repliers.getOrDefault(id, Set.of()));
     return both.contains(lost.dest())
         ? Optional.of(
-                "%s had sent %s another request with the same msg_id, %d, which %2$s answered. Perhaps %1$s took that answer for this one's."
+                "%s had sent %s another request with the same msg_id, %d, and %2$s replied to that one. Perhaps %1$s mistook that for a reply to the lost request."
                     .formatted(lost.src(), lost.dest(), id))
             .filter(sentence -> deliveredIds.contains(id))
             .map(Fact::of)
@@ -94,7 +94,7 @@ final class SharedMsgId {
             .map(
                 other ->
                     Fact.of(
-                        "%s's requests to %s and %s had the same msg_id, %d, and %s answered. Perhaps %s took that answer for %s's, too."
+                        "%s's requests to %s and %s had the same msg_id, %d, and %s replied. Perhaps %s counted that as a reply from %s, too."
                             .formatted(
                                 lost.src(),
                                 lost.dest(),

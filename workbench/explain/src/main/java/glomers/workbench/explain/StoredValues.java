@@ -146,7 +146,8 @@ final class StoredValues {
             .findFirst();
     if (lastWithValue.service.equals("lww-kv")) {
       sentences.add(
-          "Each write reaches only one of the two replicas of lww-kv, and a read asks either one.");
+          "Each write reaches only one of lww-kv's two replicas, and either replica may serve a"
+              + " read.");
     } else if (next.isPresent()) {
       sentences.addAll(describeOverwrite(value, next.get(), all));
       return sentences;
@@ -156,13 +157,13 @@ final class StoredValues {
         .ifPresent(
             read ->
                 sentences.add(
-                    "At %s, %s answered a read of that key by %s without it.%s"
+                    "At %1$s, %3$s read that key from %2$s, but the reply lacked the value.%4$s"
                         .formatted(
                             seconds(read.time),
                             read.service,
                             read.node,
                             read.service.equals("seq-kv")
-                                ? " Unlike lin-kv, seq-kv may show an old value."
+                                ? " Unlike lin-kv, seq-kv may return stale data."
                                 : "")));
     return sentences;
   }
@@ -170,7 +171,7 @@ final class StoredValues {
   /** Describes the request that overwrote the value in the store. */
   private List<String> describeOverwrite(long value, Access write, List<Access> all) {
     String replaced =
-        "At %s, a %s by %s replaced the contents of that key in %s, and left it out."
+        "At %s, a %s by %s overwrote that key in %s with data that lacked the value."
             .formatted(seconds(write.time), write.type, write.node, write.service);
     return last(
             all,
@@ -184,7 +185,7 @@ final class StoredValues {
             read ->
                 List.of(
                     replaced,
-                    "%s had read the key at %s, and got contents without it. A write overwrites what was stored after such a read; a cas fails instead."
+                    "%s had read the key at %s, and the reply lacked the value. If a key changes after a node reads it, a plain write overwrites the change, whereas a cas (compare-and-set) fails."
                         .formatted(read.node, seconds(read.time))))
         .orElse(List.of(replaced));
   }

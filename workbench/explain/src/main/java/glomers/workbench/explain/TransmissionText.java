@@ -66,7 +66,7 @@ final class TransmissionText {
   /** The sentences about a link on which nothing was sent since a message was lost. */
   String silence(Transmission last) {
     String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "%s had sent %s nothing since %s. Its last message (message %d%s) had not arrived, because %s. Perhaps it waits for a reply from there."
+    return "%s had sent %s nothing since %s. Its last message (message %d%s) had not arrived, because %s. Perhaps %1$s was still waiting for a reply from %2$s."
         .formatted(
             last.src(),
             last.dest(),
@@ -114,7 +114,7 @@ final class TransmissionText {
       return (what.equals("it") ? what : "they") + " did not arrive";
     }
     if (name.equals(Journal.UNREAD_OUTPUT)) {
-      return "the workbench no longer read what " + message.src() + " wrote";
+      return "the workbench had stopped reading " + message.src() + "'s output";
     }
     Optional<InjectedFault> by = Optional.ofNullable(faults.get(name));
     if (by.isEmpty()) {
@@ -130,7 +130,7 @@ final class TransmissionText {
           .formatted(what, described.add(name) ? name + ": " + about : name);
     }
     boolean wasInFlight = message.sent() < by.get().begin();
-    String did = name + (wasInFlight ? " began before the delivery, and" : "") + " stopped " + what;
+    String did = name + (wasInFlight ? " began before delivery and" : "") + " stopped " + what;
     return described.add(name) ? did + " (" + about + ")" : did;
   }
 
@@ -139,7 +139,7 @@ final class TransmissionText {
         .filter(
             slow ->
                 slow.fault().kind().target() == FaultKind.Target.ALL && isIn(slow, message.sent()))
-        .map(slow -> ", slowed by " + slow.name() + ", " + times(slow))
+        .map(slow -> ", delayed by the fault " + slow.name() + " (" + times(slow) + ")")
         .findFirst()
         .orElse("");
   }

@@ -25,21 +25,21 @@ public final class ExplorationText {
   public static String bound(Bound bound) {
     String timers =
         bound.timers() == 0
-            ? "no timer"
+            ? "no timers"
             : "up to "
                 + count(bound.timers(), "timer")
-                + (bound.earlyTimers() ? "" : " while no message is in flight");
+                + (bound.earlyTimers() ? "" : " (fired only when no message is in flight)");
     return "every schedule with "
         + count(bound.nodes(), "node")
         + ", up to "
         + count(bound.values(), "value")
         + ", "
-        + (bound.cuts() == 0 ? "no cut" : "up to " + count(bound.cuts(), "cut"))
+        + (bound.cuts() == 0 ? "no cuts" : "up to " + count(bound.cuts(), "cut"))
         + " and "
         + timers
         + "; "
         + (bound.overtaking()
-            ? "messages overtake each other"
+            ? "messages may overtake each other"
             : "messages on a link keep their order");
   }
 
@@ -58,10 +58,12 @@ public final class ExplorationText {
     lines.add(
         new Row(
             "schedules",
-            rounded + explored.schedules() + " covered by " + explored.runs() + " runs"));
+            rounded + explored.schedules() + ", all covered by " + count(explored.runs(), "run")));
     lines.add(
-        new Row("states", explored.states() + ", reached again " + explored.merged() + " times"));
-    lines.add(new Row("deepest", count(explored.deepest(), "step") + ", cuts not counted"));
+        new Row(
+            "states",
+            explored.states() + " distinct, " + count(explored.merged(), "repeat visit")));
+    lines.add(new Row("deepest", count(explored.deepest(), "step") + ", not counting cuts"));
     if (!explored.unfinished().isEmpty()) {
       lines.add(new Row("unfinished", explored.unfinished()));
     }

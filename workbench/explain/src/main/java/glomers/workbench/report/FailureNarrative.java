@@ -69,7 +69,7 @@ public final class FailureNarrative {
             .count();
     long reads = scenario.schedule().invocations().size() - broadcasts;
     String title =
-        "The smallest case found that fails the same way (%s), in %s: %s, %s, %s%s%s"
+        "Smallest case with the same failure (%s), found in %s: %s, %s, %s%s%s"
             .formatted(
                 shrunk.failure(),
                 count(shrunk.runs(), "run"),
@@ -83,7 +83,7 @@ public final class FailureNarrative {
         .filter(kind -> !shrunk.faults().contains(kind))
         .map(
             kind ->
-                "A %s replaces one of the test's own faults: it is simpler, and enough to fail."
+                "One of the test's faults was replaced with a simpler %s that causes the same failure."
                     .formatted(kind))
         .forEach(this::sentence);
   }
@@ -105,7 +105,7 @@ public final class FailureNarrative {
   private void show(List<Event> events) {
     events.stream().limit(MOST_EVENTS).forEach(this::event);
     if (events.size() > MOST_EVENTS) {
-      sentence("and " + (events.size() - MOST_EVENTS) + " more events, which the file lists");
+      sentence("and " + count(events.size() - MOST_EVENTS, "more event"));
     }
   }
 

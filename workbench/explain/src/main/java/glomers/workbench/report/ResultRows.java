@@ -86,7 +86,7 @@ public final class ResultRows {
   private static String values(SetFull.Result result) {
     return String.format(
         Locale.ROOT,
-        "%d broadcast: %d stable (%d had been stale), %d lost, %d never read",
+        "%d broadcast: %d stable (%d of them stale), %d lost, %d never read",
         result.attempts(),
         result.stableCount(),
         result.stale().size(),
@@ -107,7 +107,7 @@ public final class ResultRows {
             .count();
     return count == 0
         ? ""
-        : "; at the end, some nodes lacked %d of the stable ones".formatted(count);
+        : "; at the end, some nodes lacked %d of the stable values".formatted(count);
   }
 
   private static String latencies(Map<String, Long> quantiles) {
@@ -127,7 +127,7 @@ public final class ResultRows {
     NetworkStats.Count servers = outcome.net().servers();
     return String.format(
         Locale.ROOT,
-        "%d between nodes, %s an operation; %d with clients",
+        "%d between nodes (%s per operation), %d with clients",
         servers.sent(),
         messagesPerOperation(outcome),
         outcome.net().clients().sent());
@@ -152,8 +152,8 @@ public final class ResultRows {
     long maxMillis = lateness.quantileMillis(1);
     return String.format(
         Locale.ROOT,
-        "1%% of the messages came more than %d ms late, one %s%d ms: this machine was too busy;"
-            + " latencies and targets are in doubt",
+        "1%% of the messages arrived more than %d ms late (the worst by %s%d ms). This machine was"
+            + " too busy, so latencies and targets are in doubt",
         lateness.quantileMillis(0.99),
         maxMillis == Lateness.MAX_MILLIS ? "at least " : "",
         maxMillis);
@@ -164,7 +164,7 @@ public final class ResultRows {
     return switch (result.status()) {
       case MET -> "met: " + targets(outcome.scenario().targets().orElseThrow());
       case MISSED -> "missed: " + reasons;
-      case IN_DOUBT -> "in doubt, because messages came late: " + reasons;
+      case IN_DOUBT -> "in doubt, because messages arrived late: " + reasons;
       case NOT_JUDGED -> "not judged, because these are not the challenge's settings: " + reasons;
     };
   }
@@ -172,7 +172,7 @@ public final class ResultRows {
   private static String targets(Targets targets) {
     return String.format(
         Locale.ROOT,
-        "under %.0f messages an operation, %d ms for half, %d ms for all",
+        "under %.0f messages per operation, median delay under %d ms, longest under %d ms",
         targets.messagesPerOperation(),
         targets.medianMillis(),
         targets.maxMillis());
@@ -180,16 +180,16 @@ public final class ResultRows {
 
   private static String quiet(Recovery.Quiescence quiescence) {
     if (quiescence.undecided()) {
-      return "not known: nodes were silent at the end, but had been silent for longer before they"
-          + " repeated a message";
+      return "unknown: the nodes were silent at the end, but earlier they had resent a message"
+          + " after a silence at least as long";
     }
     return quiescence.quiet()
         ? quiescence.afterMillis() + " ms after the last request and fault"
         : String.format(
             Locale.ROOT,
             quiescence.rate() < 10
-                ? "never: %.1f messages a second still go between nodes"
-                : "never: %.0f messages a second still go between nodes",
+                ? "never: nodes still exchange %.1f messages per second"
+                : "never: nodes still exchange %.0f messages per second",
             quiescence.rate());
   }
 }

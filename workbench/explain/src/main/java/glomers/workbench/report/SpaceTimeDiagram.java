@@ -174,7 +174,7 @@ public final class SpaceTimeDiagram {
         "note",
         16,
         bottom + 24,
-        "Time goes down, not to scale. A node's line is thick while it has the value.");
+        "Time runs downwards (not to scale). A node's line is thick while it has the value.");
     text("note", 16, bottom + 40, note());
     return svg.append("</svg>\n").toString();
   }
@@ -186,12 +186,12 @@ public final class SpaceTimeDiagram {
       parts.add(
           counted(
               spread.between(),
-              "undelivered one",
-              " between the first and the last on a link %s not"));
+              "undelivered message",
+              " %s omitted (all but each link's first and last)"));
     }
     long later = spread.later() + spread.messages().size() - messages.size();
     if (later > 0) {
-      parts.add(counted(later, "later one", " %s not"));
+      parts.add(counted(later, "later message", " %s omitted"));
     }
     spread
         .limit()
@@ -278,7 +278,7 @@ public final class SpaceTimeDiagram {
     String what = isCrash ? "%2$s crashed (%1$s)" : "%s: %s";
     addLabel(begin(fault), what.formatted(fault.name(), fault.detail()));
     if (isCrash && fault.end().orElse(0) > fault.begin()) {
-      addLabel(fault.end().getAsLong(), fault.detail() + " came back");
+      addLabel(fault.end().getAsLong(), fault.detail() + " restarted");
     }
   }
 

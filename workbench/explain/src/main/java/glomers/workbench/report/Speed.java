@@ -36,7 +36,8 @@ public record Speed(long messages, long operations, long cpuMicrosPerMessage) {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%d messages and %d operations a second; a message took %d us of the workbench's CPU",
+        "%d messages and %d operations per second; the workbench used %d us of CPU time per"
+            + " message",
         messages,
         operations,
         cpuMicrosPerMessage);

@@ -69,7 +69,8 @@ public record Store(Path root, Path directory) {
 
   private static IOException unwritable(Path root, IOException e) {
     return new IOException(
-        "the store " + root + " can't be written: " + why(root, e) + ". --store DIR is another.",
+        "the store %s can't be written: %s. To choose another directory, use --store DIR."
+            .formatted(root, why(root, e)),
         e);
   }
 
@@ -162,10 +163,10 @@ public record Store(Path root, Path directory) {
       return there + " is a file";
     }
     if (!Files.isWritable(there)) {
-      return "you have no permission to write to " + there;
+      return "you don't have permission to write to " + there;
     }
     boolean said = e instanceof FileSystemException system && system.getReason() != null;
-    return said ? ((FileSystemException) e).getReason() : there + " takes no directory";
+    return said ? ((FileSystemException) e).getReason() : "can't create a directory in " + there;
   }
 
   private static Path free(Path parent, String time) {

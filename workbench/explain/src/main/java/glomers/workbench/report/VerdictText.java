@@ -30,7 +30,8 @@ public final class VerdictText {
   private static final String ACCEPTED = "With %s, the test would be invalid.";
 
   private static final String LUCK =
-      "Maelstrom's checker would have passed %s, because it believes only the read that began last.";
+      "Maelstrom's checker would have passed %s, because only the last read decides whether a value"
+          + " is lost.";
 
   private static final String STILL_SENDING =
       " Nodes %s sending, so ten seconds of recovery may have been too short.";

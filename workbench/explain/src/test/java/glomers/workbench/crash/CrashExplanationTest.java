@@ -36,9 +36,9 @@ class CrashExplanationTest {
   void a_node_lost_what_another_still_has() throws Exception {
     assertThat(why(Mistake.WITHOUT_SYNC, "n1", crash("crash", "1 s", "1.2 s", "\"n0\"")))
         .containsExactly(
-            "n0 crashed at 1.000 s (crash 1), and came back without it.",
-            "n0 had appended 7 to its disk, without a sync.",
-            "n1 had it then.",
+            "n0 crashed at 1.000 s (crash 1), and restarted without the value.",
+            "n0 had appended 7 to its disk, but had not synced yet.",
+            "n1 had it at that time.",
             "Nobody sent it to n0 again.");
   }
 
@@ -46,9 +46,9 @@ class CrashExplanationTest {
   void all_nodes_lost_it() throws Exception {
     assertThat(why(Mistake.WITHOUT_SYNC, "n0", crash("blackout", "1 s", "1.2 s", "\"n0\", \"n1\"")))
         .containsExactly(
-            "n0, n1 crashed at 1.000 s (blackout 1), and came back without it.",
-            "n0 had appended 7 to its disk, without a sync.",
-            "n1 had appended 7 to its disk, without a sync.");
+            "n0, n1 crashed at 1.000 s (blackout 1), and restarted without the value.",
+            "n0 had appended 7 to its disk, but had not synced yet.",
+            "n1 had appended 7 to its disk, but had not synced yet.");
   }
 
   /** n1 got it, but nothing shows that it still had it at 1 s. */
@@ -61,12 +61,12 @@ class CrashExplanationTest {
                 crash("crash", "0.5 s", "0.6 s", "\"n1\""),
                 crash("crash", "1 s", "1.2 s", "\"n0\"")))
         .containsExactly(
-            "n1 crashed at 0.500 s (crash 1), and came back without it.",
-            "n1 had appended 7 to its disk, without a sync.",
-            "n0 had it then.",
+            "n1 crashed at 0.500 s (crash 1), and restarted without the value.",
+            "n1 had appended 7 to its disk, but had not synced yet.",
+            "n0 had it at that time.",
             "Nobody sent it to n1 again.",
-            "n0 crashed at 1.000 s (crash 2), and came back without it.",
-            "n0 had appended 7 to its disk, without a sync.",
+            "n0 crashed at 1.000 s (crash 2), and restarted without the value.",
+            "n0 had appended 7 to its disk, but had not synced yet.",
             "Nobody sent it to n0 again.");
   }
 
@@ -74,9 +74,9 @@ class CrashExplanationTest {
   void the_only_node_that_had_it_lost_it() throws Exception {
     assertThat(why(Mistake.WITHOUT_SYNC, "n0", CUT, crash("crash", "1 s", "1.2 s", "\"n0\"")))
         .startsWith(
-            "n0 crashed at 1.000 s (crash 1), and came back without it.",
-            "n0 had appended 7 to its disk, without a sync.",
-            "No other node had it then.");
+            "n0 crashed at 1.000 s (crash 1), and restarted without the value.",
+            "n0 had appended 7 to its disk, but had not synced yet.",
+            "No other node had it at that time.");
   }
 
   /** Output 1 is the reply, and 2 the sync. */
@@ -85,12 +85,12 @@ class CrashExplanationTest {
     String crash = crash("crash", "0 s", "0.2 s", "\"n0\"").replace("}", ", \"at-output\": 2}");
     assertThat(why(Mistake.REPLIES_FIRST, "n0", crash))
         .containsExactly(
-            "n0 crashed at 0.000 s, in the middle of a handler (crash 1), and came back without"
-                + " it.",
-            "n0 had appended 7 to its disk, without a sync.",
-            "No other node had it then.",
+            "n0 crashed at 0.000 s, in the middle of a handler (crash 1), and restarted without the"
+                + " value.",
+            "n0 had appended 7 to its disk, but had not synced yet.",
+            "No other node had it at that time.",
             "Nobody sent it to n1: it got no further than n0.",
-            "n0 sent it to no other node.");
+            "n0 did not send it to any other node.");
   }
 
   /** n1 has the value, but its reply is lost: so n0 sends the value again, and crashes then. */
@@ -105,8 +105,8 @@ class CrashExplanationTest {
                 both.replace("}", ", \"at-output\": 1}")))
         .first()
         .isEqualTo(
-            "n0, n1 crashed at 0.500 s, in the middle of a handler of n0 (blackout 1), and came"
-                + " back without it.");
+            "n0, n1 crashed at 0.500 s, in the middle of a handler on n0 (blackout 1), and"
+                + " restarted without the value.");
   }
 
   @Test

@@ -173,8 +173,8 @@ class CarriersTest {
             .read("n2", 9000);
     assertThat(test.why(3, directory))
         .containsExactly(
-            "No message is known to have brought it to n2. But nodes showed values that no message"
-                + " had brought them, so it is not known how far it got.");
+            "No message is known to have carried it to n2. But nodes also got values in ways that"
+                + " the workbench can't trace, so it is unclear how far this value spread.");
     assertThat(test.why(5, directory))
         .containsExactly(
             "n0 sent it to n2 at 2.000 s (message 1, type broadcast), but it was lost: loss 1.");
@@ -194,7 +194,7 @@ class CarriersTest {
             .read("n2", 9000);
     assertThat(test.why(5, directory))
         .startsWith("Nobody sent it to n2: it got no further than n0, n1.");
-    assertThat(test.why(3, directory)).singleElement().asString().contains("is not known");
+    assertThat(test.why(3, directory)).singleElement().asString().contains("is unclear");
   }
 
   @Test
@@ -208,6 +208,6 @@ class CarriersTest {
             .read("n0", 9000, 3L, 5L)
             .read("n1", 9000, 3L)
             .read("n2", 9000);
-    assertThat(test.why(5, directory)).singleElement().asString().contains("is not known");
+    assertThat(test.why(5, directory)).singleElement().asString().contains("is unclear");
   }
 }

@@ -31,7 +31,7 @@ class EndOfTestTest {
     assertThat(test.why(7, place))
         .containsExactly(
             "n0 acknowledged it, but no read ever showed it.",
-            "The read of n0 at 9.000 s showed " + shown + ".");
+            "The read from n0 at 9.000 s showed " + shown + ".");
   }
 
   private static final String BROADCAST = "{'type':'broadcast','message':7}";
@@ -54,7 +54,7 @@ class EndOfTestTest {
     assertThat(test.sentences(7, directory))
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, n0 showed it, and n2 did not; n1 did not answer its last read; no client"
+            "At the end, n0 showed it, and n2 did not; n1 did not answer its final read; no client"
                 + " read from n3.",
             "Nobody sent it to n2: it got no further than n0, n1, n3.");
   }
@@ -72,10 +72,10 @@ class EndOfTestTest {
     assertThat(test.sentences(7, directory))
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, no read succeeded; n0, n1 did not answer their last reads.",
-            "The last successful read, of n1 at 3.000 s, did not show it.",
-            "Nobody sent it to n1 by then: it got no further than n0.",
-            "n0 sent it to no other node by then.");
+            "At the end, no read succeeded; n0, n1 did not answer their final reads.",
+            "The last successful read, from n1 at 3.000 s, did not show it.",
+            "Nobody sent it to n1 before that read: it got no further than n0.",
+            "n0 did not send it to any other node before that read.");
   }
 
   @Test
@@ -91,10 +91,11 @@ class EndOfTestTest {
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "At the end, n0 showed it, and n1 did not.",
-            "Nobody sent it to n1 by then: it got no further than n0.",
-            "n0 sent it to no other node by then.",
-            "n0 sent it to n1 only at 9.002 s, after the last reads had begun. Before them, clients"
-                + " are silent: perhaps it passes values on only when a message arrives.");
+            "Nobody sent it to n1 before that read: it got no further than n0.",
+            "n0 did not send it to any other node before that read.",
+            "n0 did not send it to n1 until 9.002 s, after the final reads had begun. Clients are"
+                + " silent for a while before those reads, so perhaps n0 passes values on only when"
+                + " a message arrives.");
   }
 
   /** In either order: which read of a node with two clients ends first is chance. */
@@ -124,7 +125,7 @@ class EndOfTestTest {
             .read("n1", 9000);
     assertThat(test.seen(7, directory))
         .contains(
-            "At the end, no node showed it; n0 replied with the error temporarily-unavailable, to"
-                + " its last read.");
+            "At the end, no node showed it; n0 replied with the error temporarily-unavailable on"
+                + " its final read.");
   }
 }

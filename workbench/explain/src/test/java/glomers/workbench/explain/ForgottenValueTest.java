@@ -24,7 +24,7 @@ class ForgottenValueTest {
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "At the end, no node showed it.",
             "n0 acknowledged it, but no read ever showed it.",
-            "Every read of n0 was empty.");
+            "Every read from n0 was empty.");
   }
 
   @ParameterizedTest
@@ -42,7 +42,10 @@ class ForgottenValueTest {
     }
     List<String> why = test.end().read("n0", 9000, 8L).why(7, directory);
     assertThat(why).hasSize(overlap ? 2 : 1);
-    assertThat(why.get(why.size() - 1).endsWith("because there is no lock.")).isEqualTo(overlap);
+    assertThat(
+            why.get(why.size() - 1)
+                .endsWith("handlers without a lock can overwrite each other's values."))
+        .isEqualTo(overlap);
   }
 
   @Test
@@ -57,7 +60,7 @@ class ForgottenValueTest {
             .read("n0", 9000, 7L)
             .read("n1", 9000, 7L);
     assertThat(test.why(7, directory))
-        .containsExactly("The first read of n0 to show it began at 9.000 s.");
+        .containsExactly("n0 first showed it in the read at 9.000 s.");
   }
 
   @Test
@@ -70,7 +73,7 @@ class ForgottenValueTest {
             .read("n1", 9000, 7L)
             .read("n0", 9000);
     assertThat(test.why(7, directory))
-        .startsWith("n0 acknowledged it, but no read of n0 ever showed it.");
+        .startsWith("n0 acknowledged it, but no read from n0 ever showed it.");
   }
 
   @Test
@@ -87,7 +90,7 @@ class ForgottenValueTest {
     assertThat(test.why(7, directory))
         .containsExactly(
             "n0 showed it in the read at 3.000 s, but no longer in the read at 4.000 s.",
-            "A usual cause: code that starts over, or empties its own list.");
+            "A common cause is code that resets the node's state or clears its list of values.");
   }
 
   @Test
@@ -100,8 +103,8 @@ class ForgottenValueTest {
             .read("n0", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "n0 showed it in the read at 2.000 s. The read at 2.001 s, which did not show it, began"
-                + " before that read ended, so n0 may have handled it first.");
+            "n0 showed it in the read at 2.000 s. The read at 2.001 s did not show it, but the two"
+                + " reads overlapped, so n0 may have handled them in reverse order.");
   }
 
   @Test
@@ -118,8 +121,9 @@ class ForgottenValueTest {
         .containsExactly(
             "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 1.002"
                 + " s.",
-            "No read of n1 ever showed it.",
-            "Look at what the sender put in the broadcast, and at what the receiver does with it.");
+            "No read from n1 ever showed it.",
+            "Look at what the sender put in the broadcast message, and at what the receiver does"
+                + " with it.");
   }
 
   @Test
@@ -136,8 +140,9 @@ class ForgottenValueTest {
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "n0 still did not show it in the read at 2.000 s.",
-            "The first read of n0 to show it began at 3.000 s.",
-            "Usual causes: it acknowledges before it stores, or answers reads from an old copy.");
+            "n0 first showed it in the read at 3.000 s.",
+            "The node may be acknowledging values before it stores them, or answering reads from an"
+                + " old copy.");
   }
 
   /** A read right after the message proves no mistake; a later one does. */
@@ -155,7 +160,7 @@ class ForgottenValueTest {
             .read("n0", 9000, 7L)
             .read("n1", 9000, 7L);
     assertThat(test.why(7, directory))
-        .contains("The first read of n1 to show it began at 3.000 s.")
+        .contains("n1 first showed it in the read at 3.000 s.")
         .hasSize(suspected ? 3 : 2);
   }
 }

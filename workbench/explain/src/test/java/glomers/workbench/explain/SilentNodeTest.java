@@ -36,7 +36,7 @@ class SilentNodeTest {
     assertThat(atRelay().end().unansweredRead("n1", 9000).read("n2", 9001).why(7, directory))
         .containsExactly(
             "Nobody sent it to n2: it got no further than n0, n1.",
-            "n1 stopped replying: it sent nothing after 0.200 s, although clients asked it.");
+            "n1 stopped replying: it sent nothing after 0.200 s, despite requests from clients.");
   }
 
   @Test
@@ -53,7 +53,8 @@ class SilentNodeTest {
 
     assertThat(run.why(7, directory))
         .endsWith(
-            "n1, to which it was sent, had stopped replying: n1 sent nothing after 0.050 s, although clients asked it.");
+            "n1 had stopped replying before the value arrived: it sent nothing after 0.050 s,"
+                + " despite requests from clients.");
   }
 
   @Test
@@ -67,7 +68,8 @@ class SilentNodeTest {
             .read("n1", 9001);
 
     assertThat(run.why(7, directory))
-        .endsWith("n0 stopped replying: it sent nothing after 0.110 s, although clients asked it.");
+        .endsWith(
+            "n0 stopped replying: it sent nothing after 0.110 s, despite requests from clients.");
   }
 
   @Test
@@ -95,11 +97,11 @@ class SilentNodeTest {
             .end()
             .read("n1", 9000)
             .read("n2", 9001);
-    String[] guesses = {"Nobody sent it to n1 again", "Perhaps it waits for a reply"};
+    String[] guesses = {"Nobody sent it to n1 again", "was still waiting for a reply"};
 
     assertThat(String.join(" ", run.silenced("n1").why(7, directory))).contains(guesses);
     assertThat(String.join(" ", run.silenced("n0").why(7, directory)))
-        .contains("no longer read what n0 wrote")
+        .contains("had stopped reading n0's output")
         .doesNotContain(guesses);
   }
 

@@ -38,12 +38,12 @@ class StuckValueTest {
         .containsExactly(
             "n3 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "n0 still did not show it in the read at 3.500 s.",
-            "Nobody sent it to n0 by then: it got no further than n2, n3.",
+            "Nobody sent it to n0 before that read: it got no further than n2, n3.",
             "n2 sent it to n1 at 1.001 s (message 1, type pass), but partition 1 stopped it"
                 + " (majority: n0 n1 | n2 n3, from 0.500 s to 5.000 s).",
-            "n2 sent it to n1 2 more times, the last time at 3.001 s: partition 1 stopped them"
-                + " all.",
-            "It finally reached n0: n3 -> n2 at 1.001 s, n2 -> n1 at 5.001 s, n1 -> n0 at"
+            "n2 sent it to n1 another 2 times (most recently at 3.001 s), but partition 1 stopped"
+                + " them all.",
+            "It finally reached n0 via n3 -> n2 at 1.001 s, n2 -> n1 at 5.001 s, n1 -> n0 at"
                 + " 5.002 s.");
   }
 
@@ -75,7 +75,7 @@ class StuckValueTest {
           .matches(
               value == 0
                   ? "No message .* omitempty.*\nn0 sent it to n1 at 1.001 s.*"
-                  : "Nobody sent it to n1.*\nn0 sent it to no other node.");
+                  : "Nobody sent it to n1.*\nn0 did not send it to any other node.");
     }
   }
 
@@ -92,7 +92,8 @@ class StuckValueTest {
             .read("n1", 9000);
     assertThat(test.why(0, directory))
         .containsExactly(
-            "Nobody sent it to n1: it got no further than n0.", "n0 sent it to no other node.");
+            "Nobody sent it to n1: it got no further than n0.",
+            "n0 did not send it to any other node.");
   }
 
   /** The read comes between the hops: the last message is in flight, and was not the cause. */
@@ -114,16 +115,16 @@ class StuckValueTest {
             "n2 sent it to n1 at 1.001 s (message 0, type pass), but partition 1 stopped it"
                 + " (one: n2 | n0 n1, from 0.500 s to 5.000 s).",
             "n1 sent it to n0 at 5.002 s (message 2, type pass), and it was delivered at 5.004 s.",
-            "It finally reached n0: n2 -> n1 at 5.002 s, n1 -> n0 at 5.004 s.");
+            "It finally reached n0 via n2 -> n1 at 5.002 s, n1 -> n0 at 5.004 s.");
   }
 
   @Test
   void whether_a_node_was_not_read_again_or_its_later_reads_failed_is_told_apart()
       throws Exception {
     assertThat(stuck().end().read("n0", 9000, 7L).why(7, directory))
-        .endsWith("No client read n1 again.");
+        .endsWith("No client read from n1 again.");
     assertThat(stuck().failedRead("n1", 8000, 11).end().read("n0", 9000, 7L).why(7, directory))
-        .endsWith("No later read of n1 worked.");
+        .endsWith("No later read from n1 succeeded.");
   }
 
   /** The lost message need not carry the value. */
@@ -144,12 +145,12 @@ class StuckValueTest {
             .read("n0", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "Nobody sent it to n0 by then: it got no further than n2.",
-            "n2 sent it to no other node by then.",
+            "Nobody sent it to n0 before that read: it got no further than n2.",
+            "n2 did not send it to any other node before that read.",
             "n2 had sent n1 nothing since 0.400 s. Its last message (message 1, type sync) had not"
                 + " arrived, because partition 1 stopped it (one: n2 | n0 n1, from 0.100 s to 5.000"
-                + " s). Perhaps it waits for a reply from there.",
-            "It finally reached n0: n2 -> n1 at 3.400 s, n1 -> n0 at 3.401 s.");
+                + " s). Perhaps n2 was still waiting for a reply from n1.",
+            "It finally reached n0 via n2 -> n1 at 3.400 s, n1 -> n0 at 3.401 s.");
   }
 
   /** The answer of n2 has the id that the lost message to n1 had. */
@@ -168,8 +169,8 @@ class StuckValueTest {
               .end()
               .read("n1", 9000);
       String shared =
-          "n0's requests to n1 and n2 had the same msg_id, 1, and n2 answered. Perhaps n0 took that"
-              + " answer for n1's, too.";
+          "n0's requests to n1 and n2 had the same msg_id, 1, and n2 replied. Perhaps n0 counted"
+              + " that as a reply from n1, too.";
       assertThat(test.why(7, directory).contains(shared)).isEqualTo(isShared);
     }
   }
@@ -208,7 +209,10 @@ class StuckValueTest {
       test.lost("n0", "n1", 1000 + id, "loss 1", "{'type':'pass','value':7,'msg_id':" + id + "}");
     }
     test.delivered("n1", "n0", 1100, 1101, "{'type':'ok','in_reply_to':1}").end().read("n1", 9000);
-    assertThat(test.why(7, directory)).last().asString().contains("the same msg_id, 1, which n1");
+    assertThat(test.why(7, directory))
+        .last()
+        .asString()
+        .contains("the same msg_id, 1, and n1 replied to that one");
   }
 
   /** The workbench reads the last line of a process only after it has killed the process. */
@@ -250,12 +254,12 @@ class StuckValueTest {
             .read("n5", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "Nobody sent it to n5 by then: it got no further than n0.",
+            "Nobody sent it to n5 before that read: it got no further than n0.",
             "n0 sent it to n4 at 1.001 s (message 3, type pass), but it was lost: loss 1.",
             "n0 sent it to n1 at 1.001 s (message 0, type pass), but it was lost: loss 1.",
             "n0 sent it to n2 at 1.001 s (message 1, type pass), but it was lost: loss 1.",
-            "It was sent on 1 more link by then, but did not arrive.",
-            "It finally reached n5: n0 -> n4 at 5.001 s, n4 -> n5 at 5.002 s.");
+            "It was sent on 1 more link before that read, but did not arrive.",
+            "It finally reached n5 via n0 -> n4 at 5.001 s, n4 -> n5 at 5.002 s.");
   }
 
   @Test
@@ -266,7 +270,7 @@ class StuckValueTest {
     }
     assertThat(test.end().read("n8", 9000, 7L).why(7, directory))
         .endsWith(
-            "It finally reached n8: n2 -> n3 at 2.003 s, n3 -> n4 at 2.004 s, n4 -> n5 at"
+            "It finally reached n8 via n2 -> n3 at 2.003 s, n3 -> n4 at 2.004 s, n4 -> n5 at"
                 + " 2.005 s, n5 -> n6 at 2.006 s, n6 -> n7 at 2.007 s, n7 -> n8 at 2.008 s (the"
                 + " last 6 of 8 hops).");
   }
@@ -324,8 +328,8 @@ class StuckValueTest {
             .read("n1", 9000);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but the network lost it (loss 1: 20% of"
-                + " the messages, from 0.500 s to 2.000 s).",
+            "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but the network lost it (loss"
+                + " 1: 20% of the messages, from 0.500 s to 2.000 s).",
             "n0 sent it to n1 at 1.200 s (message 1, type broadcast), but n1 did not read its"
                 + " input, so the message was dropped at 1.200 s.",
             "n0 sent it to n1 at 8.999 s (message 2, type broadcast), and it was still in flight"
@@ -346,9 +350,9 @@ class StuckValueTest {
             .read("n2", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "Nobody sent it to n2 by then: it got no further than n0, n1.",
+            "Nobody sent it to n2 before that read: it got no further than n0, n1.",
             "n1 was paused from 0.900 s to 6.000 s (pause 1).",
-            "It finally reached n2: n0 -> n1 at 1.101 s, n1 -> n2 at 6.100 s.");
+            "It finally reached n2 via n0 -> n1 at 1.101 s, n1 -> n2 at 6.100 s.");
   }
 
   @Test
@@ -364,7 +368,7 @@ class StuckValueTest {
     assertThat(test.why(7, directory))
         .containsExactly(
             "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 3.001"
-                + " s, slowed by slow 1, from 1.000 s to 2.000 s.",
+                + " s, delayed by the fault slow 1 (from 1.000 s to 2.000 s).",
             "n1 got it at 3.001 s, from n0.");
   }
 
@@ -389,8 +393,8 @@ class StuckValueTest {
         .containsExactly(
             "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 4.001"
                 + " s.",
-            "n0 sent it to n1 at 1.500 s (message 1, type broadcast), but the network lost it (loss 1: 50% of"
-                + " the messages, from 0.500 s to 2.000 s).",
+            "n0 sent it to n1 at 1.500 s (message 1, type broadcast), but the network lost it (loss"
+                + " 1: 50% of the messages, from 0.500 s to 2.000 s).",
             "n1 got it at 4.001 s, from n0.");
   }
 
@@ -409,7 +413,7 @@ class StuckValueTest {
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "n1 was asked to broadcast it again at 2.000 s, and did not reply in time.",
             "n2 still did not show it in the read at 3.000 s.",
-            "Nobody sent it to n2 by then: it got no further than n0, n1.",
+            "Nobody sent it to n2 before that read: it got no further than n0, n1.",
             "n2 got it at 4.000 s, from n1.");
   }
 }

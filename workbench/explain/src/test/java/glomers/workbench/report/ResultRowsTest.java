@@ -9,10 +9,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ResultRowsTest {
   @ParameterizedTest
-  @CsvSource({"9999, one 9999 ms", "10000, one at least 10000 ms", "25000, one at least 10000 ms"})
+  @CsvSource({"9999, by 9999 ms", "10000, by at least 10000 ms", "25000, by at least 10000 ms"})
   void the_greatest_lateness_is_a_lower_bound_once_counting_has_stopped(long millis, String words) {
     Lateness lateness = new Lateness();
     lateness.add(0, TimeUnit.MILLISECONDS.toNanos(millis));
-    assertThat(ResultRows.lateness(lateness)).contains(" ms late, " + words + ": ");
+    assertThat(ResultRows.lateness(lateness)).contains(" ms late (the worst " + words + "). ");
   }
 }

@@ -66,7 +66,7 @@ class SpaceTimeDiagramTest {
                     List.of(new ScheduledFault(Scenario.seconds(1), Scenario.seconds(2), crash))))
             .build();
     String svg = draw(scenario);
-    assertThat(svg).contains("n0 crashed (crash 1)", "n0 came back");
+    assertThat(svg).contains("n0 crashed (crash 1)", "n0 restarted");
     List<String> ends =
         Pattern.compile("class=\"(?:has|lane)\".* y2=\"(\\d+)\"")
             .matcher(svg)
@@ -142,8 +142,8 @@ class SpaceTimeDiagramTest {
     assertThat(count(svg, "class=\"sent\"")).isEqualTo(40);
     assertThat(svg)
         .contains("40 messages with the value are drawn")
-        .contains("7 undelivered ones between the first and the last on a link are not")
-        .contains("63 later ones are not")
+        .contains("7 undelivered messages are omitted (all but each link's first and last)")
+        .contains("63 later messages are omitted")
         .contains("only the first 500 messages of the run were examined");
   }
 
@@ -172,7 +172,8 @@ class SpaceTimeDiagramTest {
             List.of());
     assertThat(SpaceTimeDiagram.of(spread, "few"))
         .contains(
-            "1 undelivered one between the first and the last on a link is not; 1 later one is not.");
+            "1 undelivered message is omitted (all but each link's first and last); 1 later message"
+                + " is omitted.");
   }
 
   @Test
@@ -182,10 +183,10 @@ class SpaceTimeDiagramTest {
             ScenarioFile.parse(
                     "test",
                     """
-        {"node-count": 3, "operations": [{"at": "0 s", "node": "n0", "broadcast": 7}],
-         "faults": [{"fault": "partition", "from": "0 s", "to": "1 s", "cut": ["n0 -> n1"]},
-                    {"fault": "slow", "from": "0 s", "to": "1 s"}]}
-        """)
+                    {"node-count": 3, "operations": [{"at": "0 s", "node": "n0", "broadcast": 7}],
+                     "faults": [{"fault": "partition", "from": "0 s", "to": "1 s", "cut": ["n0 -> n1"]},
+                                {"fault": "slow", "from": "0 s", "to": "1 s"}]}
+                    """)
                 .scenario());
     List<Integer> lines =
         Pattern.compile("y=\"(\\d+)\">(partition|slow|broadcast)")

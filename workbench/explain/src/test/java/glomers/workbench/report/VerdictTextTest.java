@@ -26,7 +26,9 @@ class VerdictTextTest {
   @Test
   void targets_that_are_met_are_listed_and_those_that_are_missed_with_the_difference() {
     assertThat(targets(settings().topology(Topology.TREE4)))
-        .containsExactly("met: under 30 messages an operation, 400 ms for half, 600 ms for all");
+        .containsExactly(
+            "met: under 30 messages per operation, median delay under 400 ms, longest under 600"
+                + " ms");
     assertThat(targets(settings().topology(Topology.TOTAL)))
         .singleElement()
         .asString()
@@ -70,7 +72,7 @@ class VerdictTextTest {
   @Test
   void stable_values_that_a_node_lacks_at_the_end_are_counted() {
     assertThat(ownList(2, 7))
-        .contains("1 stable", "; at the end, some nodes lacked 1 of the stable ones");
+        .contains("1 stable", "; at the end, some nodes lacked 1 of the stable values");
   }
 
   @Test

@@ -39,8 +39,8 @@ class BusyMachineTest {
     Outcome outcome = runInRealTime(BUSY_NANOS);
     assertThat(outcome.latenciesInDoubt()).isTrue();
     assertThat(VerdictText.block(outcome, List.of()))
-        .containsPattern("delivery +1% of the messages came more than [0-9]+ ms late")
-        .contains("this machine was too busy; latencies and targets are in doubt");
+        .containsPattern("delivery +1% of the messages arrived more than [0-9]+ ms late")
+        .contains("This machine was too busy, so latencies and targets are in doubt");
   }
 
   @Test

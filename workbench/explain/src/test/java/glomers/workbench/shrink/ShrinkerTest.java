@@ -98,7 +98,9 @@ class ShrinkerTest {
         shrink(settings(8).topology(Topology.LINE).strict().faults(fault)).orElseThrow();
     assertThat(FailureNarrative.of(shrunk, List.of()))
         .filteredOn(
-            line -> line.text().contains("A partition replaces one of the test's own faults"))
+            line ->
+                line.text()
+                    .contains("One of the test's faults was replaced with a simpler partition"))
         .hasSize(lines);
   }
 
@@ -222,7 +224,7 @@ class ShrinkerTest {
                 .map(String::strip))
         .contains(
             "1.000 s       n0 is asked to read, and shows [7]",
-            "at the end    n0 did not answer its last read, n1 shows []")
+            "at the end    n0 did not answer its final read, n1 shows []")
         .noneMatch(line -> line.contains("nobody showed") || line.contains("n0 shows"));
   }
 

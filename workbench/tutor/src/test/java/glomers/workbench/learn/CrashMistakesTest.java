@@ -46,20 +46,20 @@ class CrashMistakesTest {
       delimiter = '|',
       textBlock =
           """
-          keeps its values in memory               | restart  | n0 crashed at 0.100 s (crash 1), and came back without it.
-          never syncs                              | restart  | n0 had appended 100 to its disk, without a sync.
-          stores only what clients send            | received | n1 had it then.
-          syncs only what clients send             | received | n0 had appended 100 to its disk, without a sync.
+          keeps its values in memory               | restart  | n0 crashed at 0.100 s (crash 1), and restarted without the value.
+          never syncs                              | restart  | n0 had appended 100 to its disk, but had not synced yet.
+          stores only what clients send            | received | n1 had it at that time.
+          syncs only what clients send             | received | n0 had appended 100 to its disk, but had not synced yet.
           sends nothing again after a crash        | resend   | n1 crashed at 0.100 s (crash 1), and has not sent it since.
           sends its values once after a crash      | resend   | Nobody sent it to n0 again.
-          syncs after a while                      | safe     | n0 had appended 100 to its disk, without a sync.
-          replies before it syncs                  | safe     | in the middle of a handler (crash 1), and came back without it.
-          replies before it tells anybody, and asks its peers | safe | No other node had it then.
+          syncs after a while                      | safe     | n0 had appended 100 to its disk, but had not synced yet.
+          replies before it syncs                  | safe     | in the middle of a handler (crash 1), and restarted without the value.
+          replies before it tells anybody, and asks its peers | safe | No other node had it at that time.
           numbers its requests from 1              | replies  | Nobody sent it to n0 again.
           numbers the requests to each peer from 1 | replies  | Nobody sent it to n0 again.
           asks its peers                           | blackout | n0, n1 crashed
           never reads its disk, and asks its peers | blackout | n0, n1 crashed
-          syncs every ten seconds, and asks its peers | safe     | without a sync.
+          syncs every ten seconds, and asks its peers | safe     | but had not synced yet.
           """)
   void a_mistake_stops_a_program_at_its_step(String mistake, String step, String words)
       throws Exception {
@@ -75,8 +75,8 @@ class CrashMistakesTest {
       delimiter = '|',
       textBlock =
           """
-          stores only fifty values | challenge-crash | came back without it.
-          finds only fifty values  | challenge-crash | came back without it.
+          stores only fifty values | challenge-crash | restarted without the value.
+          finds only fifty values  | challenge-crash | restarted without the value.
           """)
   void so_does_a_mistake_that_needs_many_values(String mistake, String step, String words)
       throws Exception {
@@ -120,7 +120,7 @@ class CrashMistakesTest {
         .containsSubsequence(
             "values that stay once a read has shown them",
             "n0 had shown it in the read at",
-            "n0 had appended 100 to its disk, without a sync.")
+            "n0 had appended 100 to its disk, but had not synced yet.")
         .doesNotContain("every acknowledged value");
   }
 
@@ -134,7 +134,7 @@ class CrashMistakesTest {
         .containsSubsequence(
             "every acknowledged value",
             "2 broadcasts",
-            "n0 had appended 100 to its disk, without a sync.");
+            "n0 had appended 100 to its disk, but had not synced yet.");
   }
 
   @Test
@@ -142,7 +142,8 @@ class CrashMistakesTest {
     StepReport last = last(Mistake.PASSES_IT_ON, 100);
     assertThat(last.step().id()).isEqualTo("safe");
     assertThat(text(last))
-        .containsSubsequence("n0 sent it to n1", "n0 crashed", "without a sync.", "n1 had it");
+        .containsSubsequence(
+            "n0 sent it to n1", "n0 crashed", "but had not synced yet.", "n1 had it");
   }
 
   @Tag("slow")
@@ -156,7 +157,9 @@ class CrashMistakesTest {
             LADDER.steps().stream().filter(step -> step.id().equals("safe")).toList());
     StepReport last = last(safe, Subjects.simulated("gossiping", () -> new GossipingNode(syncs)));
     assertThat(last.passed()).as(text(last)).isEqualTo(syncs == GossipingNode.Syncs.IF_ANY_IS_NEW);
-    assertThat(last.passed() || text(last).contains("without a sync")).as(text(last)).isTrue();
+    assertThat(last.passed() || text(last).contains("but had not synced yet"))
+        .as(text(last))
+        .isTrue();
   }
 
   /** The read that began last lacks it, and began before the other one had shown it. */
@@ -174,7 +177,7 @@ class CrashMistakesTest {
     assertThat(outcome.workload().neverRead()).containsExactly(0L);
     assertThat(VerdictText.block(outcome, List.of()))
         .contains("not-everywhere")
-        .doesNotContain("the stable ones");
+        .doesNotContain("the stable values");
   }
 
   @Tag("slow")

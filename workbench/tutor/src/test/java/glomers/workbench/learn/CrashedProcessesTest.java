@@ -31,8 +31,8 @@ class CrashedProcessesTest {
       delimiter = '|',
       textBlock =
           """
-          stores nothing              | restart | came back without it.
-          leaves values in a buffer   | restart | came back without it.
+          stores nothing              | restart | restarted without the value.
+          leaves values in a buffer   | restart | restarted without the value.
           sends nothing again         | resend  | n1 crashed at 2.
           numbers its requests from 1 | replies | another request with the same msg_id
           keeps ids, counted from 1   | replies | another request with the same msg_id

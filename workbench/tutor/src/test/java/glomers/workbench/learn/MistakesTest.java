@@ -74,7 +74,7 @@ class MistakesTest {
           answers after six seconds               | stores       | took 6.0 s to answer
           keeps values for fifteen seconds        | challenge-3a | but no longer
           clears its list now and then            | challenge-3a | but no longer
-          tells nobody                            | peers        | n0 sent it to no other node
+          tells nobody                            | peers        | n0 did not send it to any other node
           answers a client only once for each value | duplicates   | had a value that a client had broadcast before
           compares with the last fifty values     | duplicates   | after n1 and n2 sent it to n0 one after another
           repeats what was acknowledged           | storm        | n0 sends n1 the same message again as soon as n1 has answered it

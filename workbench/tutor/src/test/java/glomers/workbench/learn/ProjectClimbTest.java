@@ -108,7 +108,7 @@ class ProjectClimbTest {
     Scenario cut = ScenarioBuilder.of(Challenge.C3C).nodes(2).seconds(2).seed(7).build();
     assertThatThrownBy(() -> ProjectSimulation.requireValid(JavaProject.of(directory), cut))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("partition 1 stopped", "The smallest case", "Inside the program");
+        .hasMessageContainingAll("partition 1 stopped", "Smallest case", "Inside the program");
   }
 
   @Test

@@ -79,7 +79,7 @@ class LateOrLostTest {
             .run(subject("backs off", 250), ladder.judge(step), new CounterexampleFiles(directory));
 
     assertThat(String.join("\n", ((StepResult.Failed) result).failure().counterexample()))
-        .contains("Nobody sent it to n1 again before the last reads.", "It is only late");
+        .contains("Nobody sent it to n1 again before the final reads.", "The value is just late");
     assertThat(
             String.join("\n", Hints.of(new StepReport(step, result, 0), Optional.empty()).texts()))
         .contains("Does a wait grow")
@@ -91,7 +91,7 @@ class LateOrLostTest {
   void a_remark_says_that_a_value_is_late() throws Exception {
     Remark remark =
         Remark.findBeyond(Challenge.C3C, subject("backs off", 5000), directory).orElseThrow();
-    assertThat(remark.message()).contains("ten minutes", "It is only late");
+    assertThat(remark.message()).contains("ten minutes", "The value is just late");
   }
 
   private static Subject subject(String habit, long waitMillis) {

@@ -78,8 +78,8 @@ class ServiceProgramsTest {
                 assertThat(String.join(" ", lost.why()))
                     .containsPattern(
                         "stored it in lin-kv at \\S+ s, with a write to the key \"all\"")
-                    .containsPattern("a write by (n\\d) replaced .* \\1 had read the key at")
-                    .doesNotContain("lock", "not known"));
+                    .containsPattern("a write by (n\\d) overwrote .* \\1 had read the key at")
+                    .doesNotContain("lock", "is unclear"));
     assertThat(run.outcome().findings())
         .anyMatch(finding -> finding.kind().equals("forgotten-value"))
         .noneMatch(finding -> finding.message().contains("lock"));

@@ -41,7 +41,7 @@ class SlowPeerTest {
         new ScenarioCheck(1, seed -> Scenarios.slowPeer(), List.of())
             .run(subject, LADDER.judge(FAULTS), new CounterexampleFiles(directory));
     assertThat(((StepResult.Failed) result).failure().counterexample().get(0))
-        .startsWith("The smallest case")
+        .startsWith("Smallest case")
         .endsWith(", topology line");
   }
 
