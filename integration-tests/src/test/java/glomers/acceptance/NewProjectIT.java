@@ -43,13 +43,13 @@ class NewProjectIT {
     assertThat(unfinished.status).as(unfinished.output).isNotZero();
     assertThat(unfinished.output)
         .contains(
-            "step 2 of " + steps + " to challenge " + challenge + " fails: acknowledges topology",
+            "step 2 of " + steps + " for challenge " + challenge + " fails: acknowledges topology",
             "expected  a topology_ok reply to topology within 5 s of virtual time",
             "got       n0 did not answer topology within 5 s",
             "debug     the test BroadcastNodeTest#replay_the_last_failure",
-            "the smallest failure of the step \"acknowledges topology\" still fails",
+            "the step \"acknowledges topology\" still fails in the replayed run",
             "Tests run: %d, Failures: 2, Errors: 0, Skipped: %d".formatted(steps + 1, steps - 2),
-            "To go on: " + Part.HOME.resolve("glomers") + " learn '" + project + "'")
+            "To continue, run: " + Part.HOME.resolve("glomers") + " learn '" + project + "'")
         .doesNotContainPattern("\\[WARN\\S* (?!Tests run)|COMPILATION ERROR");
     Files.writeString(project.resolve(PROGRAM), solution(challenge, part));
     writeTestsOfReadme(project);

@@ -47,7 +47,7 @@ class LearnPageTest {
       climb(solution().replace(TO_PEERS, "node.log(peer + "));
       until(page, "Attempt 3.");
       assertThat(page.texts("#climb .badge")).containsExactly("Step 6 fails");
-      assertThat(page.texts(".ladder .fails")).containsExactly("tells its peers");
+      assertThat(page.texts(".ladder .fails")).containsExactly("sends values to its peers");
       assertThat(page.count("#smallest line.had")).isEqualTo(1);
       assertThat(page.count(".next-hint[open]")).isZero();
 
@@ -90,7 +90,7 @@ class LearnPageTest {
     climb(flooding, "--skip", "storm");
     try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
       assertThat(page.texts("#climb .badge")).containsExactly("All other steps pass");
-      assertThat(page.texts(".ladder .skipped")).containsExactly("makes no message storm");
+      assertThat(page.texts(".ladder .skipped")).containsExactly("avoids message storms");
       assertThat(page.texts(".remarks dd")).singleElement().asString().contains("back to n0");
       assertThat(page.complaints()).isEmpty();
     }

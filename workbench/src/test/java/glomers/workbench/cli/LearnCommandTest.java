@@ -75,7 +75,7 @@ class LearnCommandTest {
     assertThat(run.status()).isZero();
     assertThat(run.out())
         .containsSubsequence(
-            "All steps pass.", "\nremark: Challenge 3a does not ask", "32 bits", "--scenario");
+            "All steps pass.", "\nremark: This goes beyond challenge 3a", "32 bits", "--scenario");
     assertThat(learn(casts, "--once", "--json", "--repeat", "2").out())
         .containsOnlyOnce("\"remark\"")
         .contains("remark.json");
@@ -85,7 +85,7 @@ class LearnCommandTest {
   void a_solution_climbs_to_the_challenge_of_its_project() throws Exception {
     CommandLineRun run = learn(SOLUTION, "--once");
     assertThat(run.out())
-        .startsWith("my 3a: 5 steps to challenge 3a\n  passes  answers init ")
+        .startsWith("my 3a: challenge 3a, 5 steps\n  passes  answers init ")
         .contains("  passes  solves challenge 3a ")
         .containsPattern("\\n\\[#{30}] 5 of 5 steps, \\d+\\.\\d\\d s\\n")
         .endsWith(
@@ -133,7 +133,7 @@ class LearnCommandTest {
   void the_first_step_that_fails_is_explained_with_the_command_that_repeats_it() throws Exception {
     CommandLineRun run = learn(SOLUTION, "--once", "--challenge", "3b");
     assertThat(run.out())
-        .contains("  fails   tells its peers ")
+        .contains("  fails   sends values to its peers ")
         .contains("          got       value 100 is lost")
         .contains("n0 did not send it to any other node.")
         .contains("\n  later   shows each value once\n")
@@ -235,7 +235,8 @@ class LearnCommandTest {
                       }\
                 """);
     CommandLineRun run = learn(loses, "--once", "--challenge", "3b", "--skip", "duplicates");
-    assertThat(run.out()).contains("fails   tells its peers", "is lost: n0 acknowledged it");
+    assertThat(run.out())
+        .contains("fails   sends values to its peers", "is lost: n0 acknowledged it");
   }
 
   @ParameterizedTest
@@ -245,16 +246,15 @@ class LearnCommandTest {
     CommandLineRun run = learn(SOLUTION, "--once", "--skip", "storm", "--skip", step);
     assertThat(run.status()).isEqualTo(254);
     assertThat(run.err())
-        .contains(
-            "there is no step '" + step + "' that can be skipped: choose one of concurrent, ");
+        .contains("'" + step + "' is not a step that can be skipped: choose one of concurrent, ");
   }
 
   @Test
   void the_steps_of_one_challenge_are_listed() throws Exception {
     CommandLineRun run = CommandLineRun.of(directory, "learn", "--steps", "--challenge", "3b");
     assertThat(run.out())
-        .startsWith("steps of 3b:\n  peers ")
-        .contains("  storm           makes no message storm (optional)\n")
+        .startsWith("steps for 3b:\n  peers ")
+        .contains("  storm           avoids message storms (optional)\n")
         .endsWith("  challenge-3b    solves challenge 3b\n");
     assertThat(run.status()).isZero();
     assertThat(CommandLineRun.of(directory, "learn", "3b", "--steps").out()).isEqualTo(run.out());

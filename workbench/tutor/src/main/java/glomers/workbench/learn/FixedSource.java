@@ -131,7 +131,7 @@ public final class FixedSource implements Source {
   private List<String> explained(String problem) {
     Path file = executable().orElseThrow();
     return build.isPresent() && Files.isRegularFile(file) && !Files.isExecutable(file)
-        ? List.of(problem, "Let --build do it, too: it may end with && chmod +x FILE")
+        ? List.of(problem, "Add && chmod +x FILE to the end of your --build command.")
         : List.of(problem);
   }
 
@@ -148,7 +148,7 @@ public final class FixedSource implements Source {
         executable()
             .filter(file -> build.isEmpty())
             .flatMap(file -> new BuildAdvice(file, Path.of("")).build())
-            .map(line -> "To build it at each save, add --build " + RepeatCommand.quoted(line));
+            .map(line -> "To rebuild on every save, add --build " + RepeatCommand.quoted(line));
     return old.map(stale -> stale + how.map(line -> ".\n" + line).orElse("")).or(() -> how);
   }
 
@@ -162,10 +162,9 @@ public final class FixedSource implements Source {
             file ->
                 new BuildAdvice(file, Path.of(""))
                     .races()
-                    .map(
-                        line -> "with --build " + RepeatCommand.quoted(line) + ", learn shows them")
+                    .map(line -> "to detect them, use --build " + RepeatCommand.quoted(line))
                     .or(() -> Language.of(file).flatMap(known -> known.advice(Trait.Topic.RACES))))
-        .map(advice -> "These steps can miss races between threads: " + advice + ".");
+        .map(advice -> "These steps can miss races between threads; " + advice + ".");
   }
 
   /** What a build writes is watched only if somebody else builds. */

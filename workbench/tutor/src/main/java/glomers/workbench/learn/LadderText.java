@@ -59,12 +59,12 @@ public final class LadderText {
       }
       if (step.challenge() != chapter) {
         chapter = step.challenge();
-        lines.add("steps of " + chapter.id() + ":");
+        lines.add("steps for " + chapter.id() + ":");
       }
       String more =
           step.extra().isEmpty()
               ? ""
-              : step.check().isForProcesses() ? " (optional; only for processes)" : " (optional)";
+              : step.check().isForProcesses() ? " (optional; not in simulations)" : " (optional)";
       lines.add("  %-15s %s%s".formatted(step.id(), step.sentence(), more));
     }
     return lines;
@@ -72,8 +72,8 @@ public final class LadderText {
 
   /** The line before the steps. */
   public String title(String name) {
-    return "%s: %d steps to challenge %s"
-        .formatted(name, ladder.steps().size(), ladder.challenge().id());
+    return "%s: challenge %s, %d steps"
+        .formatted(name, ladder.challenge().id(), ladder.steps().size());
   }
 
   /** Shows on a terminal why no step has begun, until the next line replaces it. */
@@ -124,7 +124,7 @@ public final class LadderText {
    */
   public List<String> explanation(StepReport report) {
     List<String> lines = new ArrayList<>();
-    report.figures().ifPresent(figures -> named(lines, "it took", figures));
+    report.figures().ifPresent(figures -> named(lines, "measured", figures));
     report.remarks().forEach(remark -> named(lines, "remark", remark.message()));
     if (report.result() instanceof StepResult.Undecided undecided) {
       named(lines, "undecided", undecided.why());
@@ -185,7 +185,7 @@ public final class LadderText {
 
   /** Names what the learner can skip after a failure, in words that follow "to skip". */
   static String skipped(StepReport report) {
-    return report.skipsOnlyThreads() ? "the checks of threads" : "it";
+    return report.skipsOnlyThreads() ? "the concurrency checks" : "it";
   }
 
   /** A bar that shows how many steps passed. */

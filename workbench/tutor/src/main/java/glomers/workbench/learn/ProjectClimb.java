@@ -166,7 +166,7 @@ public final class ProjectClimb {
       System.out.println(
           "Skipped the replay: "
               + reason
-              + ". First let a step fail, in learn or in the other test.");
+              + ". A step must fail first, either in learn or in the test that runs the steps.");
       skip.accept(reason);
       return;
     }
@@ -185,7 +185,7 @@ public final class ProjectClimb {
     Optional<Finding> against = ladder.judge(failed.get()).against(outcome);
     if (against.isPresent()) {
       throw new AssertionError(
-          "the smallest failure of the step \"%s\" still fails: %s"
+          "the step \"%s\" still fails in the replayed run: %s"
               .formatted(failed.get().sentence(), against.get().message()));
     }
   }
@@ -199,14 +199,14 @@ public final class ProjectClimb {
     Step step = last.step();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "step %d of %d to challenge %s fails: %s"
+        "step %d of %d for challenge %s fails: %s"
             .formatted(
                 reports.size(), ladder.steps().size(), ladder.challenge().id(), step.sentence()));
     LadderText text = new LadderText(ladder, Ansi.OFF, 2);
     lines.addAll(text.explanation(last));
     lines.addAll(text.debug(last, source));
     last.stepToSkip()
-        .map(id -> "To skip %s, add \"%s\" to %s.".formatted(LadderText.skipped(last), id, method))
+        .map(id -> "To skip %s, pass \"%s\" to %s.".formatted(LadderText.skipped(last), id, method))
         .ifPresent(lines::add);
     return withCommand(lines);
   }
@@ -218,8 +218,8 @@ public final class ProjectClimb {
     }
     return String.join("\n", lines)
         + (System.getProperty("glomers.name") == null
-            ? "\nTo go on, in the directory of the workbench: "
-            : "\nTo go on: ")
+            ? "\nTo continue, run this in the workbench's directory: "
+            : "\nTo continue, run: ")
         + RepeatCommand.of(words, List.of())
         + "\n";
   }
@@ -235,7 +235,7 @@ public final class ProjectClimb {
           .orElseThrow(
               () -> new IllegalStateException("no directory above " + classes + " has a pom.xml"));
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the location of " + program + " is no path", e);
+      throw new IllegalStateException("the location of " + program + " is not a file path", e);
     }
   }
 }

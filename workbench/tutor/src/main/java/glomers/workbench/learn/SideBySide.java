@@ -42,8 +42,8 @@ final class SideBySide implements AutoCloseable {
   private static final long CANCELLATION_MILLIS = 400;
 
   private static final String TOO_BUSY =
-      "Other programs keep the processors busy, so this may not be the program's fault: try again"
-          + " when they are done. ";
+      "Other programs are keeping the processors busy, so your program may not be to blame. Try"
+          + " again when they have finished.\n";
 
   private final Ladder ladder;
   private final Subject subject;
@@ -216,7 +216,7 @@ final class SideBySide implements AutoCloseable {
     planned.task().run();
     Outcome outcome = planned.awaitResult().ran().outcome();
     Optional<Finding> finding = judge(planned.step).against(outcome);
-    String figures = Figures.of(outcome).map(text -> ": " + text).orElse("");
+    String figures = Figures.of(outcome).map("\nThe run had %s."::formatted).orElse("");
     if (finding.isEmpty()) {
       unfinished.forEach(PlannedRun::renew);
       submit(unfinished);

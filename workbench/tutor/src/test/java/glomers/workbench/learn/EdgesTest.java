@@ -36,7 +36,7 @@ class EdgesTest {
           has room for 128 values      | challenge-3a    | 140 values.
           stores positions             | peers           | values that don't count up from 0.
           has room for 128 values      | challenge-3b    | 140 values.
-          compares sums                | partition       | a partition that leaves n0 with 0 and 3
+          compares sums                | partition       | a partition that leaves n0 with values 0 and 3
           expects values to grow       | faults          | messages that overtake each other.
           tries for seven seconds      | challenge-3c    | only one value, and a partition of 8 s.
           retries only to ten peers    | targets-3d      | 25 nodes and a partition.
@@ -45,9 +45,9 @@ class EdgesTest {
           trusts the link n5 -> n17    | targets-3e      | 25 nodes and a partition.
           trusts its group of six      | targets-3d      | 25 nodes and a partition between odd and even nodes.
           trusts its group of six      | targets-3e      | 25 nodes and a partition between odd and even nodes.
-          searches its records         | received        | a partition while n1 gets 1 and 7
-          resends only what peers sent | resend          | a crash of only the node that got
-          searches its records         | challenge-crash | a crash of n0, which got 17 before
+          searches its records         | received        | a partition that delays values 1 and 7
+          resends only what peers sent | resend          | a single crash, on the node that got
+          searches its records         | challenge-crash | a crash of n0, which got value 17 before
           resends for ten seconds      | challenge-crash | 140 values and two blackouts
           """)
   void a_required_run_stops_a_mistake_and_says_what_is_unusual(
@@ -58,7 +58,7 @@ class EdgesTest {
             StepResult.Failed.class,
             failed ->
                 assertThat(failed.failure().counterexample().get(0))
-                    .startsWith("It was found in a run with " + unusual));
+                    .startsWith("This failure was found in a run with " + unusual));
   }
 
   @Tag("slow")
@@ -67,7 +67,7 @@ class EdgesTest {
       delimiter = '|',
       textBlock =
           """
-          expects values to grow   | C3B   | values that descend:
+          expects values to grow   | C3B   | values in descending order:
           casts to int             | C3B   | n1 showed 705032704, which nobody had broadcast
           has room for 1000 values | C3A   | full
           knows ten peers          | C3B   | 25 nodes:
@@ -129,8 +129,10 @@ class EdgesTest {
             })
         .extracting(run -> run.scenario().schedule().scheduledFaults().get(0).fault().detail())
         .containsExactly(
-            "n0 n1 n2 n3 n4 n5 n6 n7 n8 n9 n10 n11 | n12 n13 n14 n15 n16 n17 n18 n19 n20 n21 n22 n23 n24",
-            "n0 n2 n4 n6 n8 n10 n12 n14 n16 n18 n20 n22 n24 | n1 n3 n5 n7 n9 n11 n13 n15 n17 n19 n21 n23");
+            "n0 n1 n2 n3 n4 n5 n6 n7 n8 n9 n10 n11 | n12 n13 n14 n15 n16 n17 n18 n19 n20 n21 n22"
+                + " n23 n24",
+            "n0 n2 n4 n6 n8 n10 n12 n14 n16 n18 n20 n22 n24 | n1 n3 n5 n7 n9 n11 n13 n15 n17 n19"
+                + " n21 n23");
   }
 
   private StepResult edgesOf(String id, String mistake) throws Exception {

@@ -55,8 +55,8 @@ class EndlessValuesTest {
   @Test
   void the_remark_has_the_rate_and_both_meanings() throws Exception {
     assertThat(remarks(Subjects.simulated("mine", () -> new Ticker("all"))).get(0).message())
-        .containsPattern("in 2[34]\\.\\d messages a second")
-        .contains("on purpose", "the acknowledgement has no effect");
+        .containsPattern("\\(2[34]\\.\\d messages per second")
+        .contains("on purpose", "acknowledgements are not stopping them");
   }
 
   @Test

@@ -28,8 +28,8 @@ import picocli.CommandLine.Help.Ansi;
 /** Each try at 3d and 3e says what it cost. */
 class FiguresTest {
   private static final String FIGURES =
-      "\\d+\\.\\d messages an operation, a stable latency of \\d+ ms for half of the values,"
-          + " \\d+ ms for all";
+      "\\d+\\.\\d messages per operation and a median stable latency of \\d+ ms \\(maximum \\d+"
+          + " ms\\)";
 
   private static final Step TARGETS =
       Ladder.all().stream()
@@ -47,7 +47,7 @@ class FiguresTest {
     assertThat(new LadderText(LADDER, Ansi.OFF).explanation(new StepReport(TARGETS, passed, 0)))
         .singleElement()
         .asString()
-        .contains("it took", "23.5 messages");
+        .contains("measured", "23.5 messages");
   }
 
   @Test
@@ -101,7 +101,7 @@ class FiguresTest {
                 Climb.Listener.NONE)
             .get(0);
     assertThat(((StepResult.Failed) last.result()).failure().got())
-        .containsPattern("\\nIt took " + FIGURES + "\\.");
+        .containsPattern("\\nThe run had " + FIGURES + "\\.");
   }
 
   @Test

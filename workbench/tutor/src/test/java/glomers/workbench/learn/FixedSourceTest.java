@@ -130,7 +130,8 @@ class FixedSourceTest {
     assertThat(source.raceAdvice())
         .get()
         .asString()
-        .contains("with --build 'cd " + directory + " && go build -race -o late .', learn");
+        .contains(
+            "to detect them, use --build 'cd " + directory + " && go build -race -o late .'.");
     Files.writeString(program, "\0__tsan_read\0", StandardOpenOption.APPEND);
     assertThat(source.raceAdvice()).isEmpty();
     assertThat(source(executable("start", "#!/bin/sh\n"), Optional.empty()).raceAdvice()).isEmpty();
@@ -155,7 +156,7 @@ class FixedSourceTest {
     assertThat(((Attempt.Broken) source(program, Optional.of(forgets)).attempt()).lines())
         .containsExactly(
             program + " is not executable: run chmod +x on it",
-            "Let --build do it, too: it may end with && chmod +x FILE");
+            "Add && chmod +x FILE to the end of your --build command.");
   }
 
   @Test

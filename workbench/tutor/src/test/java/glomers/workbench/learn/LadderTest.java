@@ -84,8 +84,8 @@ class LadderTest {
     Scenario cut = ScenarioBuilder.of(Challenge.C3C).build();
     assertThat(whyMaelstromPasses("faults", FindingKind.LOST, lossy))
         .contains(
-            "If the other steps pass, Maelstrom would pass this program in challenge 3c, because partitions are its only"
-                + " faults.");
+            "If the other steps pass, Maelstrom would pass this program in challenge 3c, because"
+                + " partitions are the only faults that it causes.");
     assertThat(whyMaelstromPasses("faults", FindingKind.LOST, cut)).isEmpty();
     assertThat(whyMaelstromPasses("faults", FindingKind.NO_TOPOLOGY_OK, lossy)).isEmpty();
     assertThat(whyMaelstromPasses("partition", FindingKind.LOST, cut)).isEmpty();
@@ -128,7 +128,7 @@ class LadderTest {
   void a_later_check_of_threads_offers_to_skip_concurrent(String id, FindingKind kind) {
     Ladder ladder = Ladder.to(Challenge.C3C);
     assertThat(new LadderText(ladder, Ansi.OFF, 0).skip(failed(step(ladder, id), kind)))
-        .containsExactly("to skip the checks of threads: press s, or use --skip concurrent");
+        .containsExactly("to skip the concurrency checks: press s, or use --skip concurrent");
   }
 
   private static Optional<String> whyMaelstromPasses(

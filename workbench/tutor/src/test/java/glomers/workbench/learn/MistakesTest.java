@@ -76,7 +76,7 @@ class MistakesTest {
           clears its list now and then            | challenge-3a | but no longer
           tells nobody                            | peers        | n0 did not send it to any other node
           answers a client only once for each value | duplicates   | had a value that a client had broadcast before
-          compares with the last fifty values     | duplicates   | after n1 and n2 sent it to n0 one after another
+          compares with the last fifty values     | duplicates   | twice after both n1 and n2 sent it to n0
           repeats what was acknowledged           | storm        | n0 sends n1 the same message again as soon as n1 has answered it
           sends on for ever, but not back         | storm        | passes on a value that it already had
           sends on for ever along the topology    | storm        | passes on a value that it already had
@@ -89,7 +89,7 @@ class MistakesTest {
           sends every four seconds until the end of time | quiet | the same ones again and again
           acknowledges only what is new           | quiet        | n2 did not answer n1's broadcast (msg_id 26), which n1 sends again and again
           waits too little for an acknowledgement | quiet        | the same ones again and again
-          waits a second for an acknowledgement   | quiet        | The timeout of the RPC decides: the sender waits 1000 ms for a reply, and ignores any later one.
+          waits a second for an acknowledgement   | quiet        | The RPC's timeout is too short: the sender waits 1000 ms, and ignores any reply that arrives later.
           counts acknowledgements                 | faults       | lacked values at the end
           takes a sign of life for an acknowledgement | faults       | is lost
           gives up after ten attempts             | challenge-3c | is lost
@@ -137,7 +137,7 @@ class MistakesTest {
           fails                       | stores    | KeyError
           loses its thread            | stores    | thread threw RuntimeError (dictionary changed
           joins no parts              | lines     | JSONDecodeError
-          skips broken parts          | lines     | join the parts until a newline arrives
+          skips broken parts          | lines     | keep reading until a newline arrives
           notes another peer's answer | partition | n4
           """)
   void a_mistake_of_a_process_stops_the_ladder_at_its_step(

@@ -61,9 +61,9 @@ class ProjectClimbTest {
     List<String> rows = rows(climb());
     assertThat(rows.subList(0, 6)).containsOnly("passes");
     assertThat(rows.get(6))
-        .startsWith("step 7 of 9 to challenge 3b fails: shows each value once")
+        .startsWith("step 7 of 9 for challenge 3b fails: shows each value once")
         .contains("Maelstrom would pass this program in challenge 3b")
-        .contains("To skip it, add \"duplicates\" to ProjectClimb.of.");
+        .contains("To skip it, pass \"duplicates\" to ProjectClimb.of.");
     assertThat(rows.subList(7, 9)).containsOnly("step 7 must pass first");
     assertThat(result(climb()::replayLastFailure)).contains("still fails");
     Files.writeString(directory.resolve("pom.xml"), "<challenge>3a</challenge>");
@@ -95,7 +95,7 @@ class ProjectClimbTest {
                     + " values.add(");
     Files.writeString(directory.resolve("Mine.java"), racy);
     assertThat(rows(climb()).get(5))
-        .contains("To skip the checks of threads, add \"concurrent\" to ProjectClimb.of.");
+        .contains("To skip the concurrency checks, pass \"concurrent\" to ProjectClimb.of.");
 
     List<String> rows = rows(climb("concurrent"));
     assertThat(rows.get(5)).isEqualTo("passes");
@@ -129,7 +129,7 @@ class ProjectClimbTest {
       throws Exception {
     Files.writeString(directory.resolve("Mine.java"), "class Mine {}");
     assertThatThrownBy(climb()::steps)
-        .hasMessageContaining("To go on")
+        .hasMessageContaining("To continue, run")
         .hasMessageNotContaining("--real");
   }
 

@@ -72,8 +72,8 @@ class RaceCheckTest {
             "BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet())"
                 + " {",
             "",
-            "This order of calls breaks it: two threads use one HashMap at the same time, and no"
-                + " lock protects it",
+            "The thread interleaving below fails: two threads use one HashMap at the same time, and"
+                + " no lock protects it",
             "| broadcast 1128                                         | broadcast 1120",
             "1 | 47  if (values.add(value)) {  // add: true             |",
             "2 | 48  Set<String> targets = new HashSet<>(node.peers()); |",

@@ -76,7 +76,7 @@ class RemarksTest {
         .extracting(Finding::message)
         .asString()
         .contains("more than once")
-        .endsWith(". A step to challenge 3b expects each value once in a read");
+        .endsWith(". A later step, in challenge 3b, expects each value once in a read");
   }
 
   private void assertRemark(Subject subject, String step, String kind, String words)

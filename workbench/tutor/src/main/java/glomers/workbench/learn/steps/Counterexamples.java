@@ -31,11 +31,11 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
   private static final int MAX_EXPLANATIONS = 2;
 
   private static final String LONG_LINES =
-      "each line to the node has 40,000 bytes, most of them blanks: a read of STDIN returns only a"
-          + " part of it, so join the parts until a newline arrives";
+      "each input line is padded with spaces to 40,000 bytes. One read of STDIN may return only"
+          + " part of a line, so keep reading until a newline arrives";
 
   private static final String SILENCE =
-      "before the last reads, as in Maelstrom, clients send no requests for ten seconds";
+      "as in Maelstrom, clients send no requests for ten seconds before the final reads";
 
   /** Describes a failed simulation, after shrinking it and writing its files where possible. */
   StepFailure ofSimulation(Outcome outcome, Finding failure, StepJudge judge)
@@ -180,7 +180,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
 
   /** Describes the run's message cost and latencies; empty if the challenge has no targets. */
   private static String figures(Outcome outcome) {
-    return Figures.of(outcome).map("\nIt took %s."::formatted).orElse("");
+    return Figures.of(outcome).map("\nThe run had %s."::formatted).orElse("");
   }
 
   private Optional<Path> page(

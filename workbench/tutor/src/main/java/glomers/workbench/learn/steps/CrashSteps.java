@@ -14,57 +14,58 @@ final class CrashSteps {
           new Step(
               "restart",
               Challenge.CRASH,
-              "has its values again after a crash",
+              "recovers its values after a crash",
               new Guide(
-                      "A node can crash: it loses its memory, and is started again, with init and topology."
-                          + " Only its disk stays: node.disk() in Java, and in any language the files in"
-                          + " the directory that $GLOMERS_DISK names.",
+                      "A node that crashes loses its memory, restarts, and gets init and topology"
+                          + " again. Only its disk survives. Use node.disk() in Java, or write"
+                          + " files to the directory $GLOMERS_DISK in any language.",
                       List.of(
-                          "What does your program keep in memory, and which part of it must come back?",
-                          "When does a node read its disk, and when does it write there?",
-                          "What is written may wait in a buffer. When is it really on the disk?"))
+                          "Which parts of your program's state must survive a crash?",
+                          "When does a node read its disk, and when does it write to it?",
+                          "A write may sit in a buffer. When is the data really on disk?"))
                   .withJavaHint(
-                      "node.disk().append(line) adds a line of text, sync() makes all of them safe, and"
-                          + " records() returns those from before the crash. Look at them in start."),
+                      "node.disk().append(line) adds a line, and sync() makes it durable. In"
+                          + " start(), call records() to get the lines that survived the crash."),
               runs(4, CrashScenarios::restart)),
           new Step(
               "received",
               Challenge.CRASH,
-              "keeps what other nodes sent it, too",
+              "also recovers the values that its peers sent",
               new Guide(
-                  "A value that a node has acknowledged is not sent to it again. So it must survive a"
-                      + " crash of the node, even if it came from another node and not from a client.",
+                  "Once a node has acknowledged a value, the sender stops resending it. So the"
+                      + " value must survive a crash, even if it came from another node.",
                   List.of(
-                      "Which lines store a value from a client, and which one from another node?",
-                      "Who would send a lost value again, after your node has acknowledged it?")),
+                      "Do you store values from peers in the same way as values from clients?",
+                      "If your node acknowledges a value and then loses it, who would resend it?")),
               runs(4, CrashScenarios::received)),
           new Step(
               "resend",
               Challenge.CRASH,
-              "sends again what others may lack",
+              "resends values that its peers may lack",
               new Guide(
-                      "A crash takes the memory of what other nodes have, too. When a node is back, it must"
-                          + " send its values to every node that may lack them.",
+                      "After a crash, a node no longer knows which values its peers have. When it"
+                          + " restarts, it must send its values to every node that may lack them.",
                       List.of(
-                          "A node crashed before another one acknowledged a value. Who remembers that?",
-                          "Sending a value to a node that has it does no harm."))
+                          "Suppose a node sends a value and crashes before it is acknowledged. Who"
+                              + " remembers to resend it?",
+                          "Sending a value to a node that already has it does no harm."))
                   .withJavaHint(
-                      "In start, a node does not know its peers yet. Which handler runs next?"),
+                      "In start(), a node does not know its peers yet. Which handler runs next?"),
               runs(3, CrashScenarios::oneByOne)),
           new Step(
               "safe",
               Challenge.CRASH,
-              "acknowledges only what a crash can't take",
+              "acknowledges only values that will survive a crash",
               new Guide(
-                  "A crash can come at any moment, even in the middle of a handler. Acknowledge a value"
-                      + " only when a crash can no longer take it, even if it arrives twice: first"
-                      + " make it safe, then reply. With a disk, also sync before you pass a value on"
-                      + " or show it in a read.",
+                  "A node can crash at any moment, even in the middle of a handler. Never"
+                      + " acknowledge a value, even a duplicate, until it would survive a crash. If"
+                      + " you use a disk, also sync before you pass a value on or show it in a"
+                      + " read.",
                   List.of(
-                      "Imagine a crash between any two lines of the handler. After which line may the"
-                          + " reply be sent?",
-                      "A node that sends you a value takes your reply for a promise, too. A node that"
-                          + " gets a value from you may never send it back.")),
+                      "Imagine a crash between any two lines of the handler. After which line is it"
+                          + " safe to reply?",
+                      "Like a client, a peer treats your reply as a promise to keep the value. And"
+                          + " a peer that got a value from you might never send it back.")),
               Check.All.of(
                   runs(18, CrashScenarios::immediateCrash),
                   runs(2, CrashScenarios::beforeSync),
@@ -74,14 +75,15 @@ final class CrashSteps {
                   Challenge.CRASH,
                   "ignores replies from before a crash",
                   new Guide(
-                      "A reply can take so long that the node that asked has crashed since. It must not"
-                          + " take that reply for the answer to a new request, which may be lost.",
+                      "A node may crash and restart while a reply to it is in flight. It must not"
+                          + " match that old reply to a new request, because the new request may"
+                          + " have been lost.",
                       List.of(
                           "How does your program find the request that a reply answers?",
-                          "After a crash, which msg_id do your requests begin with? Had an earlier request"
-                              + " the same one?",
-                          "What differs at each start, and is still below 2^53, which every JSON library"
-                              + " can read exactly?")),
+                          "After a crash, what is the msg_id of your first request? Did a request"
+                              + " before the crash use the same msg_id?",
+                          "What number is different each time a node starts? Keep it below 2^53, so"
+                              + " that every JSON library reads it exactly.")),
                   runs(3, CrashScenarios::oldReplies))
               .about(FindingKind.ROUNDED_ID),
           new Step(
@@ -89,13 +91,13 @@ final class CrashSteps {
               Challenge.CRASH,
               "survives a crash of all nodes at once",
               new Guide(
-                  "All nodes crash at the same time, as in a power failure. No node is left that could"
-                      + " give the others its values, so they must be somewhere else, such as on a"
+                  "All nodes crash at the same time, as in a power failure. No node has the values"
+                      + " in memory any more, so they must be stored somewhere else, such as on"
                       + " disk.",
                   List.of(
                       "Where is a value when no node has it in memory?",
-                      "If a node gets its values back from others, what happens when these have"
-                          + " crashed, too?")),
+                      "If a node recovers its values from its peers, what happens when they have"
+                          + " crashed too?")),
               Check.All.of(
                   runs(10, CrashScenarios::blackout), new TargetedCrashes(CrashKind.BLACKOUT))),
           Step.solving(
@@ -103,9 +105,9 @@ final class CrashSteps {
               new Guide(
                   "This is the challenge itself: " + Challenge.CRASH.task(),
                   List.of(
-                      "It works with a few values and crashes, but not with many. What in your program"
-                          + " grows with each of them?",
-                      "Run the command with the seed, and read what became of the first lost value.")),
+                      "Your program copes with a few values and a few crashes, but not with many."
+                          + " Does anything grow with each value or each crash?",
+                      "Run the \"to repeat it\" command. What happened to the first lost value?")),
               RealRun.of(Scenarios.challenge(Challenge.CRASH, 5))));
 
   private CrashSteps() {}

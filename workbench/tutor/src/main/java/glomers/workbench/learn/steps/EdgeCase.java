@@ -64,7 +64,7 @@ record EdgeCase(String description, Scenario scenario) {
     List<ScheduledFault> faults = new ArrayList<>(scenario.schedule().scheduledFaults());
     faults.add(fault("blackout", scenario.timeLimitNanos() + Scenario.seconds(2), nodes));
     return new EdgeCase(
-        description + ", and then a blackout",
+        description + ", followed by a blackout",
         Scenarios.written(nodes, scenario.schedule().invocations(), faults).build());
   }
 

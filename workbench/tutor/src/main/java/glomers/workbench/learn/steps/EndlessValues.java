@@ -65,9 +65,10 @@ final class EndlessValues implements HabitCheck.Detector {
     String text =
         String.format(
             Locale.ROOT,
-            "%.0f s after every node had every value, nodes still sent each other values, in %.1f"
-                + " messages a second: %s\nIf they gossip their values on purpose, that is fine. If they"
-                + " retry until a value is acknowledged, the acknowledgement has no effect.",
+            "%.0f s after every node had every value, nodes were still sending each other values"
+                + " (%.1f messages per second), for example: %s\n"
+                + "That is fine if your nodes gossip on purpose. But if these messages are retries,"
+                + " acknowledgements are not stopping them.",
             seconds,
             count / seconds,
             last.packet().text());

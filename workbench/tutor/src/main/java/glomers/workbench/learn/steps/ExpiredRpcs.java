@@ -38,7 +38,7 @@ final class ExpiredRpcs implements NodeLog {
       return List.of();
     }
     String sentence =
-        "The timeout of the RPC decides: the sender waits %d ms for a reply, and ignores any later one."
+        "The RPC's timeout is too short: the sender waits %d ms, and ignores any reply that arrives later."
             .formatted(log.timeoutMillis);
     return Stream.concat(
             Stream.of(sentence), SourceLines.of(program).quoteOnlyLineWith(".rpc(").stream())

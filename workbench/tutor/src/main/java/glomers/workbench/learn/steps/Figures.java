@@ -17,10 +17,10 @@ public final class Figures {
   private static String text(Outcome outcome) {
     Map<String, Long> latencies = outcome.workload().stableLatencies();
     return String.format(
-            Locale.ROOT, "%.1f messages an operation, ", outcome.messagesPerOperation())
+            Locale.ROOT, "%.1f messages per operation and ", outcome.messagesPerOperation())
         + (latencies.isEmpty()
-            ? "no stable value"
-            : "a stable latency of %d ms for half of the values, %d ms for all"
+            ? "no stable values"
+            : "a median stable latency of %d ms (maximum %d ms)"
                 .formatted(latencies.get("0.5"), latencies.get("1")));
   }
 }

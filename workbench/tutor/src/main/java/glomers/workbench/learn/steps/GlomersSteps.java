@@ -19,7 +19,7 @@ final class GlomersSteps {
           + " The suggested topology is a grid, but a node may choose its own neighbours from"
           + " node_ids.";
   private static final String PARTITION_HINT =
-      "If a partition stops a message on any hop of a value's way, which node sends it again?";
+      "If a partition stops a message at any hop along a value's path, which node resends it?";
 
   static final List<Step> ALL =
       List.of(
@@ -28,14 +28,14 @@ final class GlomersSteps {
               Challenge.C3A,
               "answers init",
               new Guide(
-                      "The first message to a node is init, with its name and the names of all nodes."
-                          + " Answer it with init_ok.",
+                      "A node's first message is init, which contains the node's own name and the"
+                          + " names of all nodes. Answer it with init_ok.",
                       List.of(
                           "What does your program write when init arrives, and to whom?",
-                          "A reply goes to the src of the request, and its in_reply_to is the request's"
-                              + " msg_id.",
-                          "Pipe an init into your program by hand, and look at each character that comes"
-                              + " out: one line, which ends with a newline, and nothing else."))
+                          "A reply goes to the src of the request, and its in_reply_to is the"
+                              + " request's msg_id.",
+                          "Pipe an init into your program by hand, and check its output carefully."
+                              + " It must print exactly one line, ending with a newline."))
                   .withJavaHint("StdioNode.main answers init for you. Does your main call it?"),
               new ConversationCheck("topology")),
           new Step(
@@ -43,12 +43,13 @@ final class GlomersSteps {
               Challenge.C3A,
               "acknowledges topology",
               new Guide(
-                      "Then a client sends topology, which suggests neighbours for each node. Answer it"
-                          + " with topology_ok. You can ignore the suggestion.",
+                      "Then a client sends topology, which suggests neighbours for each node."
+                          + " Answer it with topology_ok. You can ignore the suggestion.",
                       List.of(
-                          "The request reaches your program. Which line of your code sends the reply?"))
+                          "The request reaches your program. Which line of your code sends the"
+                              + " reply?"))
                   .withJavaHint(
-                      "node.reply(request, body) answers a request. Which record of Body says"
+                      "node.reply(request, body) answers a request. Which record in Body represents"
                           + " topology_ok?"),
               new ConversationCheck("read")),
           new Step(
@@ -56,31 +57,32 @@ final class GlomersSteps {
               Challenge.C3A,
               "stores values and reads them back",
               new Guide(
-                      "A broadcast has a value: store it, and answer with broadcast_ok. A read asks for all"
-                          + " values: answer with read_ok and the list.",
+                      "A broadcast carries a value: store it, and answer with broadcast_ok. A read"
+                          + " asks for all values: answer with read_ok and the list.",
                       List.of(
-                          "Follow one value by hand: which line stores it, and which line shows it?",
-                          "Acknowledge a broadcast when its value can be read, not before.",
+                          "Follow one value by hand: which line stores it, and which line shows"
+                              + " it?",
+                          "Don't acknowledge a broadcast until its value can be read.",
                           "Compare the fields of each reply with those on the challenge's page."))
                   .withJavaHint(
-                      "node.reply(request, body) answers a request. What do the records BroadcastOk and"
-                          + " ReadOk take?"),
+                      "node.reply(request, body) answers a request. What arguments do the records"
+                          + " BroadcastOk and ReadOk take?"),
               check(1, seed -> Scenarios.conversation(), Scenarios.conversation())),
           new Step(
                   CONCURRENT,
                   Challenge.C3A,
-                  "keeps every value when requests come concurrently",
+                  "keeps every value under concurrent requests",
                   new Guide(
-                          "Many clients send requests at the same time%s. Even then, keep every value, and"
-                              + " answer each read with a complete list.",
+                          "Many clients send requests at the same time%s. Even then, keep every"
+                              + " value, and answer each read with a complete list.",
                           List.of(
-                              "Which fields do two handlers both use, and what happens if both are in the"
-                                  + " middle of a line?",
-                              "While one handler goes through a list from start to end, who else can change"
-                                  + " it?"))
+                              "Which fields do your handlers share, and what happens if two"
+                                  + " handlers use the same field at once?",
+                              "While one handler iterates over a list, what other code can change"
+                                  + " that list?"))
                       .withJavaHint(
-                          "Look up synchronized, and the collections of java.util.concurrent. Which lines"
-                              + " belong together?"),
+                          "Read about synchronized and the collections in java.util.concurrent."
+                              + " Which lines must run as one atomic step?"),
                   Check.All.of(
                       MistakeCheck.race(Sharing.CLIENTS),
                       new ScenarioCheck(
@@ -98,27 +100,27 @@ final class GlomersSteps {
           Step.solving(
               Challenge.C3A,
               new Guide(
-                  "This is the challenge itself: one node, and ten requests a second. The last"
+                  "This is the challenge itself: one node and ten requests per second. The last"
                       + " read must show every value that was acknowledged.",
                   List.of(
-                      "It worked for a second or two. What in your program grows or changes over"
-                          + " time?",
-                      "Run the command with the seed, and read the first thing that it says.")),
+                      "Your program passed the shorter runs. Does anything in it grow or change"
+                          + " over time?",
+                      "Run the \"to repeat it\" command. What is the first problem it reports?")),
               RealRun.of(Scenarios.shortly(Challenge.C3A, 5))),
           new Step(
                   "peers",
                   Challenge.C3B,
-                  "tells its peers",
+                  "sends values to its peers",
                   new Guide(
-                          "There are several nodes, and a client sends a value to only one of them. Pass it on,"
-                              + " so that every node shows it, however soon the next value follows.",
+                          "A client sends each value to only one of several nodes. Pass it on to"
+                              + " all the others, even if values arrive in quick succession.",
                           List.of(
-                              "Who are the other nodes? init lists them, and arrives after start; topology"
-                                  + " lists only some of them.",
-                              "What does a node do with a value that another node sent, not a client?"))
+                              "Who are the other nodes? You find out when init arrives, not at"
+                                  + " startup. The topology suggests only some of them.",
+                              "What does a node do with a value that comes from another node?"))
                       .withJavaHint(
-                          "node.peers() names the other nodes, and node.send(name, body) sends a message to"
-                              + " one."),
+                          "node.peers() lists the other nodes, and node.send(name, body) sends a"
+                              + " message to one of them."),
                   Check.All.of(
                       MistakeCheck.race(Sharing.PEERS),
                       check(20, Scenarios::peers, Scenarios.peers(5)),
@@ -128,29 +130,30 @@ final class GlomersSteps {
           new Step(
                   "lines",
                   Challenge.C3B,
-                  "reads a long line that comes in pieces",
+                  "reads a long line that arrives in pieces",
                   new Guide(
-                      "A message with many values is a long line, and one read of STDIN may return only a"
-                          + " part of it. Join the parts until a newline arrives.",
+                      "A message with many values is a long line, and one read of STDIN may return"
+                          + " only part of it. Keep reading until a newline arrives.",
                       List.of(
                           "What does one read of STDIN give you: a line, or a number of bytes?",
-                          "If a read ends in the middle of a line, where could your program keep that part"
-                              + " until the rest arrives?")),
+                          "If a read ends in the middle of a line, where could your program keep"
+                              + " that part until the rest arrives?")),
                   new ProcessCheck(List.of(RealRun.of(Scenarios.atOnce()).with(Trait.LONG_LINES))))
-              .beyond("lines are that long only if your nodes write them", failure -> true),
+              .beyond("its clients never send such long lines", failure -> true),
           new Step(
                   "duplicates",
                   Challenge.C3B,
                   "shows each value once",
                   new Guide(
-                          "The same value can arrive more than once, from clients and from nodes. Show it once,"
-                              + " and do not send it back to the node that sent it.",
+                          "The same value can arrive more than once, from clients and from nodes."
+                              + " List it only once in a read, and don't send it back to its"
+                              + " sender.",
                           List.of(
-                              "The same value can arrive twice: from a client that tries again, or from a"
-                                  + " network that delivers a message twice.",
+                              "The same value can arrive twice: from a client that tries again, or"
+                                  + " from a network that delivers a message twice.",
                               "What does your program do with a value that it already has?",
                               "Does the node that sent you a value need to get it back?"))
-                      .withJavaHint("What does Set.add return? And who is request.src()?"),
+                      .withJavaHint("What does Set.add return? And what is request.src()?"),
                   Check.All.of(
                       check(
                           20,
@@ -163,22 +166,23 @@ final class GlomersSteps {
                       MistakeCheck.interleaving(Sharing.PEERS)))
               .about(FindingKind.DUPLICATE_IN_READ)
               .beyond(
-                  "its network copies no messages, its clients repeat no requests, and it accepts"
-                      + " a read that shows a value twice",
+                  "it never duplicates messages or requests, and it accepts a read that shows a"
+                      + " value twice",
                   GlomersSteps::isAboutDuplicates),
           new Step(
                   "storm",
                   Challenge.C3B,
-                  "makes no message storm",
+                  "avoids message storms",
                   new Guide(
-                          "A message to a node can cause more messages. For each value, your nodes must stop"
-                              + " sending at some point.",
+                          "A message to a node can cause more messages. For each value, your nodes"
+                              + " must stop sending at some point.",
                           List.of(
-                              "Draw three nodes, and follow one value from node to node. When does it stop?",
+                              "Draw three nodes, and follow one value from node to node. When does"
+                                  + " it stop?",
                               "How does a node know that it has already passed a value on?",
-                              "If a node repeats a message until it is acknowledged: how long does it wait"
-                                  + " between two attempts?"))
-                      .withJavaHint("What does Set.add return, and for which values?"),
+                              "If a node repeats a message until it is acknowledged, how long does"
+                                  + " it wait between attempts?"))
+                      .withJavaHint("When does Set.add return false?"),
                   check(
                       20,
                       Scenarios::storm,
@@ -189,26 +193,27 @@ final class GlomersSteps {
           Step.solving(
               Challenge.C3B,
               new Guide(
-                  "This is the challenge itself: five nodes, and ten requests a second. At the"
+                  "This is the challenge itself: five nodes and ten requests per second. At the"
                       + " end, every node must show every value that was acknowledged.",
                   List.of(
-                      "It works with a few values, but not with many. Is anything in your messages too"
-                          + " small for them?",
-                      "Run the command with the seed, and read what became of the first lost value.")),
+                      "Your program works with a few values, but not with many. Does anything limit"
+                          + " how many values a message holds, or how large they can be?",
+                      "Run the \"to repeat it\" command. What happened to the first lost value?")),
               RealRun.of(Scenarios.shortly(Challenge.C3B, 5))),
           new Step(
               "partition",
               Challenge.C3C,
               "survives a partition",
               new Guide(
-                      "For a few seconds, the network loses all messages between two groups of nodes. When"
-                          + " that is over, every value must still reach every node.",
+                      "For a few seconds, the network loses all messages between two groups of"
+                          + " nodes. When that is over, every value must still reach every node.",
                       List.of(
                           "How can a sender find out that a message has arrived?",
-                          "What must a node remember for each value, and for each peer, until then?"))
+                          "Until it knows that a value has arrived, what must the sender remember"
+                              + " about that value and each peer?"))
                   .withJavaHint(
-                      "The stage that node.rpc returns tells you whether a reply arrived. node.runLater"
-                          + " runs a task after a delay."),
+                      "The CompletionStage that node.rpc returns tells you whether a reply arrived."
+                          + " node.runLater runs a task after a delay."),
               Check.All.of(
                   MistakeCheck.race(Sharing.TIMERS),
                   check(40, Scenarios::partition, Scenarios.partition(0), Scenarios.partition(30)),
@@ -218,10 +223,11 @@ final class GlomersSteps {
                   Challenge.C3C,
                   "stops retrying when nothing is new",
                   new Guide(
-                          "When every node has every value, there is nothing left to send. Stop then, even if a"
-                              + " reply takes longer than a second.",
+                          "When every node has every value, there is nothing left to send. Your"
+                              + " nodes must then stop, even if replies take over a second.",
                           List.of(
-                              "When all nodes have all values, what do your nodes still send, and why?",
+                              "When all nodes have all values, what do your nodes still send, and"
+                                  + " why?",
                               "How could a node know that it can stop sending a value?",
                               "If a reply arrives later than you expect, does it still count?"))
                       .withJavaHint(
@@ -237,25 +243,26 @@ final class GlomersSteps {
                   Challenge.C3C,
                   "survives loss, duplication, one-way cuts and pauses",
                   new Guide(
-                      "The network loses some messages, delivers others twice or out of order, and can work"
-                          + " in one direction only, and nodes pause. Every value must still reach every"
-                          + " node.",
+                      "The network loses, duplicates and reorders messages. It may also work in"
+                          + " only one direction, and nodes may pause. Every value must still reach"
+                          + " every node.",
                       List.of(
-                          "A reply can get lost, too. It can also arrive twice, or after a later one.",
-                          "A node may hear from a peer that does not hear from it.",
-                          "A paused node does not notice the pause. When it continues, what does it believe"
-                              + " that is no longer true?")),
+                          "A reply can get lost, too. It can also arrive twice, or after a later"
+                              + " one.",
+                          "A node may receive messages from a peer that it can't reach.",
+                          "A paused node does not notice the pause. When it resumes, what does it"
+                              + " believe that is no longer true?")),
                   check(40, Scenarios::faults, Scenarios.faultsShortly(), Scenarios.slowPeer()))
               .beyond(
                   new Step.Extra(
-                      "partitions are its only faults",
+                      "partitions are the only faults that it causes",
                       StepFailure::isLoss,
                       GlomersSteps::needsOtherFaults,
                       /* holdsLater= */ true)),
           Step.solving(
               Challenge.C3C,
               new Guide(
-                  "This is the challenge itself: five nodes, ten requests a second for 20 s, and"
+                  "This is the challenge itself: five nodes, ten requests per second for 20 s, and"
                       + " partitions that come and go. At the end, every node must show every value"
                       + " that was acknowledged.",
                   List.of(
@@ -267,27 +274,27 @@ final class GlomersSteps {
           targets(
               Challenge.C3D,
               new Guide(
-                  "25 nodes, and each message takes 100 ms. Send fewer than 30 messages per"
-                      + " operation. Half of the values must reach every node in 400 ms, and all in 600"
-                      + " ms."
+                  "There are 25 nodes, and each message takes 100 ms. Send fewer than 30 messages"
+                      + " per operation. Half of the values must reach every node within 400 ms,"
+                      + " and all of them within 600 ms."
                       + TARGETS_TASK,
                   List.of(
-                      "Count: how many messages does one value cost? The minimum is 24, one for each"
+                      "How many messages does one value cost? The minimum is 24, one for each"
                           + " other node.",
-                      "How many hops does a value need to reach the last node, and how long is a"
-                          + " hop?",
+                      "How many hops does a value need to reach the last node, and how long does"
+                          + " each hop take?",
                       PARTITION_HINT))),
           targets(
               Challenge.C3E,
               new Guide(
-                      "25 nodes, and each message takes 100 ms. Send fewer than 20 messages per"
-                          + " operation. Half of the values must reach every node in 1 s, and all in 2"
-                          + " s."
+                      "There are 25 nodes, and each message takes 100 ms. Send fewer than 20"
+                          + " messages per operation. Half of the values must reach every node"
+                          + " within 1 s, and all of them within 2 s."
                           + TARGETS_TASK,
                       List.of(
-                          "Fewer messages than values times nodes: can one message carry more than one"
-                              + " value?",
-                          "The targets allow a second. What could a node do with that time?",
+                          "Does each value need its own message to each node, or can one message"
+                              + " carry several values?",
+                          "The targets allow a one-second delay. How could a node use that time?",
                           PARTITION_HINT))
                   .withJavaHint("node.runLater runs a task after a delay.")));
 

@@ -19,17 +19,20 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
   /** The guide shown when a value is lost during a step that tests something else. */
   static final Guide LOST =
       new Guide(
-          "A value was lost during this step. However the replies arrive, every acknowledged value must reach every node.",
+          "A value was lost during this step. Every acknowledged value must reach every node, no"
+              + " matter when replies arrive.",
           List.of(
-              "Follow the lost value by hand: which line should have sent it, and why did that line not run?",
-              "A reply can arrive after your node has sent more. Which values does that reply acknowledge?"));
+              "Follow the lost value by hand: which line should have sent it, and why did that line"
+                  + " not run?",
+              "Your node may send more values before a reply arrives. Which ones does the reply"
+                  + " acknowledge?"));
 
   /** The guide for failures unrelated to the step's topic. Lost values use {@link #LOST}. */
   static final Guide OTHER =
       new Guide(
-          "This mistake showed during the step, but the step is about something else.",
+          "This step found a bug that is unrelated to its task.",
           List.of(
-              "Compare what was expected with what happened. Which line of your program did that?"));
+              "Compare \"expected\" with \"got\". Which line of your code causes the difference?"));
 
   public Guide {
     hints = List.copyOf(hints);

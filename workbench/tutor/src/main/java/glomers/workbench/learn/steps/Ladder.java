@@ -66,7 +66,7 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
     for (String id : ids) {
       if (!optional().contains(id)) {
         throw new IllegalArgumentException(
-            "there is no step '%s' that can be skipped: choose one of %s"
+            "'%s' is not a step that can be skipped: choose one of %s"
                 .formatted(id, String.join(", ", optional())));
       }
     }

@@ -45,7 +45,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
         .ifPresent(
             found -> {
               lines.add(Line.of(""));
-              lines.add(Line.of("This order of calls breaks it: " + found.failure().text()));
+              lines.add(Line.of("The thread interleaving below fails: " + found.failure().text()));
               lines.addAll(Line.exact(found.table()));
             });
     return failure(FindingKind.RACE, race.text(), lines, subject);
@@ -87,9 +87,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
     return new MistakeCheck(
         subject ->
             SameValues.shownTwice(subject.inProcess().orElseThrow(), subject.program().args())
-                .map(
-                    "a read shows value %d twice, after n1 and n2 sent it to n0 one after another"
-                        ::formatted)
+                .map("a read shows value %d twice after both n1 and n2 sent it to n0"::formatted)
                 .map(got -> failure(FindingKind.DUPLICATE_IN_READ, got, List.of(), subject)),
         /* isAboutThreads= */ false);
   }

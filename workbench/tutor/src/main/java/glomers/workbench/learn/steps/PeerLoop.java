@@ -36,7 +36,7 @@ final class PeerLoop implements Journal {
     if (sent.count() > 1 && now - sent.first() <= BURST_NANOS) {
       bursts.put(
           sent,
-          "%s sent %s %d times at once to %s, and never to another node. Perhaps a loop over the peers uses its variable only later, when the variable holds the last peer"
+          "%s sent %s %d times at once to %s, and never to another node. Perhaps a closure captures the variable of a loop over the peers, and so sees only the last peer"
               .formatted(packet.src(), packet.bodyText(), sent.count(), packet.dest()));
     }
   }

@@ -60,7 +60,7 @@ public record Remark(String message, String command) {
         Path file = Files.createDirectories(directory).resolve("remark.json");
         new ScenarioFile(Optional.empty(), List.of(), edge.scenario()).write(file);
         String message =
-            "Challenge %s does not ask for it, but the program fails in a run with %s:\n%s";
+            "This goes beyond challenge %s, but the program fails in a run with %s:\n%s";
         return Optional.of(
             new Remark(
                 message.formatted(challenge.id(), edge.description(), got.get()),

@@ -120,7 +120,7 @@ public record StepFailure(
   /** The same failure, with what was unusual about the run in which it was found. */
   public StepFailure foundIn(String unusual) {
     List<Line> all = new ArrayList<>(lines);
-    all.add(0, Line.of("It was found in a run with " + unusual + "."));
+    all.add(0, Line.of("This failure was found in a run with " + unusual + "."));
     return new StepFailure(
         kind, cause, followsCopy, expected, got, all, seed, command, page, simulated);
   }

@@ -90,7 +90,7 @@ public record StepJudge(
     return new Finding(
         kind,
         finding.node(),
-        "%s. A step to challenge %s expects %s"
+        "%s. A later step, in challenge %s, expects %s"
             .formatted(finding.message(), later.get(kind).id(), kind.due()));
   }
 
@@ -159,11 +159,11 @@ public record StepJudge(
     String more =
         lost.size() == 1
             ? ""
-            : " (and " + (lost.size() - 1) + " more of " + values.attempts() + " values)";
+            : " (" + lost.size() + " of " + values.attempts() + " values are lost)";
     return Optional.of(
         new Finding(
             isAcknowledged(lost.get(0), outcome) ? FindingKind.LOST : FindingKind.LOST_AFTER_READ,
-            "value " + lost.get(0) + " is lost: the read that began last does not show it" + more));
+            "value " + lost.get(0) + " is lost: the last read does not show it" + more));
   }
 
   private static boolean isAcknowledged(long value, Outcome outcome) {

@@ -73,7 +73,7 @@ final class Transcript implements Journal {
     List<String> lines = new ArrayList<>();
     first.forEach(entry -> lines.add(line(entry, ids.add(entry.id()))));
     if (between > 0) {
-      lines.add("… " + Phrases.count(between, "message") + " between …");
+      lines.add("… " + Phrases.count(between, "message") + " omitted …");
     }
     latest.forEach(entry -> lines.add(line(entry, ids.add(entry.id()))));
     return lines;
@@ -90,6 +90,6 @@ final class Transcript implements Journal {
         + "  "
         + shown
         + lost
-        + (isNew ? "" : "  (a copy that the network made)");
+        + (isNew ? "" : "  (duplicated by the network)");
   }
 }

@@ -23,8 +23,8 @@ class TranscriptTest {
     deliver(19);
     List<String> lines = transcript.lines();
     assertThat(lines).hasSize(13).element(0).isEqualTo(line(0));
-    assertThat(lines.get(7)).isEqualTo("… 9 messages between …");
-    assertThat(lines).endsWith(line(18), line(19), line(19) + "  (a copy that the network made)");
+    assertThat(lines.get(7)).isEqualTo("… 9 messages omitted …");
+    assertThat(lines).endsWith(line(18), line(19), line(19) + "  (duplicated by the network)");
   }
 
   private void deliver(int id) {

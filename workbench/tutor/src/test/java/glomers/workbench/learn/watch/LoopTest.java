@@ -254,8 +254,8 @@ class LoopTest {
     assertThat(screen.until(KEYS))
         .contains(
             "fails   shows each value once",
-            "          If the other steps pass, Maelstrom would pass this program in challenge 3b, because its network"
-                + " copies no messages",
+            "          If the other steps pass, Maelstrom would pass this program in challenge 3b,"
+                + " because it never duplicates messages",
             "to skip it: press s, or use --skip duplicates\n",
             ", s skip this step, ");
     keys.add('s');
