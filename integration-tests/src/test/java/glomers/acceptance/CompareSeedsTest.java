@@ -141,7 +141,7 @@ class CompareSeedsTest {
   @Test
   @Tag("slow")
   void missed_targets_are_named_and_counted() throws Exception {
-    String missed = "missed target under 20 messages an operation, in 2 valid runs";
+    String missed = "missed target under 20 messages per operation, in 2 valid runs";
 
     assertThat(run("simulate 3c-origin --challenge 3e --seeds 2").output()).contains(missed);
     assertThat(run("compare 3b 3c-origin --challenge 3e --seeds 2").output())

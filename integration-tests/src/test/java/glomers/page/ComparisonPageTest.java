@@ -78,8 +78,8 @@ class ComparisonPageTest {
     assertThat(page.texts(".whys li")).containsAll(whys);
     assertThat(page.texts("#scenario-3d .whys li"))
         .contains(
-            "3c flood: targets missed: 558.0 messages an operation, but the target is under 30;"
-                + " 279.0 of them are replies");
+            "3c flood: targets missed: 558.0 messages per operation, but the target is under 30"
+                + " (replies account for 279.0)");
   }
 
   private static void assertCosts(Browser page, List<JsonNode> rows) {

@@ -158,7 +158,7 @@ class ReportPageTest {
     assertThat(report.results().at("/targets/status").asString()).isEqualTo("missed");
     try (Browser page = Browser.open(report.page())) {
       assertThat(page.texts(".verdict .badge")).containsExactly("Misses its targets");
-      assertThat(page.texts(".lines .targets dd").get(0)).contains("of them are replies");
+      assertThat(page.texts(".lines .targets dd").get(0)).contains("(replies account for ");
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -89,7 +89,7 @@ class AnalyzeCommandTest {
     CommandLineRun run =
         analyze(GOOD + "{:type :invoke, :f :broadcast, :value 4, :time 4, :process 0}\n");
     assertThat(run.out())
-        .contains("  unfinished    1 operation began but did not end")
+        .contains("  unfinished    1 operation started but never finished")
         .doesNotContain("looks good");
     assertThat(run.status()).isEqualTo(2);
   }
@@ -244,7 +244,7 @@ class AnalyzeCommandTest {
             MALFORMED.formatted("broadcast", 1, 0, type, errors)
                 + MALFORMED.formatted("broadcast", 2, 1, type, errors));
     assertThat(run.out().replaceAll("\\s+", " "))
-        .contains("at least one must: nodes replied with " + words + " (2 times)")
+        .contains(" tried): nodes replied with " + words + " (2 times)")
         .doesNotContain("See doc");
     assertThat(run.status()).isEqualTo(1);
   }
@@ -265,7 +265,8 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(NEVER_READ);
     assertThat(run.out()).contains("never read    value 3\n").contains("no anomalies found");
     assertThat(run.out())
-        .contains("nothing-stable one value was broadcast, and no successful read began after 3");
+        .contains(
+            "nothing-stable one value was broadcast, but no successful read began after value 3");
     assertThat(run.status()).isEqualTo(2);
   }
 

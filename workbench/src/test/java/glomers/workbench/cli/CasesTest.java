@@ -79,7 +79,7 @@ class CasesTest {
     assertThat(run.status()).as(run.err()).isEqualTo(1);
     assertThat(run.out())
         .contains("n0 showed 16777215, which nobody had broadcast")
-        .contains("but no longer");
+        .contains("but not in the read");
   }
 
   @Test

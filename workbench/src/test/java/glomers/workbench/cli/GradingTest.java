@@ -80,7 +80,7 @@ class GradingTest {
           values.add(value);                       | values.put(value);         | does-not-compile | Mine.java:23: error: cannot find symbol
           values.add(value);                       | System.exit(0);            | refused          | exits the process
           public class Mine implements NodeProgram | public class Mine          | refused          | NodeProgram
-          values.add(value);                       | while (value >= 0) { }     | failed           | did not end
+          values.add(value);                       | while (value >= 0) { }     | failed           | did not finish
           """)
   void a_submission_that_does_not_pass_has_a_status_and_a_reason(
       String right, String wrong, String status, String reason) throws Exception {

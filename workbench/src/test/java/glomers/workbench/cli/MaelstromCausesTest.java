@@ -34,13 +34,13 @@ class MaelstromCausesTest {
           debug-print       | 0 | malformed-line | n2's STDOUT is not a message (not a JSON object: it begins with got at column 1): got 4
           prints-a-number   | 0 | malformed-line | n2's STDOUT is JSON, but it or its body is not an object. The log does not have the line
           greeting          | 1 | malformed-line | : starting up
-          null-id           | 0 | malformed-line | (id must be a whole number, or left out)
+          null-id           | 0 | malformed-line | (id must be a whole number if it is present)
           unknown-dest      | 0 | invalid-dest   | n1 sent a message to n3, which doesn't exist: n1 -> n3 {
-          late-reply        | 0 | silenced       | n1 wrote to c7, which was gone: n1 -> c7 {
-          silenced-one-node | 0 | silenced       | n1 wrote to c16, which was gone
+          late-reply        | 0 | silenced       | n1 sent a message to c7, which had already disconnected: n1 -> c7 {
+          silenced-one-node | 0 | silenced       | n1 sent a message to c16, which had already disconnected
           no-in-reply-to    | 1 | reply-without-in-reply-to | n0 -> c6 {"type":"broadcast_ok"}
-          endless-retry     | 0 | not-quiet      | 853 messages a second until the end
-          java-exception    | 1 | exception      | n0's callback of an RPC threw NullPointerException at BroadcastNode.java:85
+          endless-retry     | 0 | not-quiet      | 853 messages per second until the test ended
+          java-exception    | 1 | exception      | n0's RPC callback threw NullPointerException at BroadcastNode.java:85
           task-dies         | 1 | exception      | n0's task threw TimeoutError at task-dies.py:13
           go-hello-race     | 1 | invalid-dest   | n16, which Maelstrom had not started yet: n1 -> n16 {"type":"hello"}. A program can avoid that by waiting for topology
           body-as-text      | 1 | malformed-line | n0's STDOUT, or its body, is a JSON string instead of an object
@@ -143,13 +143,13 @@ class MaelstromCausesTest {
       quoteCharacter = '`',
       textBlock =
           """
-          Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:src "n1",~ :dest "n0",~ :body {:type "a"},~ :hops 1}~~This is malformed because:~~{:hops disallowed-key} | unknown-key | n1 sent a message with the key "hops"
+          Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:src "n1",~ :dest "n0",~ :body {:type "a"},~ :hops 1}~~This is malformed because:~~{:hops disallowed-key} | unknown-key | n1 sent a message with the extra top-level key "hops"
           Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:dest "c1", :body {}}~~This is malformed because: | malformed-line | it has no src
           Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:body {}}~~This is malformed because: | malformed-line | n1's STDOUT is empty
           Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:a b c}~~This is malformed | malformed-line | {:a b c}
-          Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 3, :src "", :dest "c1", :body {}} | wrong-src | in the name of , which doesn't exist
+          Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 3, :src "", :dest "c1", :body {}} | wrong-src | with src set to , which doesn't exist
           Assert failed: Invalid dest for message {:id 3, :src "n1", :dest "kv", :body {:a b c}} | invalid-dest | n1 sent a message to kv
-          No such node in network: "c12" | silenced | n1 wrote to c12, which was gone
+          No such node in network: "c12" | silenced | n1 sent a message to c12, which had already disconnected
           Node n1 printed a line to STDOUT which was not well-formed JSON:~No such node in network: "c1"~Did you mean | malformed-line | column 1): No such node
           nth not supported on this type: Character | malformed-line | is a JSON string instead of an object
           nobody expected this | malformed-line | this error: a.Error: nobody expected this

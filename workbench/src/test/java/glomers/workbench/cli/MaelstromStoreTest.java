@@ -78,8 +78,8 @@ class MaelstromStoreTest {
     CommandLineRun run = analyze("first-peer-only");
     assertThat(run.out())
         .contains(
-            "not-everywhere n1 lacked values at the end that others had: [1, 4, 5, 6, 7] and 6"
-                + " more",
+            "not-everywhere in the read at ",
+            " s, n1 lacked values that other nodes had at the end: [1, 4, 5, 6, 7] and 6" + " more",
             "Other nodes with this finding: n2, n3, n4")
         .contains("With --strict, the test would be invalid.")
         .contains("test would call it invalid (finding: not-everywhere).");
@@ -87,7 +87,10 @@ class MaelstromStoreTest {
     assertThat(again("--strict").status()).isEqualTo(1);
     Directories.delete(run().resolve("net-journal"));
     assertThat(again().out())
-        .contains("not-everywhere the node of process 1 lacked values", "the node of process 3");
+        .contains(
+            "not-everywhere in the read at ",
+            " s, the node of process 1 lacked values",
+            "the node of process 3");
   }
 
   @Test
@@ -107,7 +110,7 @@ class MaelstromStoreTest {
           """
           malformed-reply | n0 answered topology with a topology_ok that Maelstrom rejects because it has the unexpected key "note". The reply was {:type "topology_ok", :in_reply_to 1, :note "hello"}, and Maelstrom reported {:note disallowed-key}
           dead-node       | n1 crashed with exit status 1: cannot handle this message
-          error-text      | the error crash (once); the first text was "cannot cast Integer to Long"
+          error-text      | the error crash (once). The first error message was "cannot cast Integer to Long"
           """)
   void a_run_that_crashed_is_invalid_and_says_why(String store, String why) throws Exception {
     CommandLineRun run = analyze(store);

@@ -127,7 +127,7 @@ class OwnProgramTest {
     assertThat(run.out())
         .contains(
             "  handler-timeout\n",
-            "  n0 did not end handling ",
+            "  n0 did not finish handling ",
             "was running at Mine.java:15, in start")
         .contains(
             "Can't shrink this failure: every attempt would wait for the handler that hangs.\n");

@@ -103,7 +103,8 @@ class SeedSweepTest {
     assertThat(run.out())
         .contains("2: 0 valid, 0 invalid, 2 unknown")
         .contains(
-            "unknown: vacuous. This seed's faults affected no message, which is no mistake of the program");
+            "unknown (finding: vacuous). With this seed, no fault affected a message. That is not a"
+                + " bug in the program");
     assertThat(run.status()).isEqualTo(2);
   }
 

@@ -55,7 +55,7 @@ class SmallHeapTest {
             after_topology() { :; }
             """);
     assertThat(run.out())
-        .contains("  unexpected-value\n", "  n0 showed 16777215, which nobody had broadcast")
+        .contains("  unexpected-value\n", " s, n0 showed 16777215, which nobody had broadcast")
         .contains("forgotten-value");
     assertThat(run.status()).isEqualTo(1);
   }

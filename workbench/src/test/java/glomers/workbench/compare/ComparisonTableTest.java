@@ -71,7 +71,7 @@ class ComparisonTableTest {
             ScenarioBuilder.of(Challenge.C3B).nodes(1).faults(FaultKind.LOSS).build(),
             RelayNode::new);
     assertThat(why(outcome, new RetransmissionCounter.Counts(0, 0, 0, 0, true)))
-        .isEqualTo("--nemesis loss affected nothing, so this test says nothing about it");
+        .isEqualTo("--nemesis loss affected nothing, so this test says nothing about that fault");
   }
 
   @Test

@@ -29,12 +29,12 @@ import java.util.function.IntFunction;
  */
 public final class Anomalies {
   private static final String WHY_FORGOTTEN =
-      "; a usual cause: code that starts over, or empties a list that it meant to copy";
+      ". Perhaps the code resets its state, or empties a list that it meant to copy";
 
   private static final String AS_MANY_ZEROS =
-      "showed %s after %s: as many zeros as values. Perhaps the values were appended to a list that"
-          + " was made with their number (in Go, make([]int, 0, n) has room for n values, and"
-          + " make([]int, n) already has n zeros)";
+      "showed %s followed by %s. Perhaps the values were appended to a list that was created with"
+          + " length n instead of capacity n. In Go, use make([]int, 0, n), because make([]int, n)"
+          + " already contains n zeros";
 
   private final IntFunction<String> nodeOf;
   private final Crashes crashes;
@@ -110,7 +110,9 @@ public final class Anomalies {
                 report(
                     node,
                     FindingKind.UNEXPECTED_VALUE,
-                    "showed " + value + ", which nobody had broadcast: values are whole numbers",
+                    "showed "
+                        + value
+                        + ", which nobody had broadcast (values must be whole numbers)",
                     read));
     RegressionTracker shown = shownBy.computeIfAbsent(node, first -> new RegressionTracker());
     List<Long> fresh = shown.add(read);
@@ -153,7 +155,7 @@ public final class Anomalies {
             && shown.subList(0, half).stream().allMatch(value -> value == 0)
             && shown.stream().anyMatch(value -> value != 0)
         ? Optional.of(
-            AS_MANY_ZEROS.formatted(Phrases.count(half, "value"), Phrases.count(half, "zero")))
+            AS_MANY_ZEROS.formatted(Phrases.count(half, "zero"), Phrases.count(half, "value")))
         : Optional.empty();
   }
 
@@ -163,11 +165,11 @@ public final class Anomalies {
     String others =
         missing.more() == 0
             ? ""
-            : ", nor " + missing.more() + (missing.more() == 1 ? " other" : " others");
+            : ", which also lacked " + Phrases.count(missing.more(), "other earlier value");
     listener.add(
         node,
         FindingKind.FORGOTTEN_VALUE,
-        "%s showed %d in the read at %s, but no longer in the read at %s%s%s"
+        "%s showed value %d in the read at %s, but not in the read at %s%s%s"
             .formatted(
                 node,
                 missing.value(),
@@ -193,7 +195,7 @@ public final class Anomalies {
             report(
                 node,
                 FindingKind.NOT_EVERYWHERE,
-                "lacked values at the end that others had: %s%s"
+                "lacked values that other nodes had at the end: %s%s"
                     .formatted(some, more > 0 ? " and " + more + " more" : ""),
                 read);
           }
@@ -201,7 +203,7 @@ public final class Anomalies {
   }
 
   private void report(String node, FindingKind kind, String text, Read read) {
-    listener.add(node, kind, node + " " + text + ", in the read at " + at(read));
+    listener.add(node, kind, "in the read at " + at(read) + ", " + node + " " + text);
   }
 
   private static String at(Read read) {

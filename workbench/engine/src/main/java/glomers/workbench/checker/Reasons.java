@@ -70,8 +70,8 @@ public final class Reasons {
             .sum();
     String text =
         Phrases.count(open, "operation")
-            + " began but did not end, as if the test had been killed or the file cut off: only"
-            + " what the file contains was judged";
+            + " started but never finished. Perhaps the test was killed or the file was truncated."
+            + " Only the recorded operations were checked";
     return open > 0 ? Optional.of(new Finding(FindingKind.UNFINISHED, text)) : Optional.empty();
   }
 
@@ -119,7 +119,7 @@ public final class Reasons {
           String last =
               lastReply.containsKey(node)
                   ? "last replied in time at " + lastReply.get(node).seconds() + " s, and then"
-                  : "replied to no operation in time, and";
+                  : "never replied in time, and";
           nodes.add(
               "%s %s let %s time out".formatted(node, last, Phrases.count(count, "operation")));
         });
@@ -137,8 +137,7 @@ public final class Reasons {
       Collection<Operation> history, Stats stats, OptionalDouble wanted, Failures failures) {
     String share =
         wanted.stream()
-            .mapToObj(
-                it -> it == 1 ? "all" : BigDecimal.valueOf(it).stripTrailingZeros().toPlainString())
+            .mapToObj(it -> it == 1 ? "all" : BigDecimal.valueOf(it).movePointRight(2) + "%")
             .findFirst()
             .orElse("more");
     return new Finding(
@@ -155,15 +154,14 @@ public final class Reasons {
     if (count.verdict() == Verdict.INVALID) {
       String outcome =
           count.total() == 0
-              ? "none ended"
+              ? "none finished"
               : failures(operation -> operation.function().equals(function));
       reasons.add(
           new Finding(
               function.equals(Operation.READ)
                   ? FindingKind.NEVER_OK_READ
                   : FindingKind.NEVER_OK_BROADCAST,
-              "no %s succeeded (of %d), and at least one must: %s"
-                  .formatted(function, count.total(), outcome)));
+              "no %s succeeded (%d tried): %s".formatted(function, count.total(), outcome)));
     }
   }
 
@@ -184,7 +182,7 @@ public final class Reasons {
             .merge(failures.of(invocation, operation), 1, Integer::sum);
         List<?> error = operation.error().orElse("") instanceof List<?> parts ? parts : List.of();
         if (quoted.isEmpty() && error.size() > 1 && error.get(1) instanceof String text) {
-          quoted = text.isEmpty() ? "" : "; the first text was \"" + text + "\"";
+          quoted = text.isEmpty() ? "" : ". The first error message was \"" + text + "\"";
         }
       }
     }
@@ -194,7 +192,9 @@ public final class Reasons {
             .map(entry -> entry.getKey() + " " + times(entry.getValue()))
             .collect(Collectors.joining("; "));
     int more = byNode.size() - MAX_NODES;
-    return described + (more > 0 ? "; and so on for " + more + " more" : "") + quoted;
+    return described
+        + (more > 0 ? "; requests also failed on " + Phrases.count(more, "more node") : "")
+        + quoted;
   }
 
   private static String times(Map<String, Integer> errors) {
@@ -212,13 +212,13 @@ public final class Reasons {
     int attempts = workload.attempts();
     String why =
         attempts == 0
-            ? "no client broadcast a value, so there is nothing to judge: let the test run longer,"
+            ? "no client broadcast a value, so there is nothing to check. Run the test for longer,"
                 + " or at a higher rate"
             : attempts == 1
-                ? "one value was broadcast, and " + unjudged(workload.neverRead())
-                : "of the %d values that were broadcast, %s"
+                ? "one value was broadcast, but " + unjudged(workload.neverRead())
+                : "%d values were broadcast, but %s"
                     .formatted(attempts, unjudged(workload.neverRead()));
-    String so = attempts == 0 ? "" : ": so the test can't tell whether a value was lost";
+    String so = attempts == 0 ? "" : ". As a result, the test can't tell whether a value was lost";
     reasons.add(new Finding(FindingKind.NOTHING_STABLE, why + so));
   }
 
@@ -264,7 +264,7 @@ public final class Reasons {
           "no successful read began after "
               + some(early)
               + (early.size() == 1 ? " was" : " were")
-              + " acknowledged or shown");
+              + " acknowledged or first read");
     }
     return String.join("; ", parts);
   }
@@ -274,6 +274,6 @@ public final class Reasons {
   }
 
   private static String some(List<Long> values) {
-    return Phrases.some(values, MAX_VALUES);
+    return Phrases.values(values, MAX_VALUES);
   }
 }

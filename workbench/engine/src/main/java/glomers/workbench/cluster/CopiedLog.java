@@ -37,7 +37,7 @@ public final class CopiedLog implements NodeLog {
   public void print(PrintStream out) {
     out.print(copy);
     if (copy.length() >= MAX_CHARS) {
-      out.println("The rest of what the nodes logged is left out.");
+      out.println("The rest of the nodes' log output is not shown.");
     }
   }
 }

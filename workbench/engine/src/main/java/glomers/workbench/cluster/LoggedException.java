@@ -35,7 +35,7 @@ public record LoggedException(
   /** The code of a program that threw an exception. */
   public enum Source {
     TIMER("timer task"),
-    CALLBACK("callback of an RPC"),
+    CALLBACK("RPC callback"),
     HANDLER("handler"),
     TASK("task"),
     THREAD("thread");

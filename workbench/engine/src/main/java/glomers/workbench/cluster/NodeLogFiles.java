@@ -71,7 +71,8 @@ public final class NodeLogFiles implements NodeLog, AutoCloseable {
       if (chars <= MAX_CHARS) {
         out.write(entry);
       } else if (!full) {
-        out.write("The rest is left out: this log is longer than " + MAX_CHARS + " characters.\n");
+        out.write(
+            "This log was truncated because it is longer than " + MAX_CHARS + " characters.\n");
         chars = MAX_CHARS + 1;
       }
     }

@@ -49,7 +49,7 @@ final class RecentLog {
   String lastWords() {
     return last.isEmpty()
         ? "It logged nothing."
-        : "The last it logged:\n  " + String.join("\n  ", last);
+        : "Its log ends with:\n  " + String.join("\n  ", last);
   }
 
   static String quoted(String text) {

@@ -254,10 +254,9 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
           id,
           FindingKind.TIMER_STORM,
           id
-              + " let more than "
+              + " ran more than "
               + MAX_TIMERS
-              + " timers fire within 1 ms, and there is no end to it: a timer that sets itself"
-              + " again needs a delay");
+              + " timer tasks within 1 ms. A timer that reschedules itself needs a delay");
     } else {
       task.run();
     }
@@ -300,7 +299,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
 
     @Override
     public void run() {
-      runOrQueue(this::fireUnlessCancelled, () -> "a timer's task");
+      runOrQueue(this::fireUnlessCancelled, () -> "running a timer task");
     }
 
     @Override

@@ -66,7 +66,7 @@ public final class SmallCluster {
     public String words() {
       return message
           .map(handled -> "handling " + Packet.of(handled).text())
-          .orElse("a timer's task");
+          .orElse("running a timer task");
     }
   }
 

@@ -41,10 +41,12 @@ record Cause(Kind kind, String sentence, long delayNanos) {
     if (!observation.replies().isEmpty()) {
       boolean awaitedInput =
           observation.wasIdle() && !observation.slept() && !observation.has(REPLY_WITH_OPEN_INPUT);
-      return awaitedInput ? heldBack(observation) : slow("It answered later: it is slow.");
+      return awaitedInput
+          ? heldBack(observation)
+          : slow("It replied eventually, so it is just slow.");
     }
     if (observation.wasBusy() && !observation.has(SPOKE)) {
-      String loop = blockedLoopHint(observation).orElse("Perhaps a loop in it never ends.");
+      String loop = blockedLoopHint(observation).orElse("Perhaps it is stuck in an infinite loop.");
       String text =
           Phrases.sentences("It was busy, and sent nothing.", describeLocation(observation), loop);
       return new Cause(Kind.SPINNING, text, Excuse.NOTICEABLE);
@@ -54,7 +56,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
     }
     if (observation.wasDelayed()) {
       return slow(
-          "Perhaps it is only slow: it waited for a processor or a disk, and not for input.");
+          "Perhaps it is just slow: it was waiting for a processor or a disk, not for input.");
     }
     if (!observation.peer().isEmpty()) {
       return new Cause(Kind.AWAITS_PEER, describeLocation(observation), Excuse.NOTICEABLE);
@@ -66,7 +68,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
 
   private static Cause heldBack(Observation observation) {
     boolean isCertain = observation.has(NEVER_FLUSHES) || observation.isActivityKnown();
-    String text = "When the STDIN of " + observation.node() + " was closed, it answered.";
+    String text = observation.node() + " replied only after its STDIN was closed.";
     return new Cause(Kind.HELD_BACK, text, isCertain ? Excuse.NEVER : Excuse.UNSEEN);
   }
 
@@ -76,13 +78,12 @@ record Cause(Kind kind, String sentence, long delayNanos) {
 
   private static Cause blocked(Observation observation) {
     if (observation.child().isPresent()) { // a child process may just be slow, so we can't be sure
-      String text =
-          "Perhaps it waits for a process that it started, and does nothing else meanwhile: ";
+      String text = "Perhaps it is blocked waiting for a child process: ";
       return new Cause(Kind.BLOCKED, text + observation.child().get() + ".", Excuse.UNSEEN);
     }
     String sleeps =
         Phrases.sentences(
-            "It slept or waited for a lock, and did not read its STDIN.",
+            "It was sleeping or waiting for a lock instead of reading its STDIN.",
             errorHint(observation).orElse(""));
     String text =
         observation.where().isPresent()
@@ -92,18 +93,17 @@ record Cause(Kind kind, String sentence, long delayNanos) {
   }
 
   private static Cause idle(Observation observation) {
-    String text = "When the STDIN of " + observation.node() + " was closed, it ";
+    String text = "When its STDIN was closed, " + observation.node() + " ";
     if (observation.has(ASKED_FIRST)) {
-      text = "It waits for more input, and does not answer.";
+      text = "It is waiting for more input instead of replying.";
     } else if (observation.has(ENDED)) {
-      text += "ended without answering.";
+      text += "exited without replying.";
       if (!observation.has(STARTED) && !observation.has(SPOKE)) {
         text += " Perhaps its replies were in a buffer that it did not flush.";
       }
     } else {
-      String guess =
-          "Perhaps it does not read, or it is stuck, or its replies are in a buffer that it does not flush.";
-      text += "went on and wrote nothing. " + errorHint(observation).orElse(guess);
+      String guess = "Perhaps it is stuck, does not read STDIN, or does not flush its replies.";
+      text += "kept running but wrote nothing. " + errorHint(observation).orElse(guess);
     }
     return new Cause(Kind.IDLE, text, delayIfIdle(observation));
   }
@@ -124,13 +124,13 @@ record Cause(Kind kind, String sentence, long delayNanos) {
   }
 
   private static Optional<String> errorHint(Observation observation) {
-    String text = "Perhaps an exception ended the thread that reads its STDIN.";
+    String text = "Perhaps an exception killed the thread that reads its STDIN.";
     return observation.has(LOGGED_ERROR) ? Optional.of(text) : Optional.empty();
   }
 
   private static Optional<String> blockedLoopHint(Observation observation) {
     String text =
-        "Its event loop was blocked: %s does one thing at a time, and something went on without an end, such as a loop.";
+        "Its event loop was blocked, perhaps by an infinite loop. %s runs only one task at a time.";
     return observation
         .language()
         .filter(language -> language.has(Quirk.ONE_THREAD) && observation.has(STARTED))

@@ -16,8 +16,8 @@ final class HeldBack {
   private static final String FLUSH = "Flush STDOUT after each message";
 
   private static final String WAITED =
-      "had read the requests, and waited: for time to pass, or for more input, as select() and"
-          + " poll() do even if lines lie in the program's own buffer.";
+      "read the requests but then slept or waited for more input. Note that select() and poll() do"
+          + " not see lines that are already in the program's input buffer.";
 
   private HeldBack() {}
 
@@ -31,7 +31,7 @@ final class HeldBack {
     String replies = Phrases.count(observation.replies().size(), "reply");
     String text =
         Phrases.sentences(
-            "%s wrote %s only when its STDIN was closed, and the first was %s."
+            "%s wrote %s only after its STDIN was closed, starting with %s."
                 .formatted(observation.node(), replies, observation.replies().get(0).text()),
             neverFlushes ? "Until then its output sat in a buffer." : "",
             includeAdvice ? advice(observation.language(), neverFlushes) : "");
@@ -47,7 +47,8 @@ final class HeldBack {
             ? language.get().get(Buffer.class).map(buffer -> FLUSH + ": " + buffer.flush() + ".")
             : Optional.of(FLUSH + "." + allLanguages);
     String either =
-        "If it flushes STDOUT after each message, it %s Otherwise its replies were in a buffer. In that case: %s";
+        "If the program already flushes STDOUT, it %s If the program does not flush, its replies"
+            + " were stuck in an output buffer. %s";
     return flushAdvice
         .map(text -> neverFlushes ? text : either.formatted(WAITED, text))
         .orElse("It " + WAITED);

@@ -38,7 +38,7 @@ public final class LastWords {
             .quote((lines, i) -> Languages.matches(Line.ERROR, lines.get(i)));
     // The quotation omits routine lines, so it may be empty even if the log is not.
     String unquoted =
-        stderr.lines().stream().allMatch(String::isBlank) ? "It wrote nothing on STDERR." : "";
+        stderr.lines().stream().allMatch(String::isBlank) ? "It wrote nothing to STDERR." : "";
     return Phrases.sentences(
         relativePathHint(stderr, language),
         stderr.first(Line.NO_HANDLER).map(LastWords::missingHandlerHint).orElse(""),
@@ -49,12 +49,13 @@ public final class LastWords {
     String write = "For %s, write #!/usr/bin/env %s.";
     String advice =
         ProgramFile.namesInterpreterTooLate(program)
-            ? "#! must begin the file, with nothing before it."
+            ? "#! must be the first two characters of the file."
             : language
                 .get(Interpreter.class)
                 .map(interpreter -> write.formatted(language, interpreter.name()))
                 .orElse("");
-    return Phrases.sentences("Its first line does not begin with #!, so a shell ran it.", advice);
+    return Phrases.sentences(
+        "Its first line does not begin with #!, so it was run as a shell script.", advice);
   }
 
   private static String relativePathHint(Stderr stderr, Optional<Language> language) {
@@ -65,13 +66,13 @@ public final class LastWords {
     if (!inShell && stderr.first(Line.RELATIVE_PATH_NOT_FOUND).isEmpty()) {
       return "";
     }
-    return "Nodes start in the temporary directory, as in Maelstrom, so a relative path does not lead"
-        + " to the program's own files. "
+    return "Nodes start in the temporary directory, as in Maelstrom, so a relative path does not"
+        + " lead to the program's own files. "
         + language
             .filter(known -> !inShell)
             .flatMap(known -> known.advice(Topic.OWN_DIRECTORY))
-            .map(name -> "Begin it with their directory: " + name + ".")
-            .orElse("In a script, cd \"$(dirname \"$0\")\" goes to them first.");
+            .map(name -> "To get the program's directory, use " + name + ".")
+            .orElse("In a shell script, run cd \"$(dirname \"$0\")\" first.");
   }
 
   private static String missingHandlerHint(Stderr.Event event) {
@@ -79,13 +80,12 @@ public final class LastWords {
       Packet packet = Packet.parse(event.line().group("message").getBytes(StandardCharsets.UTF_8));
       String type = packet.type();
       if (type.isEmpty()) {
-        return "It got a message whose body has no type, so its library ended it.";
+        return "It got a message whose body has no type, so its Maelstrom library stopped the"
+            + " process.";
       }
       return packet.inReplyTo().orElse(0) == 0 && type.endsWith("_ok")
-          ? "It got a reply to a message without a msg_id, which nobody should answer: "
-              + type
-              + "."
-          : "It has no handler for " + type + ", so its library ended it.";
+          ? "It got an unexpected " + type + ". Don't reply to a message that has no msg_id."
+          : "It has no handler for " + type + ", so its Maelstrom library stopped the process.";
     } catch (MalformedMessageException e) {
       return ""; // the logged message can't be parsed, perhaps because it was truncated
     }

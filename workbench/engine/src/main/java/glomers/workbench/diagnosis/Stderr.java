@@ -253,7 +253,7 @@ public record Stderr(List<String> lines, List<Language> languages) {
 
   /** Returns the first race reported by the program's own race detector, such as Go's. */
   public Optional<Finding> race(String node) {
-    String text = "%s's own race detector reports a race%s. Nothing orders the two accesses";
+    String text = "%s's own race detector reports a race%s. The two accesses are not synchronised";
     return first(Line.RACE)
         .map(
             race ->
@@ -270,6 +270,6 @@ public record Stderr(List<String> lines, List<Language> languages) {
 
   private static Stream<String> describeAccess(Event access) {
     String what = access.line.group("what").toLowerCase(Locale.ROOT);
-    return access.ownLocations().stream().limit(1).map(location -> "a " + what + " in " + location);
+    return access.ownLocations().stream().limit(1).map(location -> "a " + what + " at " + location);
   }
 }

@@ -45,9 +45,9 @@ final class ThreadDump {
   }
 
   /**
-   * Describes where the program's own code is stuck, in a phrase such as {@code waits in main.go:41
-   * for Node.SyncRPC}. Threads that are waiting for input are ignored. Returns empty if the output
-   * shows no thread stuck in that code.
+   * Describes where the program's own code is stuck, in a phrase such as {@code is waiting at
+   * main.go:41 for Node.SyncRPC}. Threads that are waiting for input are ignored. Returns empty if
+   * the output shows no thread stuck in that code.
    */
   static Optional<String> words(Stderr output) {
     List<ThreadSummary> summaries =
@@ -74,7 +74,7 @@ final class ThreadDump {
         .map(ThreadSummary::text)
         .distinct()
         .limit(MAX_THREADS)
-        .reduce((first, next) -> first + ", and " + next);
+        .reduce((first, next) -> first + ". Another thread " + next);
   }
 
   private record ThreadSummary(boolean isMain, boolean isBusy, boolean awaitsLock, String text) {}
@@ -93,15 +93,17 @@ final class ThreadDump {
     if (!state.toLowerCase(Locale.ROOT).startsWith("run")) {
       String what = call.isEmpty() ? " (" + state + ")" : " for " + call;
       boolean awaitsLock = state.equals("BLOCKED") || LOCK.matcher(call).matches();
-      return new ThreadSummary(isMain, false, awaitsLock, "waits in " + locations.get(0) + what);
+      return new ThreadSummary(
+          isMain, false, awaitsLock, "is waiting at " + locations.get(0) + what);
     }
     // An endless loop may be in a caller of the current function, so list the callers too.
     List<String> outer = locations.subList(1, Math.min(locations.size(), 1 + MAX_CALLERS));
-    String callers = outer.isEmpty() ? "" : ", called from " + String.join(", from ", outer);
+    String callers = outer.isEmpty() ? "" : ", called from " + String.join(", called from ", outer);
     String inside = call.isEmpty() ? "" : ", in " + call;
     // A runnable JVM thread may be waiting for input in native code, so native calls count as idle.
     boolean isBusy =
         thread.trace().lines().stream().limit(2).noneMatch(line -> line.contains("Native Method"));
-    return new ThreadSummary(isMain, isBusy, false, "is in " + locations.get(0) + inside + callers);
+    return new ThreadSummary(
+        isMain, isBusy, false, "is running at " + locations.get(0) + inside + callers);
   }
 }

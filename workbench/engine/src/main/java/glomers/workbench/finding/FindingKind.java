@@ -24,25 +24,25 @@ public enum FindingKind {
   // Lines and messages.
   MALFORMED_LINE(
       "malformed-line",
-      "on STDOUT, one JSON message on each line, and nothing else",
+      "one JSON message per line on STDOUT, and nothing else",
       List.of(
-          "Each line on STDOUT is read as a message. Which line of your program wrote this one?",
-          "Text for people can go to STDERR."),
+          "Each line on STDOUT is read as a message. Which part of your program printed this line?",
+          "Print logs and debug output to STDERR instead."),
       ENDS,
       SIGNAL),
   PRINTS_TO_STDOUT(
       "prints-to-stdout",
-      "logs written with node.log(text): STDOUT is only for messages",
+      "logs written with node.log(text), because STDOUT is only for messages",
       List.of(
-          "Each line on STDOUT is read as a message. Which line of your program wrote this one?",
-          "Text for people can go to STDERR: node.log writes there.")),
-  LINE_TOO_LONG("line-too-long", "a message of a reasonable length on each line", ENDS),
+          "Each line on STDOUT is read as a message. Which part of your program printed this line?",
+          "For debug output, use node.log, which writes to STDERR.")),
+  LINE_TOO_LONG("line-too-long", "one message of reasonable length per line", ENDS),
   ODD_LINE("odd-line", NOTE),
   UNKNOWN_KEY("unknown-key", "messages with src, dest and body, and no other keys", ENDS),
   WRONG_SRC("wrong-src", "messages whose src is the node's own name", INVALID),
   SENDS_AS_ANOTHER("sends-as-another", STRICT),
   INVALID_DEST("invalid-dest", "messages to nodes and clients that exist", ENDS),
-  UNKNOWN_REQUEST("unknown-request", "requests that the service knows"),
+  UNKNOWN_REQUEST("unknown-request", "requests that the service supports"),
   SENDS_TO_ITSELF("sends-to-itself", "messages to other nodes only", HABIT),
 
   // Replies.
@@ -62,10 +62,9 @@ public enum FindingKind {
           "Must the client wait until other nodes have the value?")),
   SILENCED(
       "silenced",
-      "one reply to each request, at once",
+      "exactly one prompt reply to each request",
       List.of(
-          "A client leaves when it has its reply, or after waiting for 5 s. Which of the two"
-              + " happened here?",
+          "Did the client disconnect because it already had a reply, or because 5 s had passed?",
           "What does the program wait for before it replies? Must the client wait for that, too?"),
       INVALID,
       DEPENDS_ON_TIME),
@@ -78,25 +77,25 @@ public enum FindingKind {
       "held-back",
       "a reply to each request, before more input arrives",
       List.of(
-          "Is what your program writes flushed after each message?",
+          "Does your program flush STDOUT after each message?",
           "When your program waits, has it handled every line that it has read?")),
   ANSWERED_AGAIN(
       "answered-again",
       "one reply to each request",
       List.of(
           "Count the replies on each path through the handler.",
-          "Does something that happens later answer the request again?"),
+          "Does code that runs later, such as a callback, reply to the request again?"),
       HABIT),
   ODD_REPLY("odd-reply", NOTE),
-  REPLY_TO_NO_REQUEST("reply-to-no-request", "in_reply_to: the msg_id of the request", HABIT),
+  REPLY_TO_NO_REQUEST("reply-to-no-request", "in_reply_to set to the request's msg_id", HABIT),
   REPLY_WITHOUT_IN_REPLY_TO(
-      "reply-without-in-reply-to", "in_reply_to: the msg_id of the request", HABIT),
+      "reply-without-in-reply-to", "in_reply_to set to the request's msg_id", HABIT),
   ROUNDED_ID("rounded-id", REPLY_TO_NO_REQUEST.due),
-  WRONG_REPLY_TYPE("wrong-reply-type", "the reply's type: the request's type with _ok added"),
-  MALFORMED_REPLY("malformed-reply", "a reply with the fields of its type, and no others"),
-  MALFORMED_ERROR("malformed-error", "an error with a code, which is a whole number"),
-  READ_WITHOUT_MESSAGES("read-without-messages", "read_ok with a list, messages, of whole numbers"),
-  MESSAGES_LEFT_OUT("messages-left-out", "read_ok with messages, even if there are none", HABIT),
+  WRONG_REPLY_TYPE("wrong-reply-type", "a reply whose type is the request's type followed by _ok"),
+  MALFORMED_REPLY("malformed-reply", "a reply with the fields for its type, and no others"),
+  MALFORMED_ERROR("malformed-error", "an error whose code is a whole number"),
+  READ_WITHOUT_MESSAGES("read-without-messages", "a messages field with a list of whole numbers"),
+  MESSAGES_LEFT_OUT("messages-left-out", "a messages list in every read_ok, even if empty", HABIT),
   NEVER_OK_BROADCAST(
       "never-ok-broadcast", "a broadcast_ok reply to broadcast", INVALID, DEPENDS_ON_TIME),
   NEVER_OK_READ("never-ok-read", "a read_ok reply to read", INVALID, DEPENDS_ON_TIME),
@@ -106,19 +105,18 @@ public enum FindingKind {
   UNEXPECTED_VALUE(
       "unexpected-value",
       "reads that show only values that a client broadcast",
-      List.of(
-          "Which lines add to the values that a read shows, and where do they get their numbers?")),
-  DUPLICATE_IN_READ("duplicate-in-read", "each value once in a read"),
+      List.of("Which lines of your program store values, and where do those values come from?")),
+  DUPLICATE_IN_READ("duplicate-in-read", "no duplicate values in a read"),
   FORGOTTEN_VALUE(
       "forgotten-value",
-      "reads that show what earlier reads showed",
+      "reads that include every value from earlier reads",
       List.of(
-          "A read showed the value, but a later read did not. Which lines remove values, or start"
-              + " over?",
-          "Does the node hand over its own collection, or a copy?")),
+          "A read showed the value, but a later read did not. Which lines remove values or reset"
+              + " the collection?",
+          "Does the node share its own collection with other code, or pass a copy?")),
   NOT_EVERYWHERE(
       "not-everywhere",
-      "every value in the last read of every node",
+      "every value in the final read of every node",
       INVALID,
       LESSER,
       DEPENDS_ON_TIME),
@@ -139,7 +137,7 @@ public enum FindingKind {
           "How many new timers does one run of the task start?"),
       ENDS),
   NOT_QUIET(
-      "not-quiet", "silence or steady gossip, once every node has every value", DEPENDS_ON_TIME),
+      "not-quiet", "silence or steady gossip once every node has every value", DEPENDS_ON_TIME),
   // The program and its processes.
   NOT_STARTABLE("not-startable", "a program that starts", ENDS),
   PROGRAM_FAILED(
@@ -147,11 +145,11 @@ public enum FindingKind {
       "handlers that do not fail",
       List.of(
           "Read the error, and then the first line of your own code below it.",
-          "Which message was it about? What does it have, or lack, that your code did not expect?"),
+          "Which message caused the error? How does it differ from what your code expects?"),
       ENDS),
   OUT_OF_MEMORY(
       "out-of-memory",
-      "a program that fits into memory",
+      "a program that fits in memory",
       List.of(
           "What does the program keep in memory, and when does it remove it?",
           "Which loop adds to a collection, and what would end it?"),
@@ -173,21 +171,19 @@ public enum FindingKind {
       "handler-timeout",
       "handlers that return",
       List.of(
-          "Which loop begins there, and what would end it?",
+          "Is the reported line inside a loop? What would end that loop?",
           "A handler should do only what it can do now. Leave the rest to a timer."),
       ENDS),
-  LEFT_RUNNING("left-running", "a launcher whose processes end with it", HABIT),
+  LEFT_RUNNING("left-running", "a launcher whose child processes exit with it", HABIT),
   STILL_WAITS("still-waits", NOTE),
   STDIN_NOT_READ("stdin-not-read", "a node that keeps reading its STDIN", ENDS, DEPENDS_ON_TIME),
   DATA_RACE(
       "data-race",
       "the same lock around every use of shared state",
       List.of(
-          "Two threads can be at the two lines at the same time. Which lock does each of them hold"
-              + " there?",
-          "A lock protects state only if every line that uses the state holds it, even one that"
-              + " only reads.",
-          "Does the collection, or a view of it, leave the locked block?")),
+          "Two threads can run these lines at the same time. Which lock does each thread hold?",
+          "A lock protects state only if you hold it for every access, including reads.",
+          "Is the collection, or a view of it, used outside the locked block?")),
 
   // The test itself.
   VACUOUS("vacuous", UNKNOWN),
@@ -203,7 +199,7 @@ public enum FindingKind {
   // Kinds reported only by the steps of the learn command.
   LOST(
       "lost",
-      "every acknowledged value in the last read of every node",
+      "every acknowledged value in the final read of every node",
       STEP_ONLY,
       DEPENDS_ON_TIME),
   /** The cause of a missing value that would reach every node if the test waited longer. */
@@ -211,32 +207,33 @@ public enum FindingKind {
       "late-value",
       LOST.due,
       List.of(
-          "The value would arrive, but the test allows only ten seconds for recovery. What is the longest time that your node waits before it sends a value, or sends it again?",
-          "Does a wait grow with each attempt? How long is it after a long partition, and what limits it?",
-          "Waits add up: a timeout, the delay after it, and both again at each hop."),
+          "The value would arrive, but the test allows only ten seconds for recovery. What is the"
+              + " longest time that your node waits before it sends or resends a value?",
+          "Does the delay grow with each retry? How large can it get during a long partition?",
+          "Delays add up: each hop can cost a timeout plus the wait before the retry."),
       STEP_ONLY),
   /** Like {@link #LOST}, for a value that appeared in a read but was never acknowledged. */
   LOST_AFTER_READ(
-      LOST.id, "values that stay once a read has shown them", STEP_ONLY, DEPENDS_ON_TIME),
+      LOST.id, "values that are never lost once a read has shown them", STEP_ONLY, DEPENDS_ON_TIME),
   REFUSED(
       "refused",
       "every client request answered without an error",
       List.of(
           "Which line of your program handles a request of this type?",
-          "If there is one: read the error, and then the first line of your own code below it."),
+          "If the handler exists, read the error, and then the first line of your code below it."),
       STEP_ONLY,
       ENDS),
   ECHO("echo", "a value sent to other nodes, but not back to its sender", STEP_ONLY, HABIT),
-  ENDLESS_VALUES("endless-values", "no more values once every node has them", STEP_ONLY, HABIT),
+  ENDLESS_VALUES("endless-values", "no resending of values that every node has", STEP_ONLY, HABIT),
   TARGETS_MISSED("targets-missed", "the targets of the challenge", STEP_ONLY),
   RACE("race", DATA_RACE.due, DATA_RACE.hints, STEP_ONLY),
   UNLOCKED(
       "unlocked",
-      "every acknowledged value, whole, in the last read",
+      "every acknowledged value intact in the final read",
       List.of(
           "Two handlers run at the same time. What can the second one do between two lines of the"
               + " first?",
-          "Checking the state and changing it are two steps. What would make them one?"),
+          "Checking the state and changing it are two steps. How can you make them atomic?"),
       STEP_ONLY),
   ADDED_BY_TWO_HANDLERS("added-by-two-handlers", DUPLICATE_IN_READ.due, UNLOCKED.hints, STEP_ONLY);
 

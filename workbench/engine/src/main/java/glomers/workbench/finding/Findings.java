@@ -42,7 +42,7 @@ public final class Findings {
                   finding.error()));
         });
     if (left > 0) {
-      String text = left + " more findings, of other kinds and nodes, are left out";
+      String text = "this list omits " + Phrases.count(left, "more finding");
       list.add(new Finding(FindingKind.MORE_FINDINGS, text));
     }
     return list;

@@ -20,14 +20,14 @@ public record Overrun(String node, String text) {
     return new Overrun(
         node,
         node
-            + " did not end "
+            + " did not finish "
             + does
             + " within "
             + limit
-            + ": its thread was "
+            + ". Its thread was "
             + (running ? "running" : "waiting")
             + ProgramFrames.place(stack).map(place -> " at " + place).orElse("")
-            + ". All nodes of a simulation share one thread, so the test can't continue. Look for a"
-            + " loop that does not end, or for code that waits");
+            + ". All nodes of a simulation share one thread, so the test can't continue. Look for"
+            + " an infinite loop or a blocking call");
   }
 }

@@ -261,9 +261,9 @@ public final class ProgramGuard {
     Thread user = Thread.currentThread();
     if (thread != null && user != thread && CURRENT.get() != this) {
       String text =
-          "a node is used by a thread that the program started, '"
+          "the program used a node from its own thread, '"
               + user.getName()
-              + "'. In a simulation, code runs only in handlers, timers and callbacks";
+              + "'. In a simulation, code may run only in handlers, timers and callbacks";
       refused = text;
       throw new IllegalStateException(text);
     }
@@ -343,13 +343,13 @@ public final class ProgramGuard {
     if (guard != null) {
       guard.refused =
           guard.node.id()
-              + " waits"
+              + " blocks"
               + ProgramFrames.place(new Throwable().getStackTrace())
                   .map(place -> " at " + place)
                   .orElse("")
-              + ", which in a simulation stops all nodes, and no time passes. To use a reply when"
-              + " it arrives: node.rpc(…).thenAccept(reply -> …), or whenComplete((reply, failure)"
-              + " -> …)";
+              + ". In a simulation, blocking stops all nodes and the clock. To handle a reply when"
+              + " it arrives, use node.rpc(…).thenAccept(reply -> …) or whenComplete((reply,"
+              + " failure) -> …)";
       throw new IllegalStateException(guard.refused);
     }
   }

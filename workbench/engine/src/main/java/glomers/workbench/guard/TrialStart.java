@@ -46,7 +46,7 @@ public final class TrialStart {
   private static Problem problem(RuntimeException thrown, List<String> args) {
     return !args.isEmpty() && thrown.getClass() == IllegalArgumentException.class
         ? new Problem(true, String.valueOf(thrown.getMessage()))
-        : new Problem(false, "it can't be started: " + ProgramFrames.describe(thrown));
+        : new Problem(false, "the program can't be started: " + ProgramFrames.describe(thrown));
   }
 
   /** Makes and starts a program, and keeps the exception that this throws. Not thread-safe. */

@@ -59,7 +59,7 @@ public final class HeapWatch {
   /** Returns a sentence that tells the user how to allow about four times as much memory. */
   public static String advice() {
     long gigabytes = (Runtime.getRuntime().maxMemory() >> 28) + 1;
-    return "To allow more, set GLOMERS_HEAP, for example to " + gigabytes + "g.";
+    return "To allow more memory, set GLOMERS_HEAP, for example to " + gigabytes + "g.";
   }
 
   private void poll() {

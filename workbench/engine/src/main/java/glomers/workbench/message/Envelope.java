@@ -121,7 +121,7 @@ final class Envelope {
         case "dest" -> dest = name(field, value, parser);
         case "id" -> {
           if (value != JsonToken.VALUE_NUMBER_INT) {
-            throw new MalformedMessageException("id must be a whole number, or left out");
+            throw new MalformedMessageException("id must be a whole number if it is present");
           }
         }
         case "body" -> {
@@ -129,7 +129,7 @@ final class Envelope {
             continue;
           }
           if (isEmpty(value, parser)) {
-            oddLine = "its body is empty, and not an object";
+            oddLine = "its body is an empty string or list instead of an object";
             continue;
           }
           if (value != JsonToken.START_OBJECT) {
@@ -186,7 +186,7 @@ final class Envelope {
         case "in_reply_to" -> {
           inReplyTo = id(value, parser);
           boolean isUsual = inReplyTo.isPresent() || value == JsonToken.VALUE_NULL;
-          String what = value == JsonToken.VALUE_STRING ? "text" : "no whole number";
+          String what = value == JsonToken.VALUE_STRING ? "a string" : "not a whole number";
           oddInReplyTo = isUsual ? null : what;
         }
         default -> {

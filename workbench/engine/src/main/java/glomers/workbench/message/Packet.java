@@ -122,7 +122,7 @@ public final class Packet {
     return inReplyTo().isPresent() || header.oddities().inReplyTo() != null;
   }
 
-  /** What its {@code in_reply_to} is, such as {@code text}, if it is not a whole number. */
+  /** What its {@code in_reply_to} is, such as {@code a string}, if it is not a whole number. */
   public Optional<String> oddInReplyTo() {
     return Optional.ofNullable(header.oddities().inReplyTo());
   }

@@ -189,7 +189,7 @@ public final class Network {
       return Optional.empty();
     }
     return Optional.of(
-        "%d messages of %d MiB are in flight between nodes, and the workbench holds no more"
+        "%d messages (%d MiB in total) are in flight between nodes, more than the workbench can hold"
             .formatted(inFlight, bytesInFlight >> 20));
   }
 

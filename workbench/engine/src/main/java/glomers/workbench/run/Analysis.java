@@ -9,6 +9,7 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
@@ -46,8 +47,8 @@ public record Analysis(Scenario scenario, Findings findings) {
   private static String unnoticed(List<Packet> repeated) {
     Packet packet = repeated.get(0);
     return repeated.stream().anyMatch(one -> one.msgId().isPresent() || one.hasOddMsgId())
-        ? "Each value adds to that: once a value is acknowledged, stop sending it"
-        : "They have no msg_id, so %s need not answer. Perhaps %s never learns that they arrived, or passes on values that it already had"
+        ? "This traffic grows with every value. Once a value is acknowledged, stop sending it"
+        : "These messages have no msg_id, so %s does not have to reply. Perhaps %s never learns that they arrived, or passes on values that it already had"
             .formatted(packet.dest(), packet.src());
   }
 
@@ -55,8 +56,8 @@ public record Analysis(Scenario scenario, Findings findings) {
     Packet packet = late.request();
     return String.format(
         Locale.ROOT,
-        "%s did answer %s's %s (msg_id %d), after %.2f s. But %s keeps sending it: check"
-            + " whether such a late reply still counts for it",
+        "%s replied to %s's %s (msg_id %d) after %.2f s, but %s keeps resending it. Check whether"
+            + " your code ignores replies that arrive this late",
         packet.dest(),
         packet.src(),
         nameOf(packet),
@@ -66,7 +67,7 @@ public record Analysis(Scenario scenario, Findings findings) {
   }
 
   private static String unanswered(Packet packet) {
-    return "%s did not answer %s's %s (msg_id %d), which %s sends again and again"
+    return "%s did not answer %s's %s (msg_id %d), which %s keeps resending"
         .formatted(
             packet.dest(), packet.src(), nameOf(packet), packet.msgId().getAsLong(), packet.src());
   }
@@ -86,8 +87,9 @@ public record Analysis(Scenario scenario, Findings findings) {
         FindingKind.NOT_QUIET,
         String.format(
             Locale.ROOT,
-            "with no faults and no client requests, nodes still sent each other %.0f messages a"
-                + " second until the end, the same ones again and again, such as %s and %s. %s",
+            "with no faults and no client requests, nodes still sent each other %.0f messages per"
+                + " second until the test ended. They kept repeating the same messages, such as %s"
+                + " and %s. %s",
             rate,
             repeated.get(0).text(),
             repeated.get(1).text(),
@@ -103,7 +105,7 @@ public record Analysis(Scenario scenario, Findings findings) {
     for (List<LoggedException> thrown : alike.values()) {
       LoggedException first = thrown.get(0);
       int more = thrown.size() - 1; // perhaps of other code
-      String others = more == 0 ? "" : "; its code threw " + more + " more";
+      String others = more == 0 ? "" : ". The node threw " + Phrases.count(more, "more exception");
       Finding finding =
           new Finding(first.kind(), Optional.of(first.node()), first.words() + others);
       findings.add(finding.withError(first.likeness()));
@@ -114,7 +116,7 @@ public record Analysis(Scenario scenario, Findings findings) {
   void reportVacuous(Fault.Kind kind) {
     findings.add(
         FindingKind.VACUOUS,
-        "--nemesis " + kind + " affected nothing, so this test says nothing about it");
+        "--nemesis " + kind + " affected nothing, so this test says nothing about that fault");
   }
 
   /**

@@ -88,8 +88,8 @@ final class Initialization implements Watcher {
     if (answer.type().equals(type + "_ok")) {
       fail(
           answer.src(),
-          "sent %s_ok, which answers no request: %s: %s."
-              .formatted(type, NodeAnswers.due(answer, "the " + type), answer.text()));
+          "sent a reply that matches no request: %s. %s."
+              .formatted(answer.text(), NodeAnswers.due(answer, "the " + type + " request")));
     }
   }
 
@@ -126,7 +126,7 @@ final class Initialization implements Watcher {
                 .formatted(Phrases.some(silent, NAMED), type, seconds, which),
             silence.cause(),
             silence.guess(),
-            mayStart ? "Or, as no node answered, the program may need longer to start." : "",
+            mayStart ? "Since no node replied, the program may simply need longer to start." : "",
             silence.lastWords());
     Excuse excuse = Excuse.anyTime(silence.isCertain() ? Excuse.NEVER : Excuse.UNSEEN);
     return new Finding(kind(), Optional.of(silent.get(0)), text, excuse);

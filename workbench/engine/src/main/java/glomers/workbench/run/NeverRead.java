@@ -32,8 +32,8 @@ final class NeverRead {
     return Optional.of(
         Phrases.values(unread, VALUES_SHOWN)
             + (unread.size() == 1 ? " was" : " were")
-            + " acknowledged, and no read that began later succeeded: it is not known whether a"
-            + " node kept "
+            + " acknowledged, but no later read succeeded, so the test can't tell whether any node"
+            + " kept "
             + (unread.size() == 1 ? "it" : "them"));
   }
 }

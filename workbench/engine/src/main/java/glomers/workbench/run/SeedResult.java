@@ -7,8 +7,6 @@ import glomers.workbench.network.InjectedFault;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The result of one run of a sweep. It is small, so that a million fit in memory. Immutable.
@@ -71,11 +69,15 @@ public record SeedResult(
             && findings.contains(FindingKind.VACUOUS.toString());
     String why =
         isVacuous
-            ? ". This seed's faults affected no message, which is no mistake of the program"
+            ? ". With this seed, no fault affected a message. That is not a bug in the program"
             : "";
-    return Stream.concat(Stream.of(values), findings.stream())
-        .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining(", ", verdict.name().toLowerCase(Locale.ROOT) + ": ", why));
+    String label = findings.size() == 1 ? " (finding: " : " (findings: ";
+    String kinds = findings.isEmpty() ? "" : label + String.join(", ", findings) + ")";
+    return verdict.name().toLowerCase(Locale.ROOT)
+        + (values.isEmpty() ? "" : ": ")
+        + values
+        + kinds
+        + why;
   }
 
   /** The summary and the command that repeats the run, for the message of a failing unit test. */

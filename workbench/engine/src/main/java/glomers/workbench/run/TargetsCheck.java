@@ -49,11 +49,11 @@ final class TargetsCheck {
     if (messages >= targets.messagesPerOperation()) {
       misses.put(
           String.format(
-              Locale.ROOT, "under %.0f messages an operation", targets.messagesPerOperation()),
+              Locale.ROOT, "under %.0f messages per operation", targets.messagesPerOperation()),
           String.format(
               Locale.ROOT,
-              "%.1f messages an operation, but the target is under %.0f"
-                  + (replies > 0 ? "; %.1f of them are replies" : ""),
+              "%.1f messages per operation, but the target is under %.0f"
+                  + (replies > 0 ? " (replies account for %.1f)" : ""),
               messages,
               targets.messagesPerOperation(),
               replies));
@@ -61,18 +61,19 @@ final class TargetsCheck {
     if (latencies.isEmpty()) {
       misses.put("stable values", "no value became stable");
     } else {
-      checkLatency(latencies.get("0.5"), targets.medianMillis(), "half", misses);
-      checkLatency(latencies.get("1"), targets.maxMillis(), "all", misses);
+      checkLatency(latencies.get("0.5"), targets.medianMillis(), "median", misses);
+      checkLatency(latencies.get("1"), targets.maxMillis(), "maximum", misses);
     }
     return misses;
   }
 
   private static void checkLatency(
-      long millis, long targetMillis, String values, Map<String, String> misses) {
+      long millis, long targetMillis, String which, Map<String, String> misses) {
     if (millis >= targetMillis) {
       misses.put(
-          "under " + targetMillis + " ms for " + values,
-          millis + " ms for " + values + ", but the target is under " + targetMillis + " ms");
+          which + " delay under " + targetMillis + " ms",
+          "the %s delay is %s ms, but the target is under %s ms"
+              .formatted(which, millis, targetMillis));
     }
   }
 
@@ -92,10 +93,10 @@ final class TargetsCheck {
       others.add("the network has faults");
     }
     if (scenario.repeatShare() > 0) {
-      others.add("values are broadcast again");
+      others.add("clients broadcast some values more than once");
     }
     if (scenario.schedule().operations().isPresent()) {
-      others.add("the operations are written out");
+      others.add("the operations follow a fixed schedule");
     }
     return others;
   }

@@ -249,7 +249,7 @@ final class Watchers implements Cluster.Listener {
    * missing reply is not a failure, but the stuck code may explain other findings.
    */
   private void reportWaiting(String node, Packet request, Silence silence) {
-    String text = "%s has never answered %s, which came during a fault: it %s";
+    String text = "%s never answered %s, which was sent during a fault. The node %s";
     silence
         .where()
         .map(where -> text.formatted(node, request.bodyText(), where))
@@ -281,7 +281,7 @@ final class Watchers implements Cluster.Listener {
         add(
             node,
             FindingKind.TOO_MUCH_UNDER_WAY,
-            overload.get() + "; the last is " + packet.text());
+            overload.get() + ". The last one was " + packet.text());
       }
     }
   }

@@ -59,7 +59,7 @@ public final class Services {
       listener.add(
           request.src(),
           FindingKind.UNKNOWN_REQUEST,
-          "%s sent %s a request that it does not know and never answers: %s"
+          "%s sent %s an unsupported request, which the service will never answer: %s"
               .formatted(request.src(), request.dest(), request.text()));
     }
     return true;

@@ -28,10 +28,10 @@ public final class AnswerCheck {
   public static Optional<Violation> check(String request, Packet answer) {
     String expected = request + "_ok";
     if (!answer.type().equals(expected)) {
-      String type = answer.type().isEmpty() ? "without a type" : "of the type " + answer.type();
+      String type = answer.type().isEmpty() ? "without a type" : "of type " + answer.type();
       return violation(
           FindingKind.WRONG_REPLY_TYPE,
-          "answered %s with a message %s, not %s: %s",
+          "answered %s with a message %s (expected %s): %s",
           request,
           type,
           expected,
@@ -42,7 +42,7 @@ public final class AnswerCheck {
     if (!hasValues && answer.body() instanceof Unreadable unreadable) {
       return violation(
           request.equals("read") ? FindingKind.READ_WITHOUT_MESSAGES : FindingKind.MALFORMED_REPLY,
-          "answered %s with a malformed %s: %s: %s",
+          "answered %s with a malformed %s (%s): %s",
           request,
           expected,
           unreadable.problem().text(),
@@ -63,8 +63,9 @@ public final class AnswerCheck {
     return isLeftOut
         ? new Violation(
             FindingKind.MESSAGES_LEFT_OUT,
-            "left out messages in a read_ok before its first value, as Go does with omitempty."
-                + " Maelstrom counts that read as unknown, and the test can still pass: "
+            "had no values yet, and omitted the messages field from a read_ok, as Go's omitempty"
+                + " does. Maelstrom counts that read as unknown, so the test can still pass. The"
+                + " reply was "
                 + answer.bodyText())
         : found;
   }
@@ -75,7 +76,7 @@ public final class AnswerCheck {
     if (key.isPresent()) {
       return violation(
           FindingKind.MALFORMED_REPLY,
-          "answered %s with a %s that has the key \"%s\", which Maelstrom refuses there: %s",
+          "answered %s with a %s that has the extra key \"%s\", which Maelstrom rejects: %s",
           request,
           expected,
           key.get(),
@@ -84,7 +85,7 @@ public final class AnswerCheck {
     return answer.hasOddMsgId()
         ? violation(
             FindingKind.MALFORMED_REPLY,
-            "answered %s with a %s whose msg_id is not a whole number, which Maelstrom refuses: %s",
+            "answered %s with a %s whose msg_id is not a whole number, which Maelstrom rejects: %s",
             request,
             expected,
             answer.bodyText())

@@ -136,7 +136,7 @@ public final class BroadcastWorkload {
     return cutOffAt == NEVER
         ? Optional.empty()
         : Optional.of(
-            "after %d operations, the most that a test keeps, clients sent no requests"
+            "the test reached its limit of %d operations, so clients sent no requests"
                     .formatted(maxOperations)
                 + " for the last "
                 + String.format(Locale.ROOT, "%.3f", (endTime - cutOffAt) / 1e9)

@@ -164,7 +164,7 @@ public final class Client implements Network.Endpoint {
     listener.add(
         answer.src(),
         FindingKind.MALFORMED_ERROR,
-        "%s answered %s with a malformed error: %s: %s"
+        "%s answered %s with a malformed error (%s): %s"
             .formatted(answer.src(), request.type(), problem, answer.bodyText()));
     return new Reply.Refusal(code(answer), answer.bodyText());
   }

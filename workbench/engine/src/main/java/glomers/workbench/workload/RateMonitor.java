@@ -66,14 +66,14 @@ final class RateMonitor {
     }
     long meanMillis = TimeUnit.NANOSECONDS.toMillis(answerNanos / Math.max(1, begun));
     return Optional.of(
-        ("clients began %d operations within the time limit, and the rate asks for %.0f: for %.1f s"
-                + " in total, %s waited for a reply. An operation took %d ms on average. A client"
-                + " has one operation at a time; --concurrency sets how many clients there are")
+        ("clients started only %d of the %.0f operations that --rate asks for, because for %.1f s"
+                + " %s waiting for replies. An operation took %d ms on average. Each client runs one"
+                + " operation at a time. To add clients, raise --concurrency")
             .formatted(
                 begun,
                 requested,
                 waitedNanos / 1e9,
-                clients == 1 ? "the one client" : "all " + clients + " clients",
+                clients == 1 ? "the only client was" : "all " + clients + " clients were",
                 meanMillis));
   }
 }

@@ -34,10 +34,10 @@ class AnomaliesTest {
     read(1, 2, 3);
     assertThat(find())
         .containsExactly(
-            "forgotten-value: n0 showed 2 in the read at 3.000 s, but no longer in the read at"
+            "forgotten-value: n0 showed value 2 in the read at 3.000 s, but not in the read at"
                 + " 5.000 s",
-            "forgotten-value: n0 showed 1 in the read at 3.000 s, but no longer in the read at"
-                + " 7.000 s, nor 1 other");
+            "forgotten-value: n0 showed value 1 in the read at 3.000 s, but not in the read at"
+                + " 7.000 s, which also lacked 1 other earlier value");
   }
 
   @Test
@@ -50,8 +50,9 @@ class AnomaliesTest {
     read();
     assertThat(find())
         .containsExactly(
-            "forgotten-value: n0 showed 2 in the read at 4.000 s, but no longer in the read at"
-                + " 6.000 s; a usual cause: code that starts over, or empties a list that it meant to copy");
+            "forgotten-value: n0 showed value 2 in the read at 4.000 s, but not in the read at"
+                + " 6.000 s. Perhaps the code resets its state, or empties a list that it meant to"
+                + " copy");
   }
 
   @Test
@@ -61,7 +62,7 @@ class AnomaliesTest {
     read(1, 2);
     assertThat(find())
         .containsExactly(
-            "duplicate-in-read: n0 showed value 1 more than once, in the read at 2.000 s");
+            "duplicate-in-read: in the read at 2.000 s, n0 showed value 1 more than once");
   }
 
   @Test
@@ -70,8 +71,7 @@ class AnomaliesTest {
     read(0, 0, 7, 9);
     assertThat(find())
         .hasSize(2)
-        .allMatch(
-            text -> text.contains(": n0 showed 2 values after 2 zeros: as many zeros as values."));
+        .allMatch(text -> text.contains(", n0 showed 2 zeros followed by 2 values. Perhaps"));
   }
 
   @Test
@@ -80,7 +80,7 @@ class AnomaliesTest {
     read(0, 0);
     broadcast(1);
     read(0, 0, 0, 1);
-    assertThat(find()).first().asString().contains("as many zeros as values");
+    assertThat(find()).first().asString().contains("length n instead of capacity n");
   }
 
   @Test
@@ -103,7 +103,7 @@ class AnomaliesTest {
     broadcast(0, 1, 2, 3);
     read(0, 0, 1, 2, 3);
     read(0, 0, 1, 2);
-    assertThat(find()).isNotEmpty().noneMatch(text -> text.contains("as many zeros"));
+    assertThat(find()).isNotEmpty().noneMatch(text -> text.contains("followed by"));
   }
 
   @Test
@@ -120,7 +120,8 @@ class AnomaliesTest {
     assertThat(find())
         .singleElement()
         .asString()
-        .startsWith("unexpected-value: n0 showed 1 value after 1 zero: as many zeros as values.");
+        .startsWith("unexpected-value: in the read at ")
+        .contains(" s, n0 showed 1 zero followed by 1 value. Perhaps");
   }
 
   @Test
@@ -131,11 +132,12 @@ class AnomaliesTest {
     read((1L << 24) - 1);
     assertThat(find())
         .containsExactly(
-            "unexpected-value: n0 showed 16777215, which nobody had broadcast, in the read at"
-                + " 1.000 s",
-            "forgotten-value: n0 showed 16777215 in the read at 1.000 s, but no longer in the read"
-                + " at 3.000 s; a usual cause: code that starts over, or empties a list that it meant to copy",
-            "forgotten-value: n0 showed 1 in the read at 3.000 s, but no longer in the read at"
+            "unexpected-value: in the read at 1.000 s, n0 showed 16777215, which nobody had"
+                + " broadcast",
+            "forgotten-value: n0 showed value 16777215 in the read at 1.000 s, but not in the read"
+                + " at 3.000 s. Perhaps the code resets its state, or empties a list that it meant"
+                + " to copy",
+            "forgotten-value: n0 showed value 1 in the read at 3.000 s, but not in the read at"
                 + " 5.000 s");
   }
 
@@ -150,7 +152,7 @@ class AnomaliesTest {
       read(i % 2 == 0 ? even : odd);
     }
     assertThat(find()).hasSize(999).allMatch(text -> text.startsWith("forgotten-value: n0 "));
-    assertThat(listener.get(0)).contains(", nor 4999 others");
+    assertThat(listener.get(0)).contains(", which also lacked 4999 other earlier values");
   }
 
   @Test
@@ -159,8 +161,8 @@ class AnomaliesTest {
     read(0, ReadSnapshot.of(List.of("1")));
     assertThat(find())
         .containsExactly(
-            "unexpected-value: n0 showed \"1\", which nobody had broadcast: values are whole"
-                + " numbers, in the read at 1.000 s");
+            "unexpected-value: in the read at 1.000 s, n0 showed \"1\", which nobody had broadcast"
+                + " (values must be whole numbers)");
   }
 
   @Test
@@ -172,10 +174,10 @@ class AnomaliesTest {
     read(1, ReadSnapshot.of(List.of(7L)));
     assertThat(find())
         .containsExactly(
-            "not-everywhere: n0 lacked values at the end that others had: [7], in the read at 9.000"
-                + " s",
-            "not-everywhere: n1 lacked values at the end that others had: [1, 2, 3, 4, 5] and 1"
-                + " more, in the read at 9.000 s");
+            "not-everywhere: in the read at 9.000 s, n0 lacked values that other nodes had at the"
+                + " end: [7]",
+            "not-everywhere: in the read at 9.000 s, n1 lacked values that other nodes had at the"
+                + " end: [1, 2, 3, 4, 5] and 1 more");
   }
 
   private List<String> find() {

@@ -41,10 +41,10 @@ class ReasonsTest {
         .isEqualTo(
             new Finding(
                 FindingKind.NEVER_OK_BROADCAST,
-                "no broadcast succeeded (of 6), and at least one must: n0 replied with error 1001"
-                    + " (once), replied with the error temporarily-unavailable (once); n1 did not"
-                    + " reply in time (2 times), sent a reply that is not a valid broadcast_ok"
-                    + " (once); n2 did not reply in time (once); the first text was \"busy\""));
+                "no broadcast succeeded (6 tried): n0 replied with error 1001 (once), replied with"
+                    + " the error temporarily-unavailable (once); n1 did not reply in time (2"
+                    + " times), sent a reply that is not a valid broadcast_ok (once); n2 did not"
+                    + " reply in time (once). The first error message was \"busy\""));
   }
 
   @Test
@@ -54,7 +54,7 @@ class ReasonsTest {
         .containsExactly(
             new Finding(
                 FindingKind.NOTHING_STABLE,
-                "no client broadcast a value, so there is nothing to judge: let the test run"
+                "no client broadcast a value, so there is nothing to check. Run the test for"
                     + " longer, or at a higher rate"));
   }
 
@@ -78,10 +78,10 @@ class ReasonsTest {
         .containsExactly(
             new Finding(
                 FindingKind.NOTHING_STABLE,
-                "of the 4 values that were broadcast, n2 did not acknowledge 8, n3 did not"
-                    + " acknowledge 9, n4 did not acknowledge 10, and no read showed them; no"
-                    + " successful read began after 7 was acknowledged or shown: so the test can't"
-                    + " tell whether a value was lost"));
+                "4 values were broadcast, but n2 did not acknowledge value 8, n3 did not"
+                    + " acknowledge value 9, n4 did not acknowledge value 10, and no read showed"
+                    + " them; no successful read began after value 7 was acknowledged or first"
+                    + " read. As a result, the test can't tell whether a value was lost"));
   }
 
   @Test
@@ -109,7 +109,7 @@ class ReasonsTest {
                 Failures.withoutCrashes(node -> "n" + node)))
         .extracting(Finding::message)
         .asString()
-        .contains("asks for 0.9 of them");
+        .contains("asks for 90% of them");
   }
 
   private List<Finding> reasons() {

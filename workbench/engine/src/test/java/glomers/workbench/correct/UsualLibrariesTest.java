@@ -51,8 +51,8 @@ class UsualLibrariesTest {
             finding ->
                 assertThat(finding.message())
                     .contains(
-                        "does not count as a message between nodes",
-                        "neither latency nor partitions affect it"));
+                        "is not counted as a message between nodes",
+                        "it bypasses latency and partitions"));
   }
 
   private static Outcome run(ScenarioBuilder scenario, Supplier<LineProgram> program)

@@ -74,20 +74,20 @@ class CauseTest {
       delimiter = '|',
       textBlock =
           """
-          0   | READING                 | reply                | When the STDIN of n0 was closed, it answered.
-          0   | SLEEPING                | reply                | It answered later: it is slow.
+          0   | READING                 | reply                | n0 replied only after its STDIN was closed.
+          0   | SLEEPING                | reply                | It replied eventually, so it is just slow.
           30  | READING                 | node.py              | Perhaps it has only just started:
-          0   | RUNNING RUNNING RUNNING | STARTED              | Perhaps it is only slow:
-          400 | RUNNING                 | STARTED where        | It was busy, and sent nothing. It waits in main.go:4. Perhaps a loop
-          400 | RUNNING                 | STARTED node.js      | It was busy, and sent nothing. Its event loop was blocked: JavaScript
-          400 | RUNNING                 | node.js              | It was busy, and sent nothing. Perhaps a loop
-          0   | SLEEPING                | STARTED node.js      | Its event loop was blocked:
-          0   | SLEEPING                | STARTED LOGGED_ERROR | It slept or waited for a lock, and did not read its STDIN. Perhaps an exception
-          0   | READING                 | where peer           | It waits in main.go:4.
-          0   | READING                 | child                | Perhaps it waits for a process that it started, and does nothing else meanwhile: sleep 8.
-          0   | READING                 | ASKED_FIRST ENDED    | It waits for more input, and does not answer.
-          0   | READING                 | ENDED                | When the STDIN of n0 was closed, it ended without answering. Perhaps its replies were in a buffer
-          0   | READING                 | STARTED              | When the STDIN of n0 was closed, it went on and wrote nothing. Perhaps it does not read
+          0   | RUNNING RUNNING RUNNING | STARTED              | Perhaps it is just slow:
+          400 | RUNNING                 | STARTED where        | It was busy, and sent nothing. It is waiting at main.go:4. Perhaps it is stuck in an infinite loop
+          400 | RUNNING                 | STARTED node.js      | It was busy, and sent nothing. Its event loop was blocked, perhaps by an infinite loop. JavaScript
+          400 | RUNNING                 | node.js              | It was busy, and sent nothing. Perhaps it is stuck in an infinite loop
+          0   | SLEEPING                | STARTED node.js      | Its event loop was blocked, perhaps by an infinite loop.
+          0   | SLEEPING                | STARTED LOGGED_ERROR | It was sleeping or waiting for a lock instead of reading its STDIN. Perhaps an exception
+          0   | READING                 | where peer           | It is waiting at main.go:4.
+          0   | READING                 | child                | Perhaps it is blocked waiting for a child process: sleep 8.
+          0   | READING                 | ASKED_FIRST ENDED    | It is waiting for more input instead of replying.
+          0   | READING                 | ENDED                | When its STDIN was closed, n0 exited without replying. Perhaps its replies were in a buffer
+          0   | READING                 | STARTED              | When its STDIN was closed, n0 kept running but wrote nothing. Perhaps it is stuck, does not read
           """)
   void each_cause_has_its_sentence(long used, String looks, String facts, String sentence) {
     assertThat(Cause.of(seen(used, 0, looks, facts)).sentence()).startsWith(sentence);
@@ -97,7 +97,7 @@ class CauseTest {
   @CsvSource({"STARTED ENDED", "SPOKE ENDED"})
   void no_buffer_is_suspected_if_a_node_that_ended_has_sent_a_message(String facts) {
     assertThat(Cause.of(seen(0, 0, "READING", facts)).sentence())
-        .isEqualTo("When the STDIN of n0 was closed, it ended without answering.");
+        .isEqualTo("When its STDIN was closed, n0 exited without replying.");
   }
 
   @ParameterizedTest
@@ -106,8 +106,8 @@ class CauseTest {
       textBlock =
           """
           node.py NEVER_FLUSHES | NOT_FLUSHED | Until then its output sat in a buffer. Flush STDOUT after each message: print(..., flush=True).
-          node.rb               | HELD_BACK   | Otherwise its replies were in a buffer. In that case: Flush STDOUT after each message: $stdout.sync = true.
-          node.js               | HELD_BACK   | }. It had read the requests, and waited
+          node.rb               | HELD_BACK   | If the program does not flush, its replies were stuck in an output buffer. Flush STDOUT after each message: $stdout.sync = true.
+          node.js               | HELD_BACK   | }. It read the requests but then slept or waited
           STARTED               | HELD_BACK   | Go          Flush() on a bufio.Writer
           """)
   void the_advice_about_a_buffer_fits_the_language_and_the_source(
@@ -116,7 +116,7 @@ class CauseTest {
     Finding finding = HeldBack.of(seen, Cause.of(seen), true);
     assertThat(finding.what()).isEqualTo(kind);
     assertThat(finding.message())
-        .startsWith("n0 wrote 1 reply only when its STDIN was closed, and the first was n0 -> c0 {")
+        .startsWith("n0 wrote 1 reply only after its STDIN was closed, starting with n0 -> c0 {")
         .contains(advice);
   }
 
@@ -135,7 +135,7 @@ class CauseTest {
             .map(Sign::valueOf)
             .collect(Collectors.toSet()),
         all.contains("reply") ? List.of(REPLY) : List.of(),
-        Optional.of("waits in main.go:4").filter(where -> all.contains("where")),
+        Optional.of("is waiting at main.go:4").filter(where -> all.contains("where")),
         Optional.of("sleep 8").filter(child -> all.contains("child")),
         all.contains("peer") ? "It asked n1." : "",
         all.stream()

@@ -64,7 +64,7 @@ class JavaCausesTest {
   @Test
   void a_callback_has_its_cause_unless_that_is_the_failure_of_its_rpc() {
     String callback = new LogEntry.CallbackFailed().text() + "\n" + WRAPPER;
-    String words = "n0's callback of an RPC threw RuntimeException at Node.java:10";
+    String words = "n0's RPC callback threw RuntimeException at Node.java:10";
     assertThat(words(callback + "Caused by: glomers.common.node.RpcException: timeout\n"))
         .containsExactly(words);
     assertThat(words(callback + CAUSE))

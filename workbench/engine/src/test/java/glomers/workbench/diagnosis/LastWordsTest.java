@@ -239,7 +239,7 @@ class LastWordsTest {
   @Test
   void an_empty_log_is_said_to_be_empty() throws IOException {
     Path log = Files.createFile(directory.resolve("log"));
-    assertThat(describe(log)).isEqualTo("It wrote nothing on STDERR.");
+    assertThat(describe(log)).isEqualTo("It wrote nothing to STDERR.");
   }
 
   @Test
@@ -311,10 +311,10 @@ class LastWordsTest {
       delimiter = '|',
       textBlock =
           """
-      "type":"topology","msg_id":1       | It has no handler for topology, so its library ended it.
-      "message":1                        | It got a message whose body has no type, so its library ended it.
-      "type":"gossip_ok","in_reply_to":0 | It got a reply to a message without a msg_id, which nobody should answer: gossip_ok.
-      """)
+          "type":"topology","msg_id":1       | It has no handler for topology, so its library ended it.
+          "message":1                        | It got a message whose body has no type, so its library ended it.
+          "type":"gossip_ok","in_reply_to":0 | It got a reply to a message without a msg_id, which nobody should answer: gossip_ok.
+          """)
   void a_missing_handler_is_named(String body, String words) throws IOException {
     String line =
         "2026/12/22 01:54:08 No handler for {\"src\":\"c1\",\"dest\":\"n0\",\"body\":{"
@@ -341,9 +341,9 @@ class LastWordsTest {
     Files.writeString(directory.resolve("program"), script.replace('~', '\n'));
     assertThat(describe(Files.createFile(directory.resolve("log"))))
         .isEqualTo(
-            "Its first line does not begin with #!, so a shell ran it. "
+            "Its first line does not begin with #!, so it was run as a shell script. "
                 + advice
-                + " It wrote nothing on STDERR.");
+                + " It wrote nothing to STDERR.");
   }
 
   private String describe(Path log) {

@@ -206,7 +206,7 @@ class StderrTest {
                       /home/me/node/main.go:85 +0x5c4
                 ==================
                 """))
-        .contains("a write in main.go:22, and a read in main.go:79.");
+        .contains("a write at main.go:22, and a read at main.go:79.");
   }
 
   @Test
@@ -223,7 +223,7 @@ class StderrTest {
                   Previous read of size 8 at 0x7b0400000800 by thread T1:
                     #0 read() /home/me/node.cpp:20:3 (node+0x4b00)
                 """))
-        .contains("a write in node.cpp:12, and a read in node.cpp:20.");
+        .contains("a write at node.cpp:12, and a read at node.cpp:20.");
   }
 
   @Test

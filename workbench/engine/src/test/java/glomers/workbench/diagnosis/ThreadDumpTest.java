@@ -37,7 +37,7 @@ class ThreadDumpTest {
                     created by github.com/jepsen-io/maelstrom/demo/go.(*Node).Run
                     \t/home/me/go/pkg/mod/github.com/jepsen-io/maelstrom/demo/go@v0.0.0/node.go:127 +0x44a
                     """))
-        .isEqualTo("waits in main.go:65 for Node.SyncRPC");
+        .isEqualTo("is waiting at main.go:65 for Node.SyncRPC");
   }
 
   @Test
@@ -51,7 +51,7 @@ class ThreadDumpTest {
                     main.main.func2({{0xc0000a6330, 0x2}, {0xc0000a6332, 0x2}})
                     \t/home/me/node/main.go:63 +0xe8
                     """))
-        .isEqualTo("waits in main.go:63 (chan send)");
+        .isEqualTo("is waiting at main.go:63 (chan send)");
   }
 
   /** The main thread has the number 1 on JDK 17, and 3 on JDK 25. */
@@ -79,7 +79,7 @@ class ThreadDumpTest {
                 \tat Node.lambda$main$0(Node.java:5)
                 """
                     .replace("#1 ", "#" + main + " ")))
-        .isEqualTo("waits in Node.java:3 for CompletableFuture.join");
+        .isEqualTo("is waiting at Node.java:3 for CompletableFuture.join");
   }
 
   @Test
@@ -93,7 +93,7 @@ class ThreadDumpTest {
                 main.main.func1()
                 \t/home/me/node/main.go:17 +0x1
                 """))
-        .isEqualTo("is in main.go:17");
+        .isEqualTo("is running at main.go:17");
     assertThat(
             words(
                 """
@@ -104,7 +104,7 @@ class ThreadDumpTest {
                 \tat java.io.BufferedInputStream.read(java.base@17.0.15/BufferedInputStream.java:263)
                 \tat Node.main(Node.java:6)
                 """))
-        .isEqualTo("is in Node.java:6, in BufferedInputStream.read");
+        .isEqualTo("is running at Node.java:6, in BufferedInputStream.read");
   }
 
   @Test
@@ -125,7 +125,7 @@ class ThreadDumpTest {
         main.tick()
         \t/home/me/node/main.go:35 +0x6c
         """;
-    String where = "is in main.go:17, called from main.go:27, from main.go:58";
+    String where = "is running at main.go:17, called from main.go:27, called from main.go:58";
     assertThat(words(dump.formatted("running", ""))).isEqualTo(where);
     String preempted =
         """
@@ -173,13 +173,15 @@ class ThreadDumpTest {
         """;
     assertThat(words(TICKER + reads + waits))
         .isEqualTo(
-            "waits in main.go:46 for Mutex.Lock, and waits in main.go:35 (chan receive), and waits"
-                + " in main.go:41 (chan receive)");
+            "is waiting at main.go:46 for Mutex.Lock. Another thread is waiting at main.go:35 (chan"
+                + " receive). Another thread is waiting at main.go:41 (chan receive)");
     assertThat(words(TICKER + locks(9, 28) + reads))
         .as("it has the lock itself")
-        .startsWith("waits in main.go:28 for Mutex.Lock, and ");
+        .startsWith("is waiting at main.go:28 for Mutex.Lock. Another thread ");
     assertThat(words("SIGQUIT: quit\n\n" + reads))
-        .isEqualTo("waits in main.go:46 for Mutex.Lock, and waits in main.go:52 for Mutex.Lock");
+        .isEqualTo(
+            "is waiting at main.go:46 for Mutex.Lock. Another thread is waiting at main.go:52 for"
+                + " Mutex.Lock");
   }
 
   @Test

@@ -48,12 +48,12 @@ class FaultyProgramsTest {
       delimiter = '|',
       textBlock =
           """
-          silent-at-init         | no-init-ok     | n0, n1, n2 did not answer init within 4 s (3 of 3 nodes). When the STDIN of n0 was closed, it ended without answering
-          no-newline             | no-init-ok     | Every message ends with a newline
+          silent-at-init         | no-init-ok     | n0, n1, n2 did not answer init within 4 s (3 of 3 nodes). When its STDIN was closed, n0 exited without replying
+          no-newline             | no-init-ok     | Every message must end with a newline
           never-flushes          | no-init-ok     | a buffer that it did not flush
           flushes-at-its-end     | held-back      | print(..., flush=True)
-          flushes-at-first       | held-back      | only when its STDIN was closed
-          silent-at-topology     | no-topology-ok | n0, n1, n2 did not answer topology within 2 s (3 of 3 nodes). When the STDIN of n0 was closed, it ended without answering
+          flushes-at-first       | held-back      | only after its STDIN was closed
+          silent-at-topology     | no-topology-ok | n0, n1, n2 did not answer topology within 2 s (3 of 3 nodes). When its STDIN was closed, n0 exited without replying
           no-newline-later       | no-answer      | Its STDOUT ends in a line without a newline: {
           dies-on-the-third      | node-died      | I have had enough
           killed                 | node-died      | signal 9
@@ -90,7 +90,7 @@ class FaultyProgramsTest {
         .singleElement()
         .extracting(Finding::message)
         .asString()
-        .contains("tail -f /dev/null, which it had started");
+        .contains("tail -f /dev/null) still has");
   }
 
   static List<Fault> faults() {
@@ -212,7 +212,7 @@ class FaultyProgramsTest {
         """;
     Outcome outcome = run(List.of("sh", "-c", late), PATIENCE);
     assertThat(outcome.findings()).hasSize(1);
-    assertNamed(outcome, "no-init-ok", "It answered later: it is slow");
+    assertNamed(outcome, "no-init-ok", "It replied eventually, so it is just slow");
   }
 
   @Test

@@ -27,8 +27,7 @@ class FindingsTest {
     }
     List<Finding> list = findings.list();
     assertThat(list).hasSize(Findings.MOST_KEPT + 1);
-    assertThat(list.get(Findings.MOST_KEPT).message())
-        .isEqualTo("7 more findings, of other kinds and nodes, are left out");
+    assertThat(list.get(Findings.MOST_KEPT).message()).isEqualTo("this list omits 7 more findings");
   }
 
   @Test

@@ -25,11 +25,11 @@ public final class Gallery {
                 "2 nodes: 0 s n1 100, 0 s n0 read; partition n1 -> n0 0 s to 0.1 s",
                 "lost",
                 "not-everywhere"),
-        Exhibit.of(RetryWithoutAcknowledgement::new, "quiet", "the same ones again and again")
+        Exhibit.of(RetryWithoutAcknowledgement::new, "quiet", "kept repeating the same messages")
             .fails(slow(3), "2 nodes: 0 s n0 100, 0 s n0 101", "not-quiet"),
         Exhibit.of(AcknowledgesBeforeStoring::new, "stores", "is lost")
             .fails(lenient(4).faults(FaultKind.PARTITION), "1 node: 0 s n0 100", "lost"),
-        Exhibit.of(EchoesToSender::new, "storm", "the same message again and again: the link n")
+        Exhibit.of(EchoesToSender::new, "storm", "the same message again and again. The link n")
             .fails(slow(5), "2 nodes: 0 s n0 100, 0 s n1 101; latency 50 ms", "not-quiet")
             .fails(healthy(5), "2 nodes: 0 s n0 100", "message-storm"),
         Exhibit.of(ForwardsToItself::new, "storm", "the link n0 -> n0 carried it")
@@ -38,7 +38,7 @@ public final class Gallery {
                 "1 node: 0 s n0 100, 0 s n0 101; latency 50 ms",
                 "not-quiet",
                 "sends-to-itself"),
-        Exhibit.of(ForgetsOnDuplicate::new, "duplicates", "but no longer")
+        Exhibit.of(ForgetsOnDuplicate::new, "duplicates", "but not in the read")
             .fails(
                 healthy(7).repeatValues(0.5),
                 "1 node: 0 s n0 100, 0 s n0 read, 0 s n0 100",
@@ -64,7 +64,7 @@ public final class Gallery {
             .fails(healthy(12), "2 nodes: 0 s n0 100, 0 s n1 read", "lost", "not-everywhere"),
         Exhibit.of(StaleReads::new, "stores", "is lost")
             .fails(healthy(13), "1 node: 0 s n0 100", "lost"),
-        Exhibit.of(StartsOverWithTopology::new, "stores", "but no longer")
+        Exhibit.of(StartsOverWithTopology::new, "stores", "but not in the read")
             .fails(healthy(14), "1 node: 0 s n0 100, 0 s n0 read", "lost", "forgotten-value"),
         Exhibit.of(OneAcknowledgementForAll::new, "partition", "is lost")
             .fails(
@@ -72,7 +72,10 @@ public final class Gallery {
                 "3 nodes: 0 s n2 100, 0 s n0 read; partition n2 -> n0 0 s to 0.1 s",
                 "lost",
                 "not-everywhere"),
-        Exhibit.of(TakesAnyAcknowledgement::new, "faults", "lacked values at the end")
+        Exhibit.of(
+                TakesAnyAcknowledgement::new,
+                "faults",
+                "lacked values that other nodes had at the end")
             .fails(
                 partitioned(10).latency(100),
                 "2 nodes: 0 s n0 100, 0 s n0 101, 0 s n0 102, 0.4 s n1 read;"

@@ -79,8 +79,8 @@ class MaelstromsJsonTest {
           {"type":"x"}}{"a":1} | {"type":"x"}      | a second value begins
           {"type":"x"}} hello  | {"type":"x"}      | a second value begins with hello
           null}                | {}                | it has no body
-          [ ]}                 | {}                | its body is empty, and not an object
-          ""}                  | {}                | its body is empty, and not an object
+          [ ]}                 | {}                | its body is an empty string or list instead of an object
+          ""}                  | {}                | its body is an empty string or list instead of an object
           """)
   void a_line_that_maelstrom_takes_is_taken(String rest, String body, String problem)
       throws Exception {

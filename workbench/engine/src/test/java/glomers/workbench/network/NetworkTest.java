@@ -172,7 +172,8 @@ class NetworkTest {
     network.send(large);
     assertThat(network.overload().orElseThrow())
         .isEqualTo(
-            "64 messages of 64 MiB are in flight between nodes, and the workbench holds no more");
+            "64 messages (64 MiB in total) are in flight between nodes, more than the workbench can"
+                + " hold");
     loop.run();
     assertThat(network.overload()).isEmpty();
   }

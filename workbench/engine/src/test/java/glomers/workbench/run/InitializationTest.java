@@ -40,8 +40,9 @@ class InitializationTest {
     assertThat(reason.what()).isEqualTo(FindingKind.NO_INIT_OK);
     assertThat(reason.message())
         .isEqualTo(
-            "n0, n1, n2, n3, n4 and 2 more did not answer init within 10 s (7 of 7 nodes). It is slow. It may wait."
-                + " Or, as no node answered, the program may need longer to start. Its log.");
+            "n0, n1, n2, n3, n4 and 2 more did not answer init within 10 s (7 of 7 nodes). It is"
+                + " slow. It may wait. Since no node replied, the program may simply need longer to"
+                + " start. Its log.");
     assertThat(outcome.isInDoubt(reason)).as("nobody sees what delays a start").isTrue();
   }
 
@@ -66,7 +67,8 @@ class InitializationTest {
                 Optional.<Body>of(new Body.InitOk()).filter(ok -> request.dest().equals("n1")));
     assertThat(message(outcome))
         .isEqualTo(
-            "n0, n2 did not answer init within 10 s (2 of 3 nodes). It is slow. It may wait. Its log.");
+            "n0, n2 did not answer init within 10 s (2 of 3 nodes). It is slow. It may wait. Its"
+                + " log.");
   }
 
   @Test
@@ -87,7 +89,7 @@ class InitializationTest {
     Outcome outcome = run(2, SLOW, request -> Optional.of(new Body.TopologyOk()));
     assertThat(outcome.findings()).hasSize(1).noneMatch(outcome::isInDoubt);
     assertThat(message(outcome))
-        .startsWith("n0 answered init with a message of the type topology_ok, not init_ok: {");
+        .startsWith("n0 answered init with a message of type topology_ok (expected init_ok): {");
   }
 
   @Test

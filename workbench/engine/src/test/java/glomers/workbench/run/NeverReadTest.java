@@ -27,12 +27,12 @@ class NeverReadTest {
     assertThat(outcome.workload().verdict()).isEqualTo(Verdict.VALID);
     assertThat(findings(outcome))
         .contains(
-            "never-read: values 1, 2, 3, 4, 5 and 2 more were acknowledged, and no read that began"
-                + " later succeeded: it is not known whether a node kept them");
+            "never-read: values 1, 2, 3, 4, 5 and 2 more were acknowledged, but no later read"
+                + " succeeded, so the test can't tell whether any node kept them");
     assertThat(findings(simulate(invocations.subList(0, 3))))
         .contains(
-            "never-read: value 1 was acknowledged, and no read that began later succeeded: it is"
-                + " not known whether a node kept it");
+            "never-read: value 1 was acknowledged, but no later read succeeded, so the test can't"
+                + " tell whether any node kept it");
     assertThat(findings(simulate(invocations.subList(0, 2))))
         .noneMatch(text -> text.startsWith("never"));
   }

@@ -33,9 +33,9 @@ class TargetsCheckTest {
     assertThat(result.status()).isEqualTo(Status.MISSED);
     assertThat(result.reasons())
         .containsExactly(
-            "31.2 messages an operation, but the target is under 30; 15.5 of them are replies",
-            "400 ms for half, but the target is under 400 ms",
-            "643 ms for all, but the target is under 600 ms");
+            "31.2 messages per operation, but the target is under 30 (replies account for 15.5)",
+            "the median delay is 400 ms, but the target is under 400 ms",
+            "the maximum delay is 643 ms, but the target is under 600 ms");
   }
 
   @Test
@@ -69,10 +69,11 @@ class TargetsCheckTest {
         other -> other.latency(100, Latency.Distribution.UNIFORM),
         "--latency-dist is uniform, not constant");
     assertNotJudged(other -> other.faults(FaultKind.LOSS), "the network has faults");
-    assertNotJudged(other -> other.repeatValues(0.5), "values are broadcast again");
+    assertNotJudged(
+        other -> other.repeatValues(0.5), "clients broadcast some values more than once");
     assertNotJudged(
         other -> other.schedule(new Schedule(Optional.of(List.of()), Optional.empty())),
-        "the operations are written out");
+        "the operations follow a fixed schedule");
   }
 
   private static void assertNotJudged(UnaryOperator<ScenarioBuilder> change, String reason) {

@@ -140,7 +140,7 @@ class ServicesTest {
     assertThat(findings)
         .singleElement()
         .asString()
-        .startsWith("unknown-request n0 sent " + service + " a request that it does not know")
+        .startsWith("unknown-request n0 sent " + service + " an unsupported request")
         .endsWith("{\"type\":\"" + type + "\",\"msg_id\":1}");
   }
 
@@ -199,11 +199,11 @@ class ServicesTest {
       delimiter = '|',
       textBlock =
           """
-      lin-kv | [1,"a"]                | [3]  | [1 "a"] is not [3]
-      seq-kv | {"a":null,"b":[1.5,{}]} | "x"  | {"a" nil, "b" [1.5 {}]} is not "x"
-      lin-kv | "a\\n"               | null | "a\\n" is not nil
-      lww-kv | "a"                    | "x"  | "a" is not x
-      """)
+          lin-kv | [1,"a"]                | [3]  | [1 "a"] is not [3]
+          seq-kv | {"a":null,"b":[1.5,{}]} | "x"  | {"a" nil, "b" [1.5 {}]} is not "x"
+          lin-kv | "a\\n"               | null | "a\\n" is not nil
+          lww-kv | "a"                    | "x"  | "a" is not x
+          """)
   void a_failed_cas_prints_values_as_maelstrom_does(
       String service, String value, String from, String text) {
     for (int i = 0; i < 20; i++) { // for each replica

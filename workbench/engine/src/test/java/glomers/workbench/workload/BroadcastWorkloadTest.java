@@ -38,7 +38,7 @@ class BroadcastWorkloadTest {
     BroadcastWorkload workload = run(50);
     assertThat(operations).hasSize(100); // an invocation and an end each
     assertThat(workload.cutOff().orElseThrow())
-        .startsWith("after 50 operations, the most that a test keeps, clients sent no requests")
+        .startsWith("the test reached its limit of 50 operations, so clients sent no requests")
         .containsPattern("for the last 1[45]\\.\\d{3} s");
   }
 

@@ -44,6 +44,6 @@ class NodeLogFilesTest {
     Path log = directory.resolve("n0.log");
     assertThat(Files.size(log)).isLessThan(NodeLogFiles.MAX_CHARS + 100);
     assertThat(Stderr.end(log).lines())
-        .endsWith("The rest is left out: this log is longer than 67108864 characters.");
+        .endsWith("This log was truncated because it is longer than 67108864 characters.");
   }
 }

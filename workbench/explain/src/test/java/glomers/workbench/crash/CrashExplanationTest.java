@@ -163,8 +163,7 @@ class CrashExplanationTest {
     assertThat(outcome.findings())
         .filteredOn(finding -> finding.is(FindingKind.NEVER_OK_BROADCAST))
         .extracting(Finding::message)
-        .containsExactly(
-            "no broadcast succeeded (of 1), and at least one must: n0 " + words + " (once)");
+        .containsExactly("no broadcast succeeded (1 tried): n0 " + words + " (once)");
   }
 
   @Test

@@ -27,6 +27,6 @@ class MessageChecksTest {
         .extracting(Finding::message)
         .singleElement()
         .asString()
-        .contains("answer each other's replies without end");
+        .contains("keep replying to each other's replies");
   }
 }

@@ -93,9 +93,9 @@ class GuardedProgramTest {
     assertThat(outcome.findings())
         .extracting(Finding::message)
         .contains(
-            "n0 waits at Mine.java:20, in broadcast, which in a simulation stops all nodes, and no"
-                + " time passes. To use a reply when it arrives: node.rpc(…).thenAccept(reply ->"
-                + " …), or whenComplete((reply, failure) -> …)");
+            "n0 blocks at Mine.java:20, in broadcast. In a simulation, blocking stops all nodes and"
+                + " the clock. To handle a reply when it arrives, use node.rpc(…).thenAccept(reply"
+                + " -> …) or whenComplete((reply, failure) -> …)");
   }
 
   @Test
@@ -121,10 +121,10 @@ class GuardedProgramTest {
         .containsOnlyOnce("handler-timeout")
         .doesNotContain("program-failed");
     assertThat(text(outcome, "handler-timeout"))
-        .startsWith("n0 did not end handling c2 -> n0 {\"type\":\"broadcast\",\"message\":")
-        .contains(",\"msg_id\":6} within 2 s: its thread was running at Mine.java:20, in broadcast")
+        .startsWith("n0 did not finish handling c2 -> n0 {\"type\":\"broadcast\",\"message\":")
+        .contains(",\"msg_id\":6} within 2 s. Its thread was running at Mine.java:20, in broadcast")
         .contains("All nodes of a simulation share one thread")
-        .endsWith("Look for a loop that does not end, or for code that waits");
+        .endsWith("Look for an infinite loop or a blocking call");
   }
 
   @Tag("slow")
@@ -139,7 +139,7 @@ class GuardedProgramTest {
             }
             """);
     assertThat(text(outcome, "handler-timeout"))
-        .startsWith("n0 did not end a timer's task within 2 s: its thread was waiting at")
+        .startsWith("n0 did not finish running a timer task within 2 s. Its thread was waiting at")
         .contains("Mine.java:10, in task");
   }
 
@@ -178,7 +178,8 @@ class GuardedProgramTest {
     ExplorationResult explored = Exploration.of(program).nodes(1).values(1).cuts(0).run();
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(explored.unfinished())
-        .contains("n0 did not end handling {\"type\":\"broadcast\",\"message\":0}", "Mine.java:20");
+        .contains(
+            "n0 did not finish handling {\"type\":\"broadcast\",\"message\":0}", "Mine.java:20");
   }
 
   @ParameterizedTest
@@ -244,7 +245,7 @@ class GuardedProgramTest {
         .hasValueSatisfying(
             problem ->
                 assertThat(problem.text())
-                    .startsWith("the program did not end starting within 2 s")
+                    .startsWith("the program did not finish starting within 2 s")
                     .contains("Mine.java:9"));
   }
 
@@ -257,8 +258,7 @@ class GuardedProgramTest {
                 + " try { t.join(); } catch (InterruptedException e) { }",
             "");
     assertThat(text(outcome, "program-failed"))
-        .startsWith(
-            "a node is used by a thread that the program started, 'mine'. In a simulation, code");
+        .startsWith("the program used a node from its own thread, 'mine'. In a simulation, code");
     assertThat(log).doesNotContain("hello");
   }
 

@@ -32,7 +32,7 @@ class VerdictTextTest {
     assertThat(targets(settings().topology(Topology.TOTAL)))
         .singleElement()
         .asString()
-        .matches("missed: [\\d.]+ messages an operation, but the target is under 30");
+        .matches("missed: [\\d.]+ messages per operation, but the target is under 30");
   }
 
   @Test
@@ -64,7 +64,7 @@ class VerdictTextTest {
   void what_the_last_line_of_a_valid_test_leaves_out_is_said_below_the_findings() {
     assertThat(ownList(1, 7, 7))
         .containsPattern(
-            "n0 showed value 7 more than once, in the read at [\\d.]+ s"
+            "in the read at [\\d.]+ s, n0 showed value 7 more than once"
                 + " With --strict, the test would be invalid\\.");
     assertThat(ownList(1, 7)).doesNotContain("--strict");
   }
@@ -79,7 +79,9 @@ class VerdictTextTest {
   void a_finding_of_several_nodes_is_shown_once_with_the_names_of_the_others() {
     assertThat(ownList(4, 7))
         .containsOnlyOnce("not-everywhere")
-        .containsPattern("not-everywhere n0 lacked .* s Other nodes with this finding: n1, n2 ");
+        .containsPattern(
+            "not-everywhere in the read at [\\d.]+ s, n0 lacked .*] Other nodes with this finding:"
+                + " n1, n2 ");
     assertThat(ownList(2, 7)).contains("not-everywhere").doesNotContain("Other nodes");
   }
 

@@ -64,8 +64,8 @@ class BusyMachineTest {
               assertThat(finding.kind()).isEqualTo("rate-not-reached");
               assertThat(finding.message())
                   .matches(
-                      "clients began [0-9]+ operations within the time limit, and the rate asks for"
-                          + " 100: for 0\\.[0-9] s in total, all 2 clients waited for a reply\\. An"
+                      "clients started only [0-9]+ of the 100 operations that --rate asks for,"
+                          + " because for 0\\.[0-9] s all 2 clients were waiting for replies\\. An"
                           + " operation took 200 ms on average\\..*");
             });
   }

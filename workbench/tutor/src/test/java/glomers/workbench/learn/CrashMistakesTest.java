@@ -118,7 +118,7 @@ class CrashMistakesTest {
     assertThat(last.step().id()).isEqualTo("safe");
     assertThat(text(last))
         .containsSubsequence(
-            "values that stay once a read has shown them",
+            "values that are never lost once a read has shown them",
             "n0 had shown it in the read at",
             "n0 had appended 100 to its disk, but had not synced yet.")
         .doesNotContain("every acknowledged value");

@@ -206,7 +206,7 @@ class LadderTest {
         .isEqualTo(Hints.of(step, false));
     assertThat(Hints.of(failed(step, FindingKind.HANDLER_TIMEOUT), Optional.empty()).texts())
         .first()
-        .isEqualTo("Which loop begins there, and what would end it?");
+        .isEqualTo("Is the reported line inside a loop? What would end that loop?");
   }
 
   @Test
@@ -247,7 +247,7 @@ class LadderTest {
     Ladder ladder = Ladder.to(Challenge.C3C);
     Finding against = ladder.judge(step(ladder, "quiet")).against(outcome).orElseThrow();
     assertThat(against.kind()).isEqualTo("not-quiet");
-    assertThat(against.message()).contains("did answer");
+    assertThat(against.message()).containsPattern("replied to .* keeps resending it");
     assertThat(outcome.isInDoubt(against)).as("the slow network is not a delay").isFalse();
   }
 

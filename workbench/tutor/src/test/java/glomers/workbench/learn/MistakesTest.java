@@ -66,31 +66,31 @@ class MistakesTest {
           throws when it starts                   | init         | not ready
           registers a handler twice               | init         | Read has a handler already
           has no handler for topology             | topology     | no handler for topology
-          answers topology with broadcast_ok      | topology     | a message of the type broadcast_ok, not topology_ok
+          answers topology with broadcast_ok      | topology     | a message of type broadcast_ok (expected topology_ok)
           never stores                            | stores       | value 100 is lost
-          keeps only the last value               | stores       | but no longer
+          keeps only the last value               | stores       | but not in the read
           crashes on the second value             | stores       | Index 1 out of bounds
-          makes a list with zeros                 | stores       | n0 showed 1 value after 1 zero: as many zeros as values
+          makes a list with zeros                 | stores       | n0 showed 1 zero followed by 1 value. Perhaps
           answers after six seconds               | stores       | took 6.0 s to answer
-          keeps values for fifteen seconds        | challenge-3a | but no longer
-          clears its list now and then            | challenge-3a | but no longer
+          keeps values for fifteen seconds        | challenge-3a | but not in the read
+          clears its list now and then            | challenge-3a | but not in the read
           tells nobody                            | peers        | n0 did not send it to any other node
-          answers a client only once for each value | duplicates   | had a value that a client had broadcast before
+          answers a client only once for each value | duplicates   | repeated a value that a client had already broadcast
           compares with the last fifty values     | duplicates   | twice after both n1 and n2 sent it to n0
-          repeats what was acknowledged           | storm        | n0 sends n1 the same message again as soon as n1 has answered it
+          repeats what was acknowledged           | storm        | n0 resends the same message to n1 as soon as n1 replies
           sends on for ever, but not back         | storm        | passes on a value that it already had
           sends on for ever along the topology    | storm        | passes on a value that it already had
-          sends without a pause until it is acknowledged | storm | sends n1 the same message again and again, at least
-          sends every two milliseconds until it is acknowledged | storm | Between two attempts, a node must wait
-          sends each value five hundred times     | storm        | the same message again and again, at least
+          sends without a pause until it is acknowledged | storm | sent n1 the same message at least
+          sends every two milliseconds until it is acknowledged | storm | Wait between retries
+          sends each value five hundred times     | storm        | the same message at least
           sends values as 64 bits                 | peers        | which nobody had broadcast
           tells of fifteen values                 | challenge-3b | is lost
-          sends every two seconds until the end of time  | quiet | the same ones again and again
-          sends every four seconds until the end of time | quiet | the same ones again and again
-          acknowledges only what is new           | quiet        | n2 did not answer n1's broadcast (msg_id 26), which n1 sends again and again
-          waits too little for an acknowledgement | quiet        | the same ones again and again
+          sends every two seconds until the end of time  | quiet | kept repeating the same messages
+          sends every four seconds until the end of time | quiet | kept repeating the same messages
+          acknowledges only what is new           | quiet        | n2 did not answer n1's broadcast (msg_id 26), which n1 keeps resending
+          waits too little for an acknowledgement | quiet        | kept repeating the same messages
           waits a second for an acknowledgement   | quiet        | The RPC's timeout is too short: the sender waits 1000 ms, and ignores any reply that arrives later.
-          counts acknowledgements                 | faults       | lacked values at the end
+          counts acknowledgements                 | faults       | lacked values that other nodes had at the end
           takes a sign of life for an acknowledgement | faults       | is lost
           gives up after ten attempts             | challenge-3c | is lost
           waits longer each time                  | challenge-3c | is lost
@@ -132,7 +132,7 @@ class MistakesTest {
           fails when it starts        | init      | no_such_module
           ends no line                | init      | without a newline
           does not flush              | init      | in a buffer that it did not flush
-          answers late                | stores    | it is slow
+          answers late                | stores    | it is just slow
           exits                       | stores    | n0 died: exit status 0
           fails                       | stores    | KeyError
           loses its thread            | stores    | thread threw RuntimeError (dictionary changed
@@ -184,10 +184,10 @@ class MistakesTest {
       delimiter = '|',
       textBlock =
           """
-          sends each new value on to all        | targets-3d | messages an operation, but the target is under 30
+          sends each new value on to all        | targets-3d | messages per operation, but the target is under 30
           waits a second before it sends        | targets-3d | the target is under 400 ms
-          sends to each peer and gets an answer | targets-3e | messages an operation, but the target is under 20
-          sends twice                           | targets-3e | messages an operation, but the target is under 20
+          sends to each peer and gets an answer | targets-3e | messages per operation, but the target is under 20
+          sends twice                           | targets-3e | messages per operation, but the target is under 20
           """)
   void a_solution_that_costs_too_much_stops_the_ladder_at_its_target(
       String mistake, String step, String words) throws Exception {

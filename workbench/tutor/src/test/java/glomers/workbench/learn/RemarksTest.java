@@ -50,10 +50,10 @@ class RemarksTest {
       delimiter = '|',
       textBlock =
           """
-          answers-twice    | stores | answered-again            | that was answered before
+          answers-twice    | stores | answered-again            | that had already been answered
           sends-to-itself  | peers  | sends-to-itself           | sent itself a message
           sends-back       | duplicates | echo                  | back to n0, the node that had sent it
-          omits-empty-lists | stores | messages-left-out        | before its first value
+          omits-empty-lists | stores | messages-left-out        | had no values yet
           greets-clients   | stores | reply-without-in-reply-to | without in_reply_to
           answers-too-much | stores | reply-to-no-request       | never made
           """)
@@ -76,7 +76,7 @@ class RemarksTest {
         .extracting(Finding::message)
         .asString()
         .contains("more than once")
-        .endsWith(". A later step, in challenge 3b, expects each value once in a read");
+        .endsWith(". A later step, in challenge 3b, expects no duplicate values in a read");
   }
 
   private void assertRemark(Subject subject, String step, String kind, String words)

@@ -20,7 +20,7 @@ class SpinningProcessesTest {
       textBlock =
           """
           loops for ever        | stores | answered
-          sends without a pause | storm  | Between two attempts, a node must wait
+          sends without a pause | storm  | Wait between retries
           """)
   void a_process_that_spins_stops_the_ladder_at_its_step(
       String mistake, String step, String words, @TempDir Path directory) throws Exception {

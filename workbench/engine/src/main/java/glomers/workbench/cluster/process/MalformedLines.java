@@ -16,8 +16,9 @@ public final class MalformedLines {
       "\n  If that is a stray print, send it to STDERR: STDOUT is only for messages.";
 
   private static final String TWO_MESSAGES =
-      "\n  If two messages are on one line: write each together with its newline, under a lock if"
-          + " several threads write.";
+      "\n"
+          + "  Two messages seem to share a line. Write each message and its newline in one call,"
+          + " and use a lock if several threads write.";
 
   private final String node;
   private Optional<String> empty = Optional.empty(); // the first empty line, in words
@@ -58,7 +59,7 @@ public final class MalformedLines {
 
   /** Describes an empty line together with the line after it, if there was one. */
   Optional<String> emptyLineBefore(byte[] next) {
-    return empty.map(text -> text + ", and then comes: " + quoted(next) + hint());
+    return empty.map(text -> text + ", followed by: " + quoted(next) + hint());
   }
 
   /** Whether a line is empty. For Maelstrom, a carriage return ends a line, too. */

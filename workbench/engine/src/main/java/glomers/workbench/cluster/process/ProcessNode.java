@@ -81,7 +81,7 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
         && !isExpectedToEnd()
         && !isCatchingUp()
         && unexpectedExit.isEmpty()) {
-      String waiting = Limits.text(stdin.waiting()) + " wait there";
+      String waiting = Limits.text(stdin.waiting()) + " of input is waiting";
       String text = id + " reads its STDIN too slowly, or not at all: " + waiting;
       listener.add(id, FindingKind.STDIN_NOT_READ, text);
     }
@@ -171,8 +171,8 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
     }
     List<String> left = process.left();
     String text =
-        "%s was killed, and %s, which it had started, goes on with its STDOUT or STDERR open. Maelstrom would wait for that, perhaps for ever. A launcher should exec the program, and start a helper with >/dev/null 2>&1"
-            .formatted(id, left.isEmpty() ? "a process" : Phrases.some(left, MOST_NAMED));
+        "%s was killed, but a process that it started%s still has the node's STDOUT or STDERR open. Maelstrom would wait for that process, perhaps forever. A launcher script should exec the program, and start any helper processes with >/dev/null 2>&1"
+            .formatted(id, left.isEmpty() ? "" : " (" + Phrases.some(left, MOST_NAMED) + ")");
     return Optional.of(new Finding(FindingKind.LEFT_RUNNING, Optional.of(id), text));
   }
 
@@ -196,7 +196,7 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
             ? ""
             : "Its STDOUT ends in a line without a newline: "
                 + unfinished
-                + "\nEvery message ends with a newline.";
+                + "\nEvery message must end with a newline.";
     return Phrases.sentences(hint, process.lastWords());
   }
 

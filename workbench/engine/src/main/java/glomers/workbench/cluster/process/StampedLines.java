@@ -40,7 +40,7 @@ final class StampedLines {
       }
     }
     if (i < count && lines.size() == MAX_LINES) {
-      lines.add(new Stamped(now, "(the later lines are only in the node's log)"));
+      lines.add(new Stamped(now, "(see the node's log for the remaining lines)"));
     }
   }
 

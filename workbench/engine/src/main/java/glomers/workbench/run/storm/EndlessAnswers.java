@@ -53,13 +53,13 @@ public final class EndlessAnswers implements Watcher {
       onStorm.add(
           node,
           FindingKind.MESSAGE_STORM,
-          "%s and %s answer each other's replies without end: %s got %d requests from %s, and sent"
+          "%s and %s keep replying to each other's replies. %s got %d requests from %s, and sent"
                   .formatted(node, packet.dest(), node, requests, packet.dest())
               + " it "
               + replies.count()
-              + " replies, the last of them "
+              + " replies. The last one was "
               + packet.bodyText()
-              + ". A message with in_reply_to is a reply, and needs no reply");
+              + ". A message with in_reply_to is itself a reply, so don't reply to it");
     }
   }
 

@@ -29,13 +29,13 @@ record StormText(boolean realTime) {
     String times = received == 1 ? "once" : received + " times";
     return String.format(
         Locale.ROOT,
-        "%s sends %s the same message again and again, at least %d times in %.1f s%s: %s. Between"
-            + " two attempts, a node must wait, for example 500 ms",
+        "%s sent %s the same message at least %d times in %.1f s%s: %s. Wait between retries, for"
+            + " example for 500 ms",
         busiest.src,
         busiest.dest,
         busiest.sent,
         seconds,
-        received == 0 ? "" : ", though it received it only " + times,
+        received == 0 ? "" : ", despite receiving it only " + times,
         body.text);
   }
 
@@ -55,8 +55,8 @@ record StormText(boolean realTime) {
     if (isResentOnReply(body)) {
       return String.format(
           Locale.ROOT,
-          "%s sends %s the same message again as soon as %s has answered it, at least %d times in"
-              + " %.1f s: %s. Once a message is acknowledged, stop sending it",
+          "%s resends the same message to %s as soon as %s replies (at least %d times in %.1f s):"
+              + " %s. Once a message is acknowledged, stop sending it",
           busiest.src,
           busiest.dest,
           busiest.dest,
@@ -67,7 +67,7 @@ record StormText(boolean realTime) {
     return !body.hasLoop()
         ? String.format(
             Locale.ROOT,
-            "the same message goes on and on: %s at least %d times in %.1f s: %s",
+            "the link %s carried the same message at least %d times in %.1f s: %s",
             busiest,
             busiest.sent,
             seconds,
@@ -75,9 +75,9 @@ record StormText(boolean realTime) {
         : String.format(
             Locale.ROOT,
             body.isAcknowledgement
-                ? "nodes reply to replies: the link %s carried the same one at least %d times"
-                    + " in %.1f s: %s. A reply needs no reply"
-                : "nodes send the same message again and again: the link %s carried it at least %d"
+                ? "nodes are replying to replies. The link %s carried the same reply at least %d"
+                    + " times in %.1f s: %s. Don't reply to a reply"
+                : "nodes send the same message again and again. The link %s carried it at least %d"
                     + " times in %.1f s: %s"
                     + (body.isOfOneValue ? REPEATED_VALUE_CAUSE : "")
                     + (body.isOfList ? REPEATED_LIST_CAUSES : ""),
@@ -95,8 +95,8 @@ record StormText(boolean realTime) {
     }
     return String.format(
         Locale.ROOT,
-        "%s sends %s the same message again and again, at least %d times in %.1f s, though %s"
-            + " acknowledges it: %s. Once a message is acknowledged, stop sending it",
+        "%s sent %s the same message at least %d times in %.1f s, even though %s acknowledged it:"
+            + " %s. Once a message is acknowledged, stop sending it",
         resent.src,
         resent.dest,
         resent.sent,
@@ -113,8 +113,7 @@ record StormText(boolean realTime) {
   static String ofAnswers(RepeatedBody.OnLink answers, String message, double seconds) {
     return String.format(
         Locale.ROOT,
-        "%s sends %s message after message, at least %d in %.1f s, such as %s. %s answers each with"
-            + " %s",
+        "%s sent %s at least %d messages in %.1f s, such as %s. %s answered each with" + " %s",
         answers.dest,
         answers.src,
         answers.sent,
@@ -130,7 +129,7 @@ record StormText(boolean realTime) {
         + limit
         + " messages within "
         + TimeUnit.NANOSECONDS.toMillis(nanos)
-        + " ms, and there is no end to it; the last was "
+        + " ms, with no sign of stopping. The last one was "
         + last.text();
   }
 }

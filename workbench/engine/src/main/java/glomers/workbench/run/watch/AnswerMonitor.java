@@ -128,7 +128,7 @@ public final class AnswerMonitor implements Answers, Watcher {
         findings.add(
             node,
             FindingKind.BUSY_MACHINE,
-            "%s, but this machine delivered messages up to %d ms late: the reply may have been in time"
+            "%s, but this machine delivered messages up to %d ms late, so the node may have replied in time"
                 .formatted(text, millisLate(excuse)));
       }
       return;
@@ -161,7 +161,7 @@ public final class AnswerMonitor implements Answers, Watcher {
       findings.add(
           answer.src(),
           FindingKind.ANSWERED_AGAIN,
-          "%s answered a request that was answered before: %s"
+          "%s answered a request that had already been answered: %s"
               .formatted(answer.src(), answer.text()));
     }
     if (closed) {
@@ -176,14 +176,15 @@ public final class AnswerMonitor implements Answers, Watcher {
       findings.add(
           node,
           FindingKind.REPLY_TO_NO_REQUEST,
-          "%s answered a request that %s never made: %s: %s"
-              .formatted(node, answer.dest(), NodeAnswers.due(answer, "one"), answer.text()));
+          "%s answered a request that %s never made: %s. %s"
+              .formatted(
+                  node, answer.dest(), answer.text(), NodeAnswers.due(answer, "the request")));
     } else {
       findings.add(
           node,
           FindingKind.REPLY_WITHOUT_IN_REPLY_TO,
           node
-              + " sent a client a message without in_reply_to, so it answers no request: "
+              + " sent a client a message without in_reply_to, so it matches no request: "
               + answer.text());
     }
     unmatched.accept(answer);
@@ -244,7 +245,7 @@ public final class AnswerMonitor implements Answers, Watcher {
     Excuse inFlight = new Excuse(timeoutNanos, sent, sent + timeoutNanos);
     String why =
         lateness.deliveries().explain(inFlight)
-            ? "Messages arrived up to %d ms late, so it may not have got the request."
+            ? "Messages arrived up to %d ms late, so the node may not have received the request."
                 .formatted(millisLate(inFlight))
             : Phrases.sentences(
                 silence.cause(), onlyRepeats ? "" : silence.guess(), silence.lastWords());

@@ -75,13 +75,13 @@ public final class NodeAnswers {
     Missing first = missing.values().iterator().next();
     return String.format(
         Locale.ROOT,
-        "%s answered %d of %d requests within %d s%s; the first that it did not answer was %s, at %s"
+        "%s answered %d of %d requests within %d s%s. The first unanswered request was %s, at %s"
             + " s.",
         name,
         inTime,
         inTime + late + missing.size(),
         timeoutSeconds,
-        wasDisrupted ? ", not counting any during a fault or a long delay" : "",
+        wasDisrupted ? ", not counting requests during a fault or a long delay" : "",
         first.request.bodyText(),
         Operation.seconds(first.sent - historyStart));
   }
@@ -89,12 +89,12 @@ public final class NodeAnswers {
   /**
    * Returns advice on how to correct a reply that matches no request.
    *
-   * @param request how the advice refers to the request, such as "the init"
+   * @param request how the advice refers to the request, such as "the init request"
    */
   public static String due(Packet reply, String request) {
     return reply
         .oddInReplyTo()
-        .map(what -> "its in_reply_to is " + what + ", but must be a number: the request's msg_id")
-        .orElse("dest must be the src of " + request + ", and in_reply_to its msg_id");
+        .map(what -> "Its in_reply_to is " + what + ". Set it to the request's numeric msg_id")
+        .orElse("Set dest to the src of " + request + ", and in_reply_to to its msg_id");
   }
 }

@@ -27,13 +27,13 @@ public final class ProtocolMonitor implements Watcher {
   public void sent(String node, Packet packet) {
     if (packet.oddLine().isPresent()) {
       String text =
-          "%s wrote a line that is not a plain message (%s). As Maelstrom does, the workbench takes it for %s"
+          "%s wrote a line that is not a well-formed message (%s). Like Maelstrom, the workbench accepts it and reads it as %s"
               .formatted(node, packet.oddLine().get(), packet.text());
       listener.add(node, FindingKind.ODD_LINE, text);
     }
     if (packet.furtherKey().isPresent()) {
       String text =
-          "%s sent a message with the key \"%s\" beside src, dest and body: Maelstrom takes no such message. Put all data in the body: %s"
+          "%s sent a message with the extra top-level key \"%s\", which Maelstrom rejects: %s. Put all your data in the body"
               .formatted(node, packet.furtherKey().get(), packet.text());
       listener.add(node, FindingKind.UNKNOWN_KEY, text);
     }
@@ -45,8 +45,8 @@ public final class ProtocolMonitor implements Watcher {
           node,
           FindingKind.SENDS_TO_ITSELF,
           node
-              + " sent itself a message through the network, which counts and takes as long as any"
-              + " other: "
+              + " sent itself a message through the network, where it is counted and delayed like"
+              + " any other message: "
               + packet.text());
     }
   }
@@ -58,7 +58,7 @@ public final class ProtocolMonitor implements Watcher {
 
   private void sentAsAnother(String node, Packet packet) {
     String src = packet.src();
-    String inTheNameOf = node + " sent a message in the name of ";
+    String inTheNameOf = node + " sent a message with src set to ";
     if (!exists.test(src)) {
       listener.add(
           node,
@@ -68,17 +68,17 @@ public final class ProtocolMonitor implements Watcher {
     }
     String cost =
         NodeNames.isClient(src)
-            ? " As a client's, it does not count as a message between nodes, and neither latency"
-                + " nor partitions affect it."
+            ? " The message appears to be from a client, so it bypasses latency and partitions, and"
+                + " is not counted as a message between nodes."
             : "";
     listener.add(
         node,
         FindingKind.SENDS_AS_ANOTHER,
         inTheNameOf
             + src
-            + ", which gets the reply, if there is one."
+            + ", so any reply goes there."
             + cost
-            + " "
+            + " The message was "
             + packet.text());
   }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 public final class RepeatedValues {
   /** The sentence added to a finding when {@link #aloneLackReplies} is true. */
   static final String ALONE_LACK_REPLIES =
-      "Each broadcast without a reply had a value that a client had broadcast before.";
+      "Every unanswered broadcast repeated a value that a client had already broadcast.";
 
   private RepeatedValues() {}
 

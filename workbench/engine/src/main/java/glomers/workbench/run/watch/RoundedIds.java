@@ -43,9 +43,9 @@ public final class RoundedIds implements Watcher {
       listener.add(
           node,
           FindingKind.ROUNDED_ID,
-          ("%s replied to %s with in_reply_to %d. No request had this msg_id, but one had %d."
-                  + " A floating-point number rounds ids above 2^53: use smaller ones, such as the"
-                  + " time in microseconds")
+          ("%s replied to %s with in_reply_to %d. No request had this msg_id, but one had %d. Ids"
+                  + " above 2^53 are rounded when parsed as floating-point numbers. Use smaller ids,"
+                  + " such as the time in microseconds")
               .formatted(node, packet.dest(), inReplyTo, byRounded.get((double) inReplyTo)));
     }
     long id = packet.msgId().orElse(0);

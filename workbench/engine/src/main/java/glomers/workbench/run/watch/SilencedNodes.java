@@ -75,7 +75,7 @@ public final class SilencedNodes implements Watcher {
           node,
           String.format(
               Locale.ROOT,
-              "%s answered %s after %.1f s, when %s had given up and was gone",
+              "%s answered %s after %.1f s, when %s had already timed out and disconnected",
               node,
               request.bodyText(),
               (now - sent) / 1e9,
@@ -90,7 +90,8 @@ public final class SilencedNodes implements Watcher {
 
   /** Describes a message to a client that was closed. */
   public static String ofGoneClient(String node, String client, String message) {
-    return "%s wrote to %s, which was gone: %s".formatted(node, client, message);
+    return "%s sent a message to %s, which had already disconnected: %s"
+        .formatted(node, client, message);
   }
 
   private void silence(String node, String why) {

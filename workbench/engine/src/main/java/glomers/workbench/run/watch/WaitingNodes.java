@@ -50,7 +50,7 @@ public final class WaitingNodes implements Watcher {
       return "";
     }
     if (!waiting.containsKey(next)) {
-      return "The last that %s sent was a request to %s, and no reply came: %s. Perhaps it waits for that reply."
+      return "%s's last message was a request to %s that got no reply: %s. Perhaps it is still waiting for that reply."
           .formatted(node, asked.get(node).dest(), asked.get(node).bodyText());
     }
     String who =
@@ -58,12 +58,12 @@ public final class WaitingNodes implements Watcher {
             .map(entry -> text(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(", and "));
     return who
-        + ". None of them has sent anything else since. Perhaps each handles no messages while it"
-        + " waits, or holds a lock that its other handlers need.";
+        + ". None of them has sent anything else since. Perhaps each node stops handling messages"
+        + " while it waits, or holds a lock that its other handlers need.";
   }
 
   private static String text(String node, Packet request) {
     String whose = request.dest().equals(node) ? "its own" : request.dest() + "'s";
-    return "%s waits for %s reply to %s".formatted(node, whose, request.bodyText());
+    return "%s is waiting for %s reply to %s".formatted(node, whose, request.bodyText());
   }
 }

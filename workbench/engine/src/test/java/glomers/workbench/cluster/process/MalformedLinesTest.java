@@ -12,8 +12,8 @@ class MalformedLinesTest {
       delimiter = ';',
       value = {
         "starting; If that is a stray print, send it to STDERR",
-        "{\"src\":\"n0\"}{\"src\":\"n0\"}; If two messages are on one line: write each together"
-            + " with its newline"
+        "{\"src\":\"n0\"}{\"src\":\"n0\"}; Two messages seem to share a line. Write each message"
+            + " and its newline in one call"
       })
   void the_hint_fits_the_line(String line, String hint) {
     byte[] bytes = line.getBytes(StandardCharsets.UTF_8);

@@ -87,8 +87,8 @@ class ProcessClusterTest {
     left.ifPresent(
         found ->
             assertThat(found.message())
-                .startsWith("n0 was killed, and ")
-                .contains(command + ", which it had started, goes on"));
+                .startsWith("n0 was killed, but a process that it started")
+                .contains(command + " still has the node's STDOUT or STDERR open"));
   }
 
   @Test

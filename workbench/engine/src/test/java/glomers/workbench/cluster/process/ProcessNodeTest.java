@@ -66,7 +66,7 @@ class ProcessNodeTest {
   @CsvSource(
       textBlock =
           """
-          printf '\\n\\n12:00 [info] Starting\\n'; sleep 600, '1 of n0''s STDOUT is empty, and then comes: 12:00 [info] Starting'
+          printf '\\n\\n12:00 [info] Starting\\n'; sleep 600, '1 of n0''s STDOUT is empty, followed by: 12:00 [info] Starting'
           echo; sleep 600, 1 of n0's STDOUT is empty.
           printf '\\n', 1 of n0's STDOUT is empty.
           """)
@@ -86,7 +86,7 @@ class ProcessNodeTest {
     run("printf '%s\\n\\r' '" + MESSAGE + "' '" + MESSAGE + "'; sleep 600", 1);
     assertThat(failures.get(0))
         .startsWith(
-            "malformed-line: line 2 of n0's STDOUT begins with a carriage return, and then");
+            "malformed-line: line 2 of n0's STDOUT begins with a carriage return, followed by");
   }
 
   @ParameterizedTest
@@ -107,7 +107,8 @@ class ProcessNodeTest {
     run("printf '%s%s\\n\\n' '" + MESSAGE + "' '" + MESSAGE + "'; sleep 600", 1);
     assertThat(failures.get(0))
         .startsWith("malformed-line: line 2 of n0's STDOUT is empty.")
-        .contains("If two messages are on one line: write each together with its newline");
+        .contains(
+            "Two messages seem to share a line. Write each message and its newline in one call");
   }
 
   @Test
@@ -171,7 +172,8 @@ class ProcessNodeTest {
         .singleElement()
         .asString()
         .matches(
-            "stdin-not-read: n0 reads its STDIN too slowly, or not at all: \\d+ KiB wait there");
+            "stdin-not-read: n0 reads its STDIN too slowly, or not at all: \\d+ KiB of input is"
+                + " waiting");
   }
 
   @Test

@@ -105,9 +105,9 @@ class MessageStormDetectorTest {
       send("n0", "n1", 3);
     }
     assertThat(storm.orElseThrow())
-        .startsWith("n0 sends n1 the same message again and again, at least ")
+        .startsWith("n0 sent n1 the same message at least ")
         .contains(" s: {")
-        .doesNotContain("received", "round");
+        .doesNotContain("receiving", "round");
   }
 
   @ParameterizedTest
@@ -119,7 +119,7 @@ class MessageStormDetectorTest {
         send("n2", "n0", 3);
       }
     }
-    assertThat(storm.orElseThrow()).contains(" s, though it received it only " + words + ": {");
+    assertThat(storm.orElseThrow()).contains(" s, despite receiving it only " + words + ": {");
   }
 
   @Test
@@ -129,7 +129,7 @@ class MessageStormDetectorTest {
       sent(Packet.of(Message.send("n1", "n0", new Body.Broadcast(3))));
     }
     assertThat(storm.orElseThrow())
-        .containsPattern("n\\d sends n\\d the same message again and again")
+        .containsPattern("n\\d sent n\\d the same message at least")
         .doesNotContain("round");
   }
 
@@ -145,8 +145,7 @@ class MessageStormDetectorTest {
       }
     }
     assertThat(storm.orElseThrow())
-        .containsPattern(
-            "n(\\d) sends n(\\d) the same message again as soon as n\\2 has answered it")
+        .containsPattern("n(\\d) resends the same message to n(\\d) as soon as n\\2 replies")
         .doesNotContain("round");
   }
 
@@ -181,9 +180,9 @@ class MessageStormDetectorTest {
     }
     assertThat(node).isEqualTo("n0");
     assertThat(storm.orElseThrow())
-        .startsWith("n0 sends n1 message after message, at least ")
+        .startsWith("n0 sent n1 at least ")
         .contains("such as {\"type\":\"broadcast\",\"message\":")
-        .endsWith("n1 answers each with {\"type\":\"broadcast_ok\"}");
+        .endsWith("n1 answered each with {\"type\":\"broadcast_ok\"}");
   }
 
   @Test
@@ -192,7 +191,9 @@ class MessageStormDetectorTest {
       acknowledge("n0", "n1");
       acknowledge("n1", "n0");
     }
-    assertThat(storm.orElseThrow()).startsWith("nodes reply to replies").doesNotContain("value");
+    assertThat(storm.orElseThrow())
+        .startsWith("nodes are replying to replies")
+        .doesNotContain("value");
   }
 
   /** The acknowledgements reach the limit first, because the message changes once. */
@@ -210,9 +211,9 @@ class MessageStormDetectorTest {
     }
     assertThat(node).isEqualTo("n0");
     assertThat(storm.orElseThrow())
-        .startsWith("n0 sends n1 the same message again")
+        .startsWith("n0 sent n1 the same message at least")
         .contains("\"message\":4")
-        .doesNotContain("broadcast_ok", "received it only");
+        .doesNotContain("broadcast_ok", "receiving it only");
   }
 
   private void acknowledge(String src, String dest) {
@@ -365,9 +366,9 @@ class MessageStormDetectorTest {
           {"type":"gossip","values":[]}                      | []}
           {"type":"gossip","values":[],"in_reply_to":null}   | null}
           {"type":"gossip","value":0,"in_reply_to":null}     | }. The usual cause is that a node passes on a value that it already had
-          {"type":"thanks","msg_id":1,"in_reply_to":null}    | }. A reply needs no reply
-          {"type":"broadcast_ok","values":[0]}               | }. A reply needs no reply
-          {"type":"broadcast_ok","value":0,"in_reply_to":null} | }. A reply needs no reply
+          {"type":"thanks","msg_id":1,"in_reply_to":null}    | }. Don't reply to a reply
+          {"type":"broadcast_ok","values":[0]}               | }. Don't reply to a reply
+          {"type":"broadcast_ok","value":0,"in_reply_to":null} | }. Don't reply to a reply
           """)
   void the_cause_of_a_loop_follows_from_what_the_message_carries(String body, String ending) {
     for (int i = 0; i < 3000 && storm.isEmpty(); i++) {

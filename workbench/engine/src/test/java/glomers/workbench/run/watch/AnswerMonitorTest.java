@@ -42,8 +42,8 @@ class AnswerMonitorTest {
     watch.report(BEGAN, node -> silence("Its last words."), List.of());
     assertThat(texts())
         .containsExactly(
-            "no-answer: n0 answered 0 of 2 requests within 5 s; the first that it did not answer"
-                + " was {\"type\":\"read\",\"msg_id\":1}, at 1.000 s. Its last words.");
+            "no-answer: n0 answered 0 of 2 requests within 5 s. The first unanswered request was"
+                + " {\"type\":\"read\",\"msg_id\":1}, at 1.000 s. Its last words.");
   }
 
   @Test
@@ -55,7 +55,8 @@ class AnswerMonitorTest {
         .singleElement()
         .asString()
         .endsWith(
-            "0.000 s. Messages arrived up to 9000 ms late, so it may not have got the request.");
+            "0.000 s. Messages arrived up to 9000 ms late, so the node may not have received the"
+                + " request.");
   }
 
   @Test
@@ -125,8 +126,8 @@ class AnswerMonitorTest {
     assertThat(texts())
         .containsExactly(
             "busy-machine: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients wait 5"
-                + " s), but this machine delivered messages up to 1100 ms late: the reply may have"
-                + " been in time");
+                + " s), but this machine delivered messages up to 1100 ms late, so the node may"
+                + " have replied in time");
     watch.missing(read(2), BEGAN);
     now += SECOND;
     watch.late(read(2), answer(2), BEGAN, true);
@@ -153,8 +154,8 @@ class AnswerMonitorTest {
   void nothing_is_guessed_if_only_a_repeated_value_got_no_reply() {
     assertThat(afterBroadcasts(7, 7))
         .endsWith(
-            "0.000 s. Each broadcast without a reply had a value that a client had broadcast before."
-                + " Its last words.");
+            "0.000 s. Every unanswered broadcast repeated a value that a client had already"
+                + " broadcast. Its last words.");
   }
 
   @Test
@@ -171,7 +172,7 @@ class AnswerMonitorTest {
     assertThat(texts())
         .singleElement()
         .asString()
-        .contains("0 of 1 requests within 5 s, not counting any during a fault");
+        .contains("0 of 1 requests within 5 s, not counting requests during a fault");
   }
 
   /** The finding about a node that replied only to the first of two broadcasts. */

@@ -16,8 +16,9 @@ class WaitingNodesTest {
     ask("n1", "n2");
     ask("n2", "n0");
     assertThat(waiting.words("n0"))
-        .startsWith("n0 waits for n1's reply to {\"type\":\"read\",\"msg_id\":1}")
-        .contains(", and n1 waits for n2's reply to ", ", and n2 waits for n0's reply to ");
+        .startsWith("n0 is waiting for n1's reply to {\"type\":\"read\",\"msg_id\":1}")
+        .contains(
+            ", and n1 is waiting for n2's reply to ", ", and n2 is waiting for n0's reply to ");
   }
 
   @Test
@@ -33,7 +34,7 @@ class WaitingNodesTest {
   void a_node_that_has_asked_a_service_may_wait_for_its_reply() {
     ask("n0", "lin-kv");
     assertThat(waiting.words("n0"))
-        .startsWith("The last that n0 sent was a request to lin-kv, and no reply came: {");
+        .startsWith("n0's last message was a request to lin-kv that got no reply: {");
   }
 
   private void ask(String node, String dest) {

@@ -82,7 +82,7 @@ class LateOrLostTest {
         .contains("Nobody sent it to n1 again before the final reads.", "The value is just late");
     assertThat(
             String.join("\n", Hints.of(new StepReport(step, result, 0), Optional.empty()).texts()))
-        .contains("Does a wait grow")
+        .contains("Does the delay grow")
         .doesNotContain("give up");
   }
 
