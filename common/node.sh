@@ -31,13 +31,13 @@ elif isCurrent built-source; then
 else
   home=$(CDPATH= cd "$part/.." && pwd -P)
   if [ -f "$home/bin/glomers" ]; then launcher=bin/glomers; else launcher=./glomers; fi
-  echo "$file has changed since it was compiled: run '$launcher simulate ${name%.jar}' once in $home, which compiles it." >&2
+  echo "$file has changed since it was compiled. To recompile it, run '$launcher simulate ${name%.jar}' once in $home." >&2
   exit 1
 fi
 main=glomers.part${name%.jar}.Main
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 if ! command -v "$java" >/dev/null; then
-  echo "No java at '$java': install a JDK, 17 or later, or set JAVA_HOME." >&2
+  echo "No java at '$java': install JDK 17 or later, or set JAVA_HOME." >&2
   exit 1
 fi
 # Without a locale, Java can't open paths with letters that are not English.

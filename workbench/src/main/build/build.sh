@@ -11,14 +11,14 @@ stale() {
   for module in workbench $parts; do
     built=$home/$module/target/built
     if [ ! -f "$built" ]; then
-      echo "$module is not built yet; the first time, Maven fetches its dependencies: a minute or so"
+      echo "$module is not built yet. The first build downloads dependencies and takes about a minute."
       return
     fi
-    [ -f "$home/$module/target/$module.jar" ] || { echo "$module/target/$module.jar is not there"; return; }
+    [ -f "$home/$module/target/$module.jar" ] || { echo "$module/target/$module.jar is missing"; return; }
     if [ -z "$oldest" ] || [ "$built" -ot "$oldest" ]; then oldest=$built; fi
   done
   common=common/target/common.jar
-  [ -f "$home/$common" ] || { echo "$common is not there"; return; }
+  [ -f "$home/$common" ] || { echo "$common is missing"; return; }
   # A part's archive of classes fits only the jars that it was made from. Some JVMs make no archive.
   for module in $parts; do
     jsa=$module/target/node.jsa
@@ -78,8 +78,8 @@ progress() {
 }
 
 build() {
-  command -v mvn >/dev/null || die "no mvn on the PATH: install Maven, 3.8 or later, which builds the workbook."
-  echo "glomers: building, because $1" >&2
+  command -v mvn >/dev/null || die "no mvn on the PATH: install Maven 3.8 or later to build the workbench."
+  echo "glomers: building because $1" >&2
   log=$home/target/build.log
   # Maven compiles a file that is newer than its class. One that was moved back may be older, so all of its module is compiled.
   for module in common workbench workbench/{engine,explain,tutor}; do
@@ -92,7 +92,7 @@ build() {
     # For any other failure, prints Maven's error without its hints on how to run Maven.
     [ -n "$messages" ] || messages=$(sed -n -e '/-> \[Help 1\]$/{s/ -> \[Help 1\]$//;s/^\[ERROR\] //p;q;}' -e 's/^\[ERROR\] //p' "$log")
     printf '%s\n' "$messages" | head -n 40 >&2
-    die "the build failed: the whole of it is in $log"
+    die "the build failed. The full log is in $log"
   fi
 }
 

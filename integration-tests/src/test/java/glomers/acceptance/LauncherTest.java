@@ -71,7 +71,7 @@ class LauncherTest {
   void the_first_build_says_why_it_takes_a_while_and_the_next_run_builds_nothing()
       throws Exception {
     assertThat(launch().output())
-        .startsWith("glomers: building, because workbench is not built yet");
+        .startsWith("glomers: building because workbench is not built yet");
     assertThat(launch().output()).doesNotContain("building");
   }
 
@@ -82,7 +82,7 @@ class LauncherTest {
     touch(home.resolve(SOURCE), Duration.ZERO);
     touch(home.resolve(SOURCE).getParent(), Duration.ZERO);
     assertThat(launch().output())
-        .startsWith("glomers: building, because " + SOURCE + " is newer than the last build\n");
+        .startsWith("glomers: building because " + SOURCE + " is newer than the last build\n");
     assertThat(launch().output()).doesNotContain("building");
   }
 
@@ -93,7 +93,7 @@ class LauncherTest {
     letTimePass();
     String source = "workbench/" + module + "/src/main/java/Node.java";
     script(source, "class Node {}");
-    assertThat(launch().output()).contains("building, because " + source + " is newer");
+    assertThat(launch().output()).contains("building because " + source + " is newer");
   }
 
   @Test
@@ -137,7 +137,7 @@ class LauncherTest {
     Files.createDirectory(home.resolve("target"));
     Files.writeString(home.resolve("target/build.pid"), "2147483647\n");
     script("bin/ln", "exit 1\n"); // as in a shared folder
-    assertThat(launch().output()).contains("building, because ").contains("\n-cp\n");
+    assertThat(launch().output()).contains("building because ").contains("\n-cp\n");
   }
 
   @Test
@@ -238,7 +238,7 @@ class LauncherTest {
     touch(
         home.resolve("part-3c/target/built"),
         Duration.ofSeconds(25)); // all other builds began later
-    assertThat(launch().output()).contains("building, because ").contains(" is newer than");
+    assertThat(launch().output()).contains("building because ").contains(" is newer than");
   }
 
   @Test
@@ -282,7 +282,7 @@ class LauncherTest {
   void a_build_that_fails_is_tried_again() throws Exception {
     script("bin/mvn", "mkdir -p workbench/target && touch workbench/target/built; exit 1\n");
     launch();
-    assertThat(launch().output()).startsWith("glomers: building, because ");
+    assertThat(launch().output()).startsWith("glomers: building because ");
   }
 
   @Test
@@ -290,7 +290,7 @@ class LauncherTest {
     launch();
     Files.delete(home.resolve("part-3b/target/part-3b.jar"));
     assertThat(launch().output())
-        .startsWith("glomers: building, because part-3b/target/part-3b.jar is not there\n");
+        .startsWith("glomers: building because part-3b/target/part-3b.jar is missing\n");
   }
 
   @Test
@@ -298,7 +298,7 @@ class LauncherTest {
     launch();
     Files.delete(home.resolve("common/target/common.jar"));
     assertThat(launch().output())
-        .startsWith("glomers: building, because common/target/common.jar is not there\n");
+        .startsWith("glomers: building because common/target/common.jar is missing\n");
   }
 
   @Test
@@ -355,7 +355,7 @@ class LauncherTest {
                     private Nod node;
                             ^
               symbol:   class Nod
-            glomers: the build failed: the whole of it is in HOME/target/build.log
+            glomers: the build failed. The full log is in HOME/target/build.log
             """
                 .replace("HOME", home.toString()));
     assertThat(run.status()).isEqualTo(255);
@@ -377,7 +377,7 @@ class LauncherTest {
     assertThat(launch().output().lines().skip(1))
         .containsExactly(
             "Failed to execute goal on project workbench: picocli was not found",
-            "glomers: the build failed: the whole of it is in " + home + "/target/build.log");
+            "glomers: the build failed. The full log is in " + home + "/target/build.log");
   }
 
   @Test
@@ -453,7 +453,8 @@ class LauncherTest {
   private void skipSleeps() throws IOException {
     script(
         "bin/sleep",
-        "i=0; while [ -d slept$i ]; do i=$((i+1)); done; mkdir slept$i; [ $i -lt 50 ] || kill $PPID\n");
+        "i=0; while [ -d slept$i ]; do i=$((i+1)); done; mkdir slept$i; [ $i -lt 50 ] || kill"
+            + " $PPID\n");
   }
 
   private Run launch(String... words) throws IOException, InterruptedException {

@@ -79,7 +79,7 @@ class NewProjectIT {
     Files.writeString(program, solution("3a", "SingleNodeBroadcast"));
     Run stale = start(project);
     assertThat(stale.output)
-        .contains(program + " is newer than its class: mvn -f '" + project + "' compile");
+        .contains(program + " is newer than its class. Run: mvn -f '" + project + "' compile");
     assertThat(stale.status).isEqualTo(1);
     assertThat(maven("compile", project).status).isZero();
     Run test =
@@ -127,9 +127,9 @@ class NewProjectIT {
 
   private void assertAdviceHelps(Path project, String problem) throws Exception {
     Run refused = start(project);
-    assertThat(refused.output).contains(problem + ": ");
+    assertThat(refused.output).contains(problem + ". Run: ");
     assertThat(refused.status).isEqualTo(1);
-    String advice = refused.output.split(Pattern.quote(problem + ": "))[1].strip();
+    String advice = refused.output.split(Pattern.quote(problem + ". Run: "))[1].strip();
     Run advised = run(directory, "sh", "-c", advice + " -o");
     assertThat(advised.status).as(advised.output).isZero();
     assertThat(start(project)).isEqualTo(new Run(0, ""));

@@ -111,7 +111,9 @@ class NodeScriptIT {
     Outcome refused = run(dir, Map.of(), copy.toString());
     String advice = " simulate " + part.name() + "' once in " + dir.toRealPath();
     assertThat(refused.err())
-        .contains("Node.java has changed since it was compiled: run './glomers" + advice);
+        .contains(
+            "Node.java has changed since it was compiled. To recompile it, run './glomers"
+                + advice);
     assertThat(refused.status()).isEqualTo(1);
     write(dir.resolve("bin/glomers"), "as in a package", 0);
     assertThat(run(dir, Map.of(), copy.toString()).err()).contains("'bin/glomers" + advice);
@@ -184,7 +186,7 @@ class NodeScriptIT {
     Outcome outcome = run(dir, Map.of("JAVA_HOME", "/nonexistent"), script());
     assertThat(outcome.err())
         .isEqualTo(
-            "No java at '/nonexistent/bin/java': install a JDK, 17 or later, or set JAVA_HOME.\n");
+            "No java at '/nonexistent/bin/java': install JDK 17 or later, or set JAVA_HOME.\n");
     assertThat(outcome.out()).isEmpty();
     assertThat(outcome.status()).isEqualTo(1);
   }

@@ -69,7 +69,7 @@ public sealed interface LogEntry {
           + src
           + " to request "
           + request
-          + ", which expects none from it: "
+          + ", which is not waiting for a reply from that node: "
           + body;
     }
   }

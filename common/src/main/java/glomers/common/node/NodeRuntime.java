@@ -85,8 +85,8 @@ public final class NodeRuntime {
     if (existing != null) {
       throw new IllegalArgumentException(
           existing.type == type
-              ? type.getSimpleName() + " has a handler already"
-              : "another record of the type " + name + " has a handler already");
+              ? type.getSimpleName() + " already has a handler"
+              : "message type " + name + " already has a handler for a different record");
     }
   }
 

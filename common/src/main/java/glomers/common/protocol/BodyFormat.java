@@ -96,18 +96,20 @@ final class BodyFormat {
     if (Predefined.class.isAssignableFrom(body) && body.isRecord()) {
       return type;
     }
-    require(body != Unreadable.class && body != Unbound.class, name + " has no place on the wire");
-    require(body.isRecord(), name + " is not a record, but a message must be one");
+    require(
+        body != Unreadable.class && body != Unbound.class,
+        name + " is internal and can't be a message type");
+    require(body.isRecord(), name + " must be a record to be used as a message");
     require(
         Arrays.stream(body.getRecordComponents())
                 .anyMatch(component -> component.getName().equals(OF_STORES.get(type)))
             || Arrays.stream(Predefined.class.getPermittedSubclasses())
                 .noneMatch(known -> known.getSimpleName().equals(name)),
-        name + " has the name of a message that Maelstrom defines: " + type);
+        name + " must be renamed: Maelstrom already defines the message type " + type);
     for (RecordComponent component : body.getRecordComponents()) {
       require(
           !RESERVED.contains(snakeCase(component.getName())),
-          name + " has the component " + component.getName() + ", which is the runtime's");
+          name + " can't have a component named " + component.getName() + ": the name is reserved");
     }
     return type;
   }

@@ -94,7 +94,7 @@ public final class MessageCodec {
    */
   public static String text(Body body) {
     if (body instanceof Unreadable unreadable) {
-      String type = unreadable.type().isEmpty() ? "" : " of the type " + unreadable.type();
+      String type = unreadable.type().isEmpty() ? "" : " of type " + unreadable.type();
       boolean unknown = unreadable.problem().code() == ErrorCode.NOT_SUPPORTED.code();
       return "a message" + type + (unknown ? "" : " (" + unreadable.problem().text() + ")");
     }

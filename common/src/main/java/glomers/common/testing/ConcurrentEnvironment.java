@@ -77,7 +77,7 @@ public final class ConcurrentEnvironment implements Environment {
     } catch (ExecutionException e) {
       throw new AssertionError("a task failed: " + e.getCause(), e.getCause());
     } catch (CancellationException e) {
-      throw new AssertionError("a task runs for more than " + TIMEOUT_SECONDS + " s", e);
+      throw new AssertionError("a task ran for more than " + TIMEOUT_SECONDS + " s", e);
     } finally {
       executor.shutdownNow();
     }

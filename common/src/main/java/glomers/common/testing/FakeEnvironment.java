@@ -68,7 +68,7 @@ public final class FakeEnvironment implements Environment {
    */
   public void advance(Duration time) {
     if (time.isNegative()) {
-      throw new IllegalArgumentException("time never goes back, as by " + time);
+      throw new IllegalArgumentException("can't advance by a negative duration: " + time);
     }
     long end = later(time);
     int atOnce = 0;
@@ -77,7 +77,9 @@ public final class FakeEnvironment implements Environment {
       atOnce = task.time == now ? atOnce + 1 : 0;
       if (atOnce > MAX_AT_ONCE) {
         throw new AssertionError(
-            MAX_AT_ONCE + " timer tasks ran at one moment: do they set each other with no delay?");
+            MAX_AT_ONCE
+                + " timer tasks ran at the same instant. Do they schedule each other with no"
+                + " delay?");
       }
       now = task.time;
       task.action.run();

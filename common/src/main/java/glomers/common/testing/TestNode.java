@@ -48,7 +48,7 @@ public final class TestNode {
     if (answers.size() != 1) {
       List<String> texts = answers.stream().map(sent -> MessageCodec.text(sent.body())).toList();
       throw new AssertionError(
-          answers.size() + " replies to " + MessageCodec.text(body) + ": " + texts);
+          "expected exactly one reply to " + MessageCodec.text(body) + ", got " + texts);
     }
     return answers.get(0).body();
   }

@@ -20,7 +20,8 @@ class DebugLogTest {
       "{\"src\":\"n0\",\"dest\":\"c0\",\"body\":{\"type\":\"init_ok\",\"in_reply_to\":1}}\n";
 
   private static final String IGNORED =
-      "ignored a reply from n1 to request 7, which expects none from it: {\"type\":\"broadcast_ok\"}";
+      "ignored a reply from n1 to request 7, which is not waiting for a reply from that node:"
+          + " {\"type\":\"broadcast_ok\"}";
 
   @TempDir Path dir;
 

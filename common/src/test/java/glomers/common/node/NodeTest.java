@@ -217,13 +217,13 @@ class NodeTest {
     node.on(Read.class, request -> {});
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Read.class, request -> {}))
-        .withMessage("Read has a handler already");
+        .withMessage("Read already has a handler");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Init.class, request -> {}))
         .withMessage("Init is handled by the runtime");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Unreadable.class, request -> {}))
-        .withMessage("Unreadable has no place on the wire");
+        .withMessage("Unreadable is internal and can't be a message type");
   }
 
   @Test

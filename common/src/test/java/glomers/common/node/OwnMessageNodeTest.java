@@ -94,7 +94,7 @@ class OwnMessageNodeTest {
     runtime.receive(Message.reply("n1", "n0", id(rpc()), new Body.Error(11, "busy")));
     assertThat(handled)
         .containsExactly(
-            "error 12: n1 answered with a message of the type gossip_ok (body.count must be a whole"
+            "error 12: n1 answered with a message of type gossip_ok (body.count must be a whole"
                 + " number from -9223372036854775808 to 9223372036854775807, but is missing)"
                 + " instead of gossip_ok",
             "error 12: n1 answered with {\"type\":\"gossip\",\"messages\":[]} instead of gossip_ok",
@@ -165,7 +165,7 @@ class OwnMessageNodeTest {
     runtime.receive(Message.reply("n1", "n0", id(environment.takeSent().get(0)), drawing.body()));
     assertThat(handled).containsExactly("error 13: " + text);
     assertThat(environment.log().get(1))
-        .startsWith("a reply from n1 can't be made a record\n" + text + "\n\tat ");
+        .startsWith("a reply from n1 can't be converted to a record\n" + text + "\n\tat ");
   }
 
   @Test
@@ -173,19 +173,19 @@ class OwnMessageNodeTest {
     node.on(Gossip.class, request -> {});
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Gossip.class, request -> {}))
-        .withMessage("Gossip has a handler already");
+        .withMessage("Gossip already has a handler");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Other.Gossip.class, request -> {}))
-        .withMessage("another record of the type gossip has a handler already");
+        .withMessage("message type gossip already has a handler for a different record");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Twice.class, request -> {}))
         .withMessage("Twice can't be read from JSON");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Body.class, request -> {}))
-        .withMessage("Body is not a record, but a message must be one");
+        .withMessage("Body must be a record to be used as a message");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.rpc("n1", new Gossip(List.of()), Body.class, TIMEOUT))
-        .withMessage("Body is not a record, but a message must be one");
+        .withMessage("Body must be a record to be used as a message");
     assertThat(runtime.pendingRpcs()).isZero();
   }
 

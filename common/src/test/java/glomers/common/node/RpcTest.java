@@ -123,14 +123,14 @@ class RpcTest {
     answer(late, new BroadcastOk());
     assertThat(environment.debugLog())
         .containsExactly(
-            "ignored a reply from n2 to request 1, which expects none from it:"
+            "ignored a reply from n2 to request 1, which is not waiting for a reply from that node:"
                 + " {\"type\":\"broadcast_ok\"}",
-            "ignored a reply from n1 to request 2, which expects none from it:"
+            "ignored a reply from n1 to request 2, which is not waiting for a reply from that node:"
                 + " {\"type\":\"read_ok\",\"messages\":[7]}",
-            "ignored a reply from n1 to request 1, which expects none from it:"
-                + " a message of the type x",
+            "ignored a reply from n1 to request 1, which is not waiting for a reply from that node:"
+                + " a message of type x",
             "request 2 has expired: no reply from n1 in 100 ms",
-            "ignored a reply from n1 to request 2, which expects none from it:"
+            "ignored a reply from n1 to request 2, which is not waiting for a reply from that node:"
                 + " {\"type\":\"broadcast_ok\"}");
     assertThat(environment.log()).isEmpty();
   }
@@ -161,7 +161,7 @@ class RpcTest {
     answer(rpc(new Broadcast(1)), new Unreadable("x", problem));
     assertFailed(
         ErrorCode.MALFORMED_REQUEST,
-        "n1 answered with a message of the type x instead of broadcast_ok");
+        "n1 answered with a message of type x instead of broadcast_ok");
   }
 
   @Test

@@ -185,7 +185,7 @@ class MessageCodecTest {
     String longName = "n".repeat(20_000); // more than the generator holds back
     assertThatThrownBy(() -> codec.encode(Message.send(longName, "n1", body)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("Unreadable has no place on the wire");
+        .hasMessage("Unreadable is internal and can't be a message type");
     assertThat(new String(codec.encode(Message.send("n0", "n1", new Broadcast(7))), UTF_8))
         .as("what was begun of the message before doesn't stand in front of this one")
         .isEqualTo(

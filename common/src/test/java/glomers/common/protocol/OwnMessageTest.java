@@ -234,12 +234,14 @@ class OwnMessageTest {
 
   @Test
   void a_class_that_can_not_be_a_message_is_refused_by_name() {
-    assertRefused(Read.class, "Read has the name of a message that Maelstrom defines: read");
-    assertRefused(Typed.class, "Typed has the component type, which is the runtime's");
-    assertRefused(Numbered.class, "Numbered has the component msgId, which is the runtime's");
-    assertRefused(NoRecord.class, "NoRecord is not a record, but a message must be one");
-    assertRefused(Body.class, "Body is not a record, but a message must be one");
-    assertRefused(Unbound.class, "Unbound has no place on the wire");
+    assertRefused(
+        Read.class, "Read must be renamed: Maelstrom already defines the message type read");
+    assertRefused(Typed.class, "Typed can't have a component named type: the name is reserved");
+    assertRefused(
+        Numbered.class, "Numbered can't have a component named msgId: the name is reserved");
+    assertRefused(NoRecord.class, "NoRecord must be a record to be used as a message");
+    assertRefused(Body.class, "Body must be a record to be used as a message");
+    assertRefused(Unbound.class, "Unbound is internal and can't be a message type");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> codec.encode(Message.send("n0", "n1", new Read(1))));
   }
@@ -266,7 +268,7 @@ class OwnMessageTest {
   void a_node_can_not_handle_them() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> RecordMapper.prepare(OfStore.Read.class))
-        .withMessage("Read is a request to a store, so a node can't handle it");
+        .withMessage("Read is a request to a key-value store, so a node can't handle it");
   }
 
   private interface Shape {}

@@ -91,7 +91,7 @@ class FakeEnvironmentTest {
     environment.runLater(Duration.ZERO, this::again);
     assertThatExceptionOfType(AssertionError.class)
         .isThrownBy(() -> environment.advance(Duration.ofMillis(1)))
-        .withMessageContaining("do they set each other with no delay?");
+        .withMessageContaining("Do they schedule each other with no delay?");
   }
 
   private void again() {

@@ -39,12 +39,13 @@ class TestNodeTest {
     relay.replies = 0;
     assertThatExceptionOfType(AssertionError.class)
         .isThrownBy(() -> node.ask("c1", new Broadcast(7)))
-        .withMessageStartingWith("0 replies to {\"type\":\"broadcast\",\"message\":7}");
+        .withMessageStartingWith(
+            "expected exactly one reply to {\"type\":\"broadcast\",\"message\":7}, got []");
     relay.replies = 2;
     assertThatExceptionOfType(AssertionError.class)
         .isThrownBy(() -> node.ask("c1", new Broadcast(7)))
         .withMessage(
-            "2 replies to {\"type\":\"broadcast\",\"message\":7}:"
+            "expected exactly one reply to {\"type\":\"broadcast\",\"message\":7}, got"
                 + " [{\"type\":\"broadcast_ok\"}, {\"type\":\"broadcast_ok\"}]");
   }
 

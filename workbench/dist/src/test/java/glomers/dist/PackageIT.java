@@ -67,7 +67,7 @@ class PackageIT {
     assertThat(run("glomers", "new", "3a", "my 3a")).contains("next: glomers learn 'my 3a'");
     try (Session learn = new Session(command("glomers", "learn", "my 3a"))) {
       for (String challenge : List.of("3a", "3b", "3c")) {
-        assertThat(learn.until("then Enter")).contains(" fails ").doesNotContain("n next");
+        assertThat(learn.until("then press Enter")).contains(" fails ").doesNotContain("n next");
         learn.type("h");
         learn.until("hint 1 of ");
         learn.type("h");
@@ -81,7 +81,7 @@ class PackageIT {
             project.resolve("src/main/java/broadcast/BroadcastNode.java"), solution(challenge));
         learn.until("All steps pass.");
         learn.until("n next");
-        learn.until("then Enter");
+        learn.until("then press Enter");
         learn.type(challenge.equals("3c") ? "q" : "n");
       }
       assertThat(learn.status()).isZero();

@@ -121,8 +121,8 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(GOOD);
     assertThat(run.out())
         .contains(
-            "  unfinished    jepsen.log says that n0 crashed with exit status 142, and there is no"
-                + " results.edn: the test ended before its verdict\n");
+            "  unfinished    the test ended without a verdict (results.edn is missing). jepsen.log"
+                + " says that n0 crashed with exit status 142\n");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -130,7 +130,7 @@ class AnalyzeCommandTest {
   void a_test_that_crashed_after_its_operations_says_why_and_has_no_verdict() throws Exception {
     Files.writeString(directory.resolve("jepsen.log"), CRASH + "java.io.IOException: disk full\n");
     CommandLineRun run = analyze(GOOD);
-    assertThat(run.out()).contains("jepsen.log says that the test crashed: disk full, and there");
+    assertThat(run.out()).contains("is missing). jepsen.log says that the test crashed: disk full");
     assertThat(run.status()).isEqualTo(2);
   }
 
@@ -212,7 +212,7 @@ class AnalyzeCommandTest {
     Files.writeString(directory.resolve("jepsen.log"), "2026 INFO jepsen.core: Test version\n");
     Files.createFile(directory.resolve("history.edn"));
     CommandLineRun run = CommandLineRun.of(directory, "analyze", ".");
-    assertThat(run.out()).contains("There is no history, and jepsen.log tells of no crash");
+    assertThat(run.out()).contains("There is no history, and jepsen.log reports no crash");
     assertThat(run.status()).isEqualTo(2);
   }
 

@@ -94,7 +94,7 @@ class LearnCommandTest {
             What comes next:
               ./glomers new 3b 'my 3b' --from 'my 3a'
               ./glomers compare 'my 3a' --challenge 3a
-              ./glomers manual part-3a  # the idea, and our program
+              ./glomers manual part-3a  # explains our solution
             """);
     assertThat(run.status()).isZero();
     assertThat(program.resolve("target/classes/Mine.class")).exists();
@@ -332,7 +332,9 @@ class LearnCommandTest {
         new Afterwards(
             Challenge.C3C, List.of("my-3c"), Optional.of(directory.resolve("my-3c")), List.of());
     assertThat(project.next().words())
-        .isEqualTo("next: makes %s/my-crash from this program, for crash".formatted(directory));
+        .isEqualTo(
+            "next: copy this program to %s/my-crash and start challenge crash"
+                .formatted(directory));
     assertThat(project.next().commands())
         .startsWith(
             "./glomers new crash %1$s/my-crash --from %1$s/my-3c  # nodes that crash"
@@ -395,7 +397,7 @@ class LearnCommandTest {
     assertThat(run.out())
         .contains(
             "passes  acknowledges topology", "fails   stores", "4711", "./glomers test --program")
-        .containsOnlyOnce("no trace, and no check for races");
+        .containsOnlyOnce("not traced or checked for races");
     assertThat(run.status()).isEqualTo(1);
   }
 

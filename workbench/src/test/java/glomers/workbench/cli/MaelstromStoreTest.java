@@ -123,13 +123,13 @@ class MaelstromStoreTest {
     "missing, net-journal does not exist",
     "empty, net-journal has no init message",
     "cut, net-journal/12.fressian ends in the middle of an event",
-    "one file less, net-journal lacks event",
-    "another run, net-journal does not have the operations of this history",
-    "another clock, net-journal does not have the operations of this history",
-    "text, 12.fressian is not a journal",
-    "huge list, 12.fressian is not a journal",
-    "deep nesting, 12.fressian is not a journal",
-    "references to references, 12.fressian is not a journal"
+    "one file less, net-journal has a gap or a duplicate at event",
+    "another run, net-journal does not match the operations in this history",
+    "another clock, net-journal does not match the operations in this history",
+    "text, 12.fressian is not a valid Maelstrom journal",
+    "huge list, 12.fressian is not a valid Maelstrom journal",
+    "deep nesting, 12.fressian is not a valid Maelstrom journal",
+    "references to references, 12.fressian is not a valid Maelstrom journal"
   })
   void a_bad_journal_costs_only_the_messages(String damage, String why) throws Exception {
     copy(LOST, run());

@@ -39,7 +39,8 @@ class QuotedLogsTest {
   @Test
   void what_ctrl_c_caused_is_not_quoted() throws Exception {
     unpack("sigint");
-    assertThat(analyze().out()).containsPattern("^  unfinished .* the test was stopped\nErrors");
+    assertThat(analyze().out())
+        .containsPattern("^  unfinished .* the test was probably interrupted\nErrors");
   }
 
   @Test

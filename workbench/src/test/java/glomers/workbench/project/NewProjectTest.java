@@ -76,10 +76,8 @@ class NewProjectTest {
     Path mine = Files.writeString(directory.resolve("mine.txt"), "mine");
     assertError(
         directory,
-        directory
-            + " is not empty: it contains mine.txt. Nothing is overwritten: name a directory that"
-            + " does not exist");
-    assertError(mine, mine + " is a file");
+        directory + " is not empty: it contains mine.txt. Choose a new or empty directory");
+    assertError(mine, mine + " is a file, not a directory");
     assertThat(mine).hasContent("mine");
     assertThat(directory)
         .isDirectoryContaining(mine::equals)
@@ -212,7 +210,7 @@ class NewProjectTest {
     String error = new String(node.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
     assertAll(
         () -> assertThat(command).endsWith("broadcast.Mine"),
-        () -> assertThat(error).contains("broadcast.BroadcastNode", "the line class="));
+        () -> assertThat(error).contains("broadcast.BroadcastNode", "the class= line"));
 
     Files.writeString(script, "#!/bin/sh\nclass=library.Launcher\nexec java $class\n");
     assertThat(command()).as("the learner's own script").containsExactly(script.toString());
@@ -282,7 +280,8 @@ class NewProjectTest {
     assertThat(project.resolve("lib/glomers/common/" + version + "/common-" + version + ".jar"))
         .hasSameBinaryContentAs(project.resolve("lib/common.jar"));
     assertThatThrownBy(() -> new NewProject("", release, WORKBOOK).update())
-        .hasMessage(release + " is not a project with the workbench's library in lib");
+        .hasMessage(
+            release + " can't be updated: expected a project with a pom.xml and a lib directory");
   }
 
   private static String group(String pattern, String text) {
@@ -315,7 +314,7 @@ class NewProjectTest {
     Process node = script.redirectErrorStream(true).start();
 
     assertThat(new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-        .contains(refusal.isEmpty() ? "broadcast.BroadcastNode\n" : refusal + ": mvn -f ");
+        .contains(refusal.isEmpty() ? "broadcast.BroadcastNode\n" : refusal + ". Run: mvn -f ");
     assertThat(node.waitFor()).isEqualTo(refusal.isEmpty() ? 0 : 1);
   }
 

@@ -20,7 +20,7 @@ import java.util.function.IntFunction;
  */
 final class JournalSummary {
   private static final String HISTORY_MISMATCH =
-      "net-journal does not have the operations of this history";
+      "net-journal does not match the operations in this history";
 
   /** The send time of each message that has not been received, keyed by message id. */
   final Map<Long, Long> unreceived = new HashMap<>();
@@ -70,7 +70,8 @@ final class JournalSummary {
   long origin(List<Operation> operations, IntFunction<String> nodeOf) throws IOException {
     long ok = operations.stream().filter(it -> it.type() == Operation.Type.OK).count();
     require(
-        !broadcastsByValue.isEmpty(), "net-journal has no broadcast, which would set its clock");
+        !broadcastsByValue.isEmpty(),
+        "net-journal contains no broadcast, so its timestamps can't be aligned with the history");
     // Expect one reply per successful operation, plus each node's replies to init and topology.
     require(replyTimes.size() >= ok + 2L * nodes.size(), HISTORY_MISMATCH);
     long latest = Long.MAX_VALUE;

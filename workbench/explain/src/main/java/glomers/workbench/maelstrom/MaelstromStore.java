@@ -211,7 +211,7 @@ public final class MaelstromStore {
         log.crash.map(it -> it.text() + (crashFinding.isPresent() ? "" : it.stderrQuote()));
     Optional<String> end = crash.or(() -> log.exception);
     if (!hasOperations) {
-      String stopped = ", and jepsen.log tells of no crash: the test was stopped";
+      String stopped = ", and jepsen.log reports no crash, so the test was probably interrupted";
       String why = end.map(it -> ". jepsen.log says: " + it).orElse(stopped);
       return Optional.of(new Failure(end.isPresent(), "There is no history" + why))
           .filter(any -> log.isComplete);
@@ -219,8 +219,8 @@ public final class MaelstromStore {
     if (hasResults || !log.isComplete) {
       return crash.map(it -> new Failure(true, "jepsen.log says that " + it));
     }
-    String missing = "there is no results.edn: the test ended before its verdict";
-    String text = end.map(it -> "jepsen.log says that " + it + ", and " + missing).orElse(missing);
+    String missing = "the test ended without a verdict (results.edn is missing)";
+    String text = end.map(it -> missing + ". jepsen.log says that " + it).orElse(missing);
     return Optional.of(new Failure(crash.isPresent(), text));
   }
 }

@@ -73,7 +73,7 @@ final class NetJournal {
       for (long number = 0; !queue.isEmpty(); number++) {
         NetJournal first = queue.remove();
         if (first.event.number != number) {
-          throw new IOException("net-journal lacks event " + number + ", or repeats another");
+          throw new IOException("net-journal has a gap or a duplicate at event " + number);
         }
         action.accept(first.event);
         first.advance(queue);
@@ -100,7 +100,7 @@ final class NetJournal {
       throw new IOException(name + " ends in the middle of an event", e);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // A corrupt file can exhaust the heap or stack: the decoder limits neither size nor depth.
-      throw new IOException(name + " is not a journal of Maelstrom", e);
+      throw new IOException(name + " is not a valid Maelstrom journal", e);
     }
     queue.add(this);
   }

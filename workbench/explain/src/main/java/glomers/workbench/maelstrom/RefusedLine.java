@@ -26,11 +26,12 @@ record RefusedLine(String node, List<String> nodes, String error) {
   private static final int MAX_CHARS = 300;
 
   private static final String CLIENT_GONE_HINT =
-      ". A client leaves when it has the reply to init, or when its broadcast has timed out. Answer"
-          + " each request right away, and only once.";
+      ". A client disconnects once it gets the reply to init, or when its broadcast times out."
+          + " Answer each request right away, and only once.";
 
   private static final String TOO_EARLY =
-      "%s sent a message to %s, which Maelstrom had not started yet: %s. A program can avoid that by waiting for topology.";
+      "%s sent a message to %s, which Maelstrom had not started yet: %s. Wait for the topology"
+          + " message before sending to other nodes.";
 
   /**
    * Matches Maelstrom's error for invalid JSON; group 1 is the rejected line, verbatim. Other
@@ -100,13 +101,14 @@ record RefusedLine(String node, List<String> nodes, String error) {
   private Finding findingFromErrorText() {
     // Maelstrom logs this error when it gets a string instead of an object.
     if (error.contains("nth not supported on this type: Character")) {
-      return malformed(", or its body, is a JSON string instead of an object.");
+      return malformed(" has a JSON string where the message or its body should be an object.");
     }
     return malformed(
         error.contains("Don't know how to create ISeq")
-            ? " is JSON, but it or its body is not an object. The log does not have the line."
+            ? " is valid JSON, but the message or its body is not an object. Maelstrom did not log"
+                + " the line."
                 + MalformedLines.HINT
-            : " was refused with this error: " + quotedError());
+            : " was rejected with this error: " + quotedError());
   }
 
   private Finding malformed(String problem) {

@@ -70,7 +70,8 @@ public final class NewProject {
    */
   public List<Path> make() throws ProgramException {
     boolean alone = ScenarioBuilder.of(challenge).build().nodeCount() == 1;
-    String others = alone ? "" : "    // TODO: tell the other nodes, node.peers()\n";
+    String others =
+        alone ? "" : "    // TODO: send the value to the other nodes (see node.peers())\n";
     String source = fill("BroadcastNode.java", Map.of("task", task(challenge), "others", others));
     return write(CLASS, Map.of(JavaProject.source(CLASS), source), Optional.empty());
   }
@@ -212,7 +213,7 @@ public final class NewProject {
     Path pom = directory.resolve("pom.xml");
     if (!Files.isRegularFile(pom) || !Files.isDirectory(directory.resolve(LIBRARY))) {
       throw new ProgramException(
-          directory + " is not a project with the workbench's library in lib");
+          directory + " can't be updated: expected a project with a pom.xml and a lib directory");
     }
     Library library = library();
     try {
@@ -246,7 +247,7 @@ public final class NewProject {
 
   private void requireEmpty() throws ProgramException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
-      throw new ProgramException(directory + " is a file");
+      throw new ProgramException(directory + " is a file, not a directory");
     }
     try (Stream<Path> entries =
         Files.exists(directory) ? Files.list(directory) : Stream.<Path>empty()) {
@@ -260,7 +261,7 @@ public final class NewProject {
             directory
                 + " is not empty: it contains "
                 + entry.get().getFileName()
-                + ". Nothing is overwritten: name a directory that does not exist");
+                + ". Choose a new or empty directory");
       }
     } catch (IOException e) {
       throw new ProgramException(directory + " can't be read: " + FileError.text(e));
@@ -291,7 +292,7 @@ public final class NewProject {
         .findFirst()
         .map(
             next ->
-                "\nThe next challenge, beginning with this program: `%s new %s ../my-%2$s --from .`\n"
+                "\nTo start the next challenge from this program, run `%s new %s ../my-%2$s --from .`\n"
                     .formatted(RepeatCommand.quoted(launcher()), next.id()))
         .orElse("");
   }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
 {{task}} *
- * <p>In a real process, messages of different senders are handled on several threads at once.
+ * <p>In a real process, messages from different senders are handled concurrently.
  */
 public final class BroadcastNode implements NodeProgram {
   private Node node;
@@ -24,20 +24,20 @@ public final class BroadcastNode implements NodeProgram {
   }
 
   /**
-   * {"type": "topology", "topology": {"n0": ["n1"], "n1": ["n0"]}}: suggested neighbours. Any node
-   * can send to any other. The reply is {"type": "topology_ok"}.
+   * Handles {"type": "topology", "topology": {"n0": ["n1"], "n1": ["n0"]}}, which suggests
+   * neighbours. Any node can still send to any other. The reply is {"type": "topology_ok"}.
    */
   private void topology(Request<Topology> request) {
-    // TODO: acknowledge it: node.reply(request, …)
+    // TODO: acknowledge the request with node.reply(request, …)
   }
 
-  /** {"type": "broadcast", "message": 1000}; the reply is {"type": "broadcast_ok"}. */
+  /** Handles {"type": "broadcast", "message": 1000}. The reply is {"type": "broadcast_ok"}. */
   private void broadcast(Request<Broadcast> request) {
     long value = request.body().message();
     // TODO: store the value, and acknowledge it
 {{others}}  }
 
-  /** {"type": "read"}; the reply is {"type": "read_ok", "messages": [1000, 8, 72]}. */
+  /** Handles {"type": "read"}. The reply is {"type": "read_ok", "messages": [1000, 8, 72]}. */
   private void read(Request<Read> request) {
     // TODO: reply with all values
   }

@@ -15,7 +15,7 @@ class {{simpleClass}}Test {
   private final ProjectClimb climb = ProjectClimb.of({{simpleClass}}.class);
 
   /**
-   * Runs the steps to the program's challenge, as {@code ./glomers learn} does. A step that fails
+   * Runs the steps for the program's challenge, as {@code ./glomers learn} does. A step that fails
    * says what was expected and what happened, and the later steps are skipped.
    */
   @TestFactory
@@ -26,8 +26,8 @@ class {{simpleClass}}Test {
   }
 
   /**
-   * Runs the last smallest failure, once. Debug only this test, and a breakpoint stops only in that
-   * run. Virtual time stands still while you look.
+   * Replays the smallest case of the most recent failure. Debug this test on its own, so that only
+   * that run hits your breakpoints. Virtual time stands still while the debugger is paused.
    */
   @Test
   @Order(2)

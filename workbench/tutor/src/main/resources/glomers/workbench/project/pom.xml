@@ -10,12 +10,12 @@
   <description>A node for challenge {{challenge}} of Gossip Glomers</description>
 
   <properties>
-    <!-- glomers reads this challenge: learn runs the steps to it; test, simulate and maelstrom use its settings
-         if you name this directory without a flag; compare counts only the runs that it covers. -->
+    <!-- This project's challenge. "glomers learn" runs its steps. The test, simulate and maelstrom commands use its
+         settings by default. "glomers compare" uses it to decide which runs your program must pass. -->
     <challenge>{{challenge}}</challenge>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- The tests name the line of an exception, so the JVM must keep its stack, however often it is thrown. -->
+    <!-- Keep the stack traces of frequently thrown exceptions, so that the tests can report which line threw. -->
     <argLine>-XX:-OmitStackTraceInFastThrow</argLine>
   </properties>
 
@@ -52,7 +52,7 @@
 
   <build>
     <plugins>
-      <!-- The versions that the workbench's build uses, so that Maven may have them already. -->
+      <!-- These versions match the workbench's build, so Maven may already have downloaded them. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <version>3.5.0</version>
@@ -71,7 +71,7 @@
         <configuration>
           <trimStackTrace>true</trimStackTrace>
           <systemPropertyVariables>
-            <!-- How you start the workbench, for the commands that the test prints. -->
+            <!-- The command that starts the workbench. The tests use it when they suggest what to run. -->
             <glomers.name>{{glomers}}</glomers.name>
           </systemPropertyVariables>
         </configuration>

@@ -64,7 +64,7 @@ class MistakesTest {
       textBlock =
           """
           throws when it starts                   | init         | not ready
-          registers a handler twice               | init         | Read has a handler already
+          registers a handler twice               | init         | Read already has a handler
           has no handler for topology             | topology     | no handler for topology
           answers topology with broadcast_ok      | topology     | a message of type broadcast_ok (expected topology_ok)
           never stores                            | stores       | value 100 is lost

@@ -57,7 +57,7 @@ public record Afterwards(
     List<String> commands = new ArrayList<>();
     actions.forEach(action -> commands.addAll(action.commands()));
     commands.add(runCommand("compare", learnArgs.get(0), "--challenge", solved.id()));
-    commands.add(Chapter.command(solved) + "  # the idea, and our program");
+    commands.add(Chapter.command(solved) + "  # explains our solution");
     return new NextAction(actions.isEmpty() ? "" : actions.get(0).words(), commands);
   }
 
@@ -67,20 +67,20 @@ public record Afterwards(
     Optional<Path> begun = begunProject(next);
     if (begun.isPresent()) {
       String directory = RepeatCommand.word(begun.get());
-      return action("goes on with " + directory, next, runCommand("learn", directory));
+      return action("continue with " + directory, next, runCommand("learn", directory));
     }
     Optional<Path> toCreate = newProject(next);
     if (toCreate.isPresent()) {
       String directory = toCreate.get().toString();
       return action(
-          "makes " + directory + " from this program, for " + id,
+          "copy this program to " + directory + " and start challenge " + id,
           next,
           command("new", id, directory, "--from", project.orElseThrow().toString()));
     }
     List<String> arguments = new ArrayList<>(List.of("learn"));
     arguments.addAll(learnArgs);
     arguments.addAll(List.of("--challenge", id));
-    return action("goes on to " + id, next, RepeatCommand.of(arguments, args));
+    return action("start challenge " + id, next, RepeatCommand.of(arguments, args));
   }
 
   private static NextAction action(String keyLabel, Challenge next, String command) {

@@ -33,15 +33,15 @@ record Costs(List<Program> programs, Optional<String> problem) {
   private static final int LATENCY_MILLIS = 100;
 
   private static final String SETTINGS =
-      "Costs without faults, when each message takes %d ms (--seed 0). A value's delay is how long reads lacked it after its acknowledgement:"
+      "Costs with %d ms latency and no faults (--seed 0). Delay is how long an acknowledged value was still missing from reads."
           .formatted(LATENCY_MILLIS);
 
   private static final String NOT_KNOWN =
-      "What it costs is not known, because it fails with %d ms for each message: "
+      "The program's costs can't be measured because it fails with %d ms latency: "
           .formatted(LATENCY_MILLIS);
 
   private static final List<String> HEADER =
-      List.of("", "messages a value", "median delay", "longest delay");
+      List.of("", "messages per value", "median delay", "longest delay");
 
   Costs {
     programs = List.copyOf(programs);

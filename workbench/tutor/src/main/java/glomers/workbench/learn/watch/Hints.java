@@ -67,7 +67,7 @@ public record Hints(String topic, List<String> texts) {
     all.add(
         "Read the chapter: "
             + Chapter.command(step.challenge())
-            + ". Our program is in its section 'The code'.");
+            + ". Our solution is in the section 'The code'.");
     return new Hints(topic, all);
   }
 }

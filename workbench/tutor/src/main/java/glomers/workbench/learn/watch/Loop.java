@@ -92,7 +92,7 @@ public final class Loop {
         } else if (isEdited && announced) {
           out.println(
               Lines.wrapped(
-                  climb.source().remark().orElse("The steps run again once it is built.")));
+                  climb.source().remark().orElse("Rebuild the program to run the steps again.")));
         }
         if (running.isDone() && !announced) {
           announced = true;
@@ -100,10 +100,10 @@ public final class Loop {
           notice.ifPresent(out::println);
           notice = Optional.empty();
           if (climb.source().watched().isEmpty()) {
-            out.println("No file is watched: press r to run the steps again.");
+            out.println("No files are being watched. Press r to run the steps again.");
           } else if (!isGreen()) {
-            String next = climb.source().isBuiltHere() ? "Edit and save" : "Edit, save and build";
-            out.println(next + ": then the steps run again.");
+            String next = climb.source().isBuiltHere() ? "Edit and save" : "Edit and rebuild";
+            out.println(next + " your program to run the steps again.");
           }
           out.println(keysLine());
           keys.addAll(early);
@@ -203,8 +203,8 @@ public final class Loop {
     if (failing.isEmpty()) {
       out.println(
           last.isEmpty()
-              ? "No hint now: no step was tried. The lines above say why."
-              : "There is no hint now: no step fails.");
+              ? "There is no hint because no step ran. The lines above say why."
+              : "There is no hint because no step is failing.");
       return;
     }
     Hints hints = Hints.of(failing.get(), climb.source());
@@ -228,7 +228,7 @@ public final class Loop {
       out.println("There is nothing to compare with: our solutions are in Java.");
       return;
     }
-    out.println("This shows our own solution. Show it? y/n");
+    out.println("The diff reveals our solution. Show it? y/n");
     asked = true;
   }
 
@@ -243,14 +243,14 @@ public final class Loop {
 
   private String keysLine() {
     boolean onlyThreads = failing().filter(StepReport::skipsOnlyThreads).isPresent();
-    String skip = onlyThreads ? "s skip the checks of threads, " : "s skip this step, ";
+    String skip = onlyThreads ? "s skip the concurrency checks, " : "s skip this step, ";
     String offered =
         "h hint, p page, "
             + (climb.solution().isPresent() ? "d diff with ours, " : "")
             + (isGreen() && climb.next().hasKey() ? "n " + climb.next().words() + ", " : "")
             + (optional().isPresent() ? skip : "")
-            + "r again, q quit"
-            + (immediate ? "" : "; then Enter");
+            + "r rerun, q quit"
+            + (immediate ? "" : " (then press Enter)");
     return new Line("keys: ", offered).wrapped();
   }
 

@@ -101,10 +101,10 @@ public final class PrintedClimb implements Climb.Listener {
     startMillis = System.currentTimeMillis();
     done = 0;
     if (subject.inProcess().isEmpty()) {
-      out.println("It runs in real time: the steps run in parallel, and appear in order.");
+      out.println("Testing in real time. The steps run in parallel, but are listed in order.");
       if (!hasNamedLimits && subject.program().compiled().isPresent()) {
         hasNamedLimits = true;
-        out.println("With --real, there is no trace, and no check for races.");
+        out.println("With --real, your code is not traced or checked for races.");
       }
     }
     List<StepReport> reports = climb.run(subject, this);
@@ -173,8 +173,8 @@ public final class PrintedClimb implements Climb.Listener {
     double seconds = (System.currentTimeMillis() - startMillis) / 1e3;
     out.printf(
         Locale.ROOT,
-        "The run that failed before %s (%.2f s). All steps:%n",
-        fails ? "fails this time, too" : "did not fail this time",
+        "The last failing run %s (%.2f s). Running all steps:%n",
+        fails ? "still fails" : "did not fail this time",
         seconds);
   }
 
@@ -212,8 +212,8 @@ public final class PrintedClimb implements Climb.Listener {
     if (ladder.missesSyncs()) {
       lines.add(
           Lines.wrapped(
-              "These steps can't see a missing fsync: the operating system keeps what a killed"
-                  + " process wrote, but a power failure would take it."));
+              "These steps can't detect a missing fsync. Unsynced writes survive when a process is"
+                  + " killed, but a power failure could lose them."));
     }
     costs.ifPresent(table -> lines.addAll(table.lines()));
     if (!next.commands().isEmpty()) {

@@ -15,7 +15,7 @@ class CostsTest {
     assertThat(costs("sends on for ever, but not back").lines())
         .singleElement()
         .asString()
-        .startsWith("What it costs is not known, because it fails with 100 ms for each message: ")
+        .startsWith("The program's costs can't be measured because it fails with 100 ms latency: ")
         .contains("the same message again and again");
   }
 
@@ -24,7 +24,7 @@ class CostsTest {
     assertThat(costs("never stores").lines())
         .singleElement()
         .asString()
-        .startsWith("What it costs is not known, ");
+        .startsWith("The program's costs can't be measured ");
   }
 
   @Test

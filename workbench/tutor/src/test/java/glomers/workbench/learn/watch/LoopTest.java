@@ -43,7 +43,7 @@ import picocli.CommandLine.Help.Ansi;
 
 /** The loop, with a file that contains the name of a mistake in place of a program. */
 class LoopTest {
-  private static final String KEYS = "q quit; then Enter\n";
+  private static final String KEYS = "q quit (then press Enter)\n";
 
   @TempDir private Path directory;
   private final Screen screen = new Screen();
@@ -65,7 +65,11 @@ class LoopTest {
         .startsWith("watching program in " + directory + "\n")
         .contains(
             "  passes  acknowledges topology ", "  fails   stores values and reads them back ")
-        .contains("expected ", "got       value 100 is lost", "[############", "Edit and save: ")
+        .contains(
+            "expected ",
+            "got       value 100 is lost",
+            "[############",
+            "Edit and save your program ")
         .contains("2 of 5 steps, ")
         .doesNotContain("after the save");
     save("does not compile");
@@ -73,7 +77,7 @@ class LoopTest {
         .contains("line 1: what is this?")
         .doesNotContain("passes", "watching");
     keys.add('h');
-    assertThat(screen.until("\n")).startsWith("No hint now: no step was tried.");
+    assertThat(screen.until("\n")).startsWith("There is no hint because no step ran.");
     save("none");
     assertThat(screen.until(KEYS))
         .contains(
@@ -102,7 +106,7 @@ class LoopTest {
     CompletableFuture<Loop.End> end =
         run(loop(new NamedMistake(program), Optional.empty(), new Ladder(Challenge.CRASH, steps)));
     assertThat(screen.until(KEYS))
-        .containsSubsequence("All steps pass.", "These steps can't see a missing fsync: ");
+        .containsSubsequence("All steps pass.", "These steps can't detect a missing fsync. ");
     keys.add('q');
     end.get(1, TimeUnit.MINUTES);
   }
@@ -113,7 +117,7 @@ class LoopTest {
     Path code = Files.writeString(directory.resolve("main.go"), "package main\n");
     CompletableFuture<Loop.End> end =
         run(loop(new NamedMistake(program, List.of(code), List.of(program)), Optional.empty()));
-    assertThat(screen.until(KEYS)).contains("Edit, save and build: then");
+    assertThat(screen.until(KEYS)).contains("Edit and rebuild your program to run");
     Files.writeString(code, "package main // edited\n");
     assertThat(screen.until("build it again.\n")).startsWith("It is older than main.go: ");
     save("none");
@@ -128,9 +132,11 @@ class LoopTest {
     save("does not compile");
     CompletableFuture<Loop.End> end =
         run(loop(new NamedMistake(program, watched, watched), Optional.empty()));
-    assertThat(screen.until(KEYS)).contains("watching nothing", "press r").doesNotContain("save");
+    assertThat(screen.until(KEYS)).contains("watching nothing", "Press r").doesNotContain("save");
     watched.add(program);
-    assertThat(screen.until(KEYS)).startsWith("watching program in ").contains("Edit and save: ");
+    assertThat(screen.until(KEYS))
+        .startsWith("watching program in ")
+        .contains("Edit and save your program ");
     keys.add('q');
     end.get(1, TimeUnit.MINUTES);
   }
