@@ -60,6 +60,28 @@ class SpreadTest {
     }
   }
 
+  @Test
+  void a_diagram_marks_where_it_stops_drawing_messages() throws Exception {
+    try (Browser page = Browser.open(Report.pageOf(directory, "compare 3c --seeds 1"))) {
+      page.see("journeys");
+      String flood = "#journeys [data-program='3c flood'] ";
+      assertThat(page.texts(flood + ".cut-off text"))
+          .singleElement()
+          .asString()
+          .startsWith("messages omitted after 4.");
+      assertThat(page.count("#journeys [data-program='3c origin'] .cut-off")).isZero();
+
+      int mark = page.one(flood + ".cut-off line").getRect().getY();
+      int last =
+          page.all(flood + ".message .arrow").stream()
+              .mapToInt(it -> it.getRect().getY())
+              .max()
+              .orElseThrow();
+      assertThat(mark).isBetween(last, last + 50);
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
   private static int x(WebElement mark) {
     return mark.getRect().getX() + mark.getRect().getWidth() / 2;
   }

@@ -39,6 +39,7 @@ public final class ShownMessages {
   private final Column numbers = new Column();
   private final Column values = new Column();
   private final Set<Long> partly = new LinkedHashSet<>();
+  private long fullAt = Column.NONE; // when the first message that did not fit was sent
 
   /**
    * Selects messages of a run.
@@ -60,6 +61,7 @@ public final class ShownMessages {
         boolean isChosen = LongStream.of(carried).anyMatch(chosen::contains);
         if (size() > (isChosen ? ROOM_FOR_CHOSEN : ROOM)) {
           LongStream.of(carried).filter(chosen::contains).forEach(partly::add);
+          fullAt = fullAt == Column.NONE ? RunData.micros(messages.message().sent()) : fullAt;
         } else if (isChosen || others) {
           add(messages.message(), carried, bodies.read());
         }
@@ -108,6 +110,7 @@ public final class ShownMessages {
   public Map<String, Object> toMap(long total, boolean isWhole) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("total", total);
+    map.put("fullAt", fullAt);
     map.put("unseen", isWhole && run.possession().hasUnseenArrivals());
     map.put("whole", chosen.stream().filter(value -> isWhole && !partly.contains(value)).toList());
     map.put("templates", templates.all());

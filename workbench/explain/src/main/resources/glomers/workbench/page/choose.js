@@ -23,7 +23,7 @@ const MOST_FAULTS = 60;
  * @typedef {{cause: string, count: number, first: number, last: number}} Repeats
  */
 
-/** @returns {{messages: number[], repeats: Repeats[], matching: number, operations: number[], faults: number[], stretch: [number, number]}} indices */
+/** @returns {{messages: number[], repeats: Repeats[], matching: number, operations: number[], faults: number[], stretch: [number, number], cutOff: number}} indices and times */
 export function choose(run, wanted, most = MOST_MESSAGES) {
   const { value = null, window = [0, run.end], skip = 0, fold = false } = wanted;
   const all = matchingMessages(run, { ...wanted, value, window });
@@ -34,7 +34,14 @@ export function choose(run, wanted, most = MOST_MESSAGES) {
   const stretch = [from, next === undefined ? window[1] : run.messages.sent(next)];
   const operations = operationsOf(run, wanted, stretch);
   const faults = faultsOf(run, value, messages, operations, stretch);
-  return { messages, repeats: repeats.filter(({ first }) => stretch[0] <= first && first <= stretch[1]), matching: matching.length, operations, faults, stretch };
+  const cutOff = Math.min(pageCutOff(run, value), next === undefined ? Infinity : stretch[1]);
+  return { messages, repeats: repeats.filter(({ first }) => stretch[0] <= first && first <= stretch[1]), matching: matching.length, operations, faults, stretch, cutOff };
+}
+
+/** The time from which the page may lack messages with the value, or any messages if it is null; Infinity if it has them all. */
+function pageCutOff({ messages, followed = Infinity }, value) {
+  const { fullAt = -1, whole = [] } = messages?.columns ?? {};
+  return Math.min(followed, fullAt < 0 || whole.includes(value) ? Infinity : fullAt);
 }
 
 /** Fewer repeats than these have a row each. */

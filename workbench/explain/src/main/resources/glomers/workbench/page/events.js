@@ -138,6 +138,7 @@ export function byNumber(run, { steps }, { room }) {
   const ticks = steps.map((events, s) => ({ y: place(s + 1), time: s + 1, events }));
   return {
     height: place(run.steps.length + 1),
+    after: (step) => place(step + 0.5),
     sent: (i) => place(m.sent(i)),
     arrived: (i) => place(m.arrived(i) === Infinity ? m.sent(i) + 1 : m.arrived(i)),
     operation: (i) => place(timeOf(run.operations, i)),
@@ -154,6 +155,7 @@ export function byTime(run, window) {
   return {
     scale,
     height: HEIGHT,
+    after: scale,
     sent: (i) => scale(m.sent(i)),
     arrived: (i) => scale(Math.min(m.arrived(i), run.end)),
     operation: (i) => scale(timeOf(run.operations, i)),
@@ -178,6 +180,7 @@ export function byStep(run, steps, { value, rows, room }) {
   };
   return {
     height,
+    after: (time) => (rows ? TOP + rows.after(time) * STEP : (first(([event]) => event.time > time) ?? height - TOP) - STEP / 2),
     sent: (i) => place(steps.ofSend.get(i)),
     arrived: (i) => (steps.ofEnd.has(i) ? place(steps.ofEnd.get(i)) : place(steps.ofSend.get(i)) + STEP),
     operation: (i) => place(steps.ofOperation.get(i)),

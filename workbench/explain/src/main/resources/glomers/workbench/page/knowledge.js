@@ -16,7 +16,7 @@ export function knowledge(run, selection) {
   const lacks = (n, time) => (isUnknown(time) ? 0 : anywhere(time) - has[n](time));
   return new Chart(run, selection, {
     id: "knowledge",
-    title: "Who knows what when",
+    title: "Who knows what, and when",
     height: Math.max(2, nodes.length) * ROW,
     followsValue: true,
     label: () => "Chart of how many values each node lacks over time, compared with the other nodes.",

@@ -17,6 +17,11 @@ export class Rows {
     }
   }
 
+  /** The first row after a time; the number of rows if there is none. */
+  after(time) {
+    return [...this.#tops].find(([at]) => at > time)?.[1] ?? this.count;
+  }
+
   /** The row of a step of one of the diagrams. */
   of(steps, step) {
     return this.#tops.get(steps.time(step)) + before(steps, step);

@@ -48,6 +48,9 @@ export function spaceTime(element, run, options = {}) {
   }
   operationMarks(svg.append("g"), run, chosen.operations, value, (i) => ({ x: x(run.operations.node(i)), y: y.operation(i) }));
   arrows(svg.append("g"), run, chosen.messages, (i) => ({ x1: x(run.messages.src(i)), y1: y.sent(i), x2: x(run.messages.dest(i)), y2: y.arrived(i) }));
+  if (chosen.cutOff < chosen.stretch[1]) {
+    drawCutOff(svg, run.clock(chosen.cutOff), Math.max(0, y.after(chosen.cutOff)), right);
+  }
   element.replaceChildren(h("div", { class: "scroll" }, head.node(), svg.node()));
   return { ...chosen, svg, scale: y.scale };
 }
@@ -146,6 +149,13 @@ function drawRepeats(svg, y, middle) {
     .attr("x", middle)
     .attr("y", (tick) => tick.y + 4)
     .text((tick) => `✗ ${tick.events[0].i.count} more lost`);
+}
+
+/** Marks where messages are no longer drawn, so that the lanes below it don't look silent. */
+function drawCutOff(svg, time, top, right) {
+  const mark = svg.append("g").attr("class", "cut-off").attr("transform", `translate(0 ${top})`);
+  mark.append("line").attr("x1", TIME_WIDTH).attr("x2", right);
+  mark.append("text").attr("x", (TIME_WIDTH + right) / 2).attr("y", 12).text(`messages omitted after ${time}`);
 }
 
 function labelOf(run, chosen, value) {
