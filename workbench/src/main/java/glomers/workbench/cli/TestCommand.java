@@ -66,7 +66,7 @@ final class TestCommand implements Callable<Integer> {
     Scenario scenario =
         read.map(given -> flags.over(given.scenario())).orElseGet(() -> flags.scenario(named));
     if (count < 1 || count > MAX_COUNT) {
-      throw new UsageException("--test-count must be 1 to " + MAX_COUNT + ", but is " + count);
+      throw new UsageException("--test-count must be from 1 to " + MAX_COUNT + ", but is " + count);
     }
     Output output = store.output();
     if (output.json()) {

@@ -92,7 +92,7 @@ public record ThreadReport(
           Lines.wrapped(
               name
                   + ": no state is shared between threads without a lock, and the program worked in"
-                  + " every order of calls that was tried"));
+                  + " every interleaving that was tried"));
     } else {
       print(name);
     }
@@ -108,7 +108,7 @@ public record ThreadReport(
       race.source().forEach(line -> System.out.println("    " + line));
     }
     if (interleaving.isPresent()) {
-      System.out.println(name + ": this order of calls breaks the program");
+      System.out.println(name + ": this thread interleaving breaks the program");
       interleaving.get().table().forEach(line -> System.out.println("  " + line));
       System.out.println(new Line("  ", interleaving.get().failure().text()).wrapped());
     }

@@ -41,7 +41,7 @@ class RacesFlagTest {
             The same problem occurs at lines 49, 51, 58, 65
                 BroadcastNode.java:50  unacked.put(value, targets);
                 BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet()) {
-            mine: this order of calls breaks the program
+            mine: this thread interleaving breaks the program
             """)
         .endsWith("  two threads use one HashMap at the same time, and no lock protects it\n");
     assertThat(run.status()).isEqualTo(1);
@@ -67,7 +67,7 @@ class RacesFlagTest {
     assertThat(run.out())
         .isEqualTo(
             "mine: no state is shared between threads without a lock, and the program worked in"
-                + " every order of calls that was tried\n");
+                + " every interleaving that was tried\n");
     assertThat(run.status()).isZero();
   }
 

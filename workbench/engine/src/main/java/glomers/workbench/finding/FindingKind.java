@@ -59,13 +59,14 @@ public enum FindingKind {
       "a reply to each request within 5 s",
       List.of(
           "What does the handler do before it replies, and how long does that take?",
-          "Must the client wait until other nodes have the value?")),
+          "Does the client need to wait until other nodes have the value?")),
   SILENCED(
       "silenced",
       "exactly one prompt reply to each request",
       List.of(
           "Did the client disconnect because it already had a reply, or because 5 s had passed?",
-          "What does the program wait for before it replies? Must the client wait for that, too?"),
+          "What does the program wait for before it replies? Does the client need to wait for that,"
+              + " too?"),
       INVALID,
       DEPENDS_ON_TIME),
   NOT_FLUSHED("not-flushed", "a flush after each message"),
@@ -160,7 +161,7 @@ public enum FindingKind {
       "exception",
       "no uncaught exceptions",
       List.of(
-          PROGRAM_FAILED.hints.get(0), "What would that code have done next without the error?"),
+          PROGRAM_FAILED.hints.get(0), "What would that code have done next if it had not failed?"),
       LESSER),
   /**
    * An uncaught exception terminated a task. A correct program may let a task die when its request
@@ -207,8 +208,9 @@ public enum FindingKind {
       "late-value",
       LOST.due,
       List.of(
-          "The value would arrive, but the test allows only ten seconds for recovery. What is the"
-              + " longest time that your node waits before it sends or resends a value?",
+          "The value would arrive eventually, but the test allows only ten seconds for recovery."
+              + " What is the longest time that your node waits before it sends or resends a"
+              + " value?",
           "Does the delay grow with each retry? How large can it get during a long partition?",
           "Delays add up: each hop can cost a timeout plus the wait before the retry."),
       STEP_ONLY),

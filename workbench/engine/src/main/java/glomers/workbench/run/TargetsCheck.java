@@ -62,7 +62,7 @@ final class TargetsCheck {
       misses.put("stable values", "no value became stable");
     } else {
       checkLatency(latencies.get("0.5"), targets.medianMillis(), "median", misses);
-      checkLatency(latencies.get("1"), targets.maxMillis(), "maximum", misses);
+      checkLatency(latencies.get("1"), targets.maxMillis(), "longest", misses);
     }
     return misses;
   }

@@ -35,7 +35,7 @@ class TargetsCheckTest {
         .containsExactly(
             "31.2 messages per operation, but the target is under 30 (replies account for 15.5)",
             "the median delay is 400 ms, but the target is under 400 ms",
-            "the maximum delay is 643 ms, but the target is under 600 ms");
+            "the longest delay is 643 ms, but the target is under 600 ms");
   }
 
   @Test

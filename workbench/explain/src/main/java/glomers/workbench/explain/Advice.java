@@ -35,6 +35,6 @@ record Advice(Kind kind, String text) {
     String what = message.type().isEmpty() ? "the message" : "the " + message.type() + " message";
     return new Advice(
         Kind.HANDLER,
-        "Look at what the sender put in " + what + ", and at what the receiver does with it.");
+        "Check when " + what + " was sent, what it contained, and how it was handled.");
   }
 }

@@ -39,10 +39,11 @@ public record Bound(
   public static final int MAX = 8;
 
   public Bound {
-    require(nodes >= 1 && nodes <= MAX, "--node-count must be 1 to " + MAX + " with --exhaustive");
-    require(values >= 1 && values <= MAX, "--values must be 1 to " + MAX);
-    require(cuts >= 0 && cuts <= MAX, "--cuts must be 0 to " + MAX);
-    require(timers >= 0 && timers <= MAX, "--timers must be 0 to " + MAX);
+    require(
+        nodes >= 1 && nodes <= MAX, "--node-count must be from 1 to " + MAX + " with --exhaustive");
+    require(values >= 1 && values <= MAX, "--values must be from 1 to " + MAX);
+    require(cuts >= 0 && cuts <= MAX, "--cuts must be from 0 to " + MAX);
+    require(timers >= 0 && timers <= MAX, "--timers must be from 0 to " + MAX);
     require(maxStates >= 1, "--max-states must be at least 1");
   }
 

@@ -34,7 +34,7 @@ public final class ExplorationText {
         + ", up to "
         + count(bound.values(), "value")
         + ", "
-        + (bound.cuts() == 0 ? "no cuts" : "up to " + count(bound.cuts(), "cut"))
+        + (bound.cuts() == 0 ? "no partitions" : "up to " + count(bound.cuts(), "partition"))
         + " and "
         + timers
         + "; "
@@ -63,7 +63,7 @@ public final class ExplorationText {
         new Row(
             "states",
             explored.states() + " distinct, " + count(explored.merged(), "repeat visit")));
-    lines.add(new Row("deepest", count(explored.deepest(), "step") + ", not counting cuts"));
+    lines.add(new Row("deepest", count(explored.deepest(), "step") + ", not counting partitions"));
     if (!explored.unfinished().isEmpty()) {
       lines.add(new Row("unfinished", explored.unfinished()));
     }

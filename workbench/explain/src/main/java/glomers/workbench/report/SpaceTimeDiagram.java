@@ -321,7 +321,7 @@ public final class SpaceTimeDiagram {
     svg.append(
         "<circle class=\"%s\" cx=\"%d\" cy=\"%d\" r=\"5\"/>\n"
             .formatted(with ? "mark" : "without", x, y));
-    String what = broadcast ? "broadcast" : with ? "read with it" : "read without it";
+    String what = broadcast ? "broadcast" : with ? "read shows it" : "read lacks it";
     boolean last = call.node().equals(nodes.get(nodes.size() - 1)) && nodes.size() > 1;
     text(last ? "halo end" : "halo", last ? x - 9 : x + 9, y + 4, what);
   }

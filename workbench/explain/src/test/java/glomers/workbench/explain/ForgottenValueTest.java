@@ -122,8 +122,8 @@ class ForgottenValueTest {
             "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 1.002"
                 + " s.",
             "No read from n1 ever showed it.",
-            "Look at what the sender put in the broadcast message, and at what the receiver does"
-                + " with it.");
+            "Check when the broadcast message was sent, what it contained, and how it was"
+                + " handled.");
   }
 
   @Test
