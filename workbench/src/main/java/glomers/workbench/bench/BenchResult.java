@@ -88,10 +88,10 @@ public record BenchResult(
         Locale.ROOT,
         "%s%sRatios are relative to %s.%nStart times are medians of %d starts of one node, and of"
             + " %s of %d nodes at once.%nMemory, broadcasts and round trips are medians of %s, and"
-            + " reads are medians of %d requests.%nEach round sends a new process two batches of"
-            + " %,d broadcasts, with up to %,d in flight.%nFilled memory is measured after the"
-            + " first batch. Peak memory and CPU time cover both batches.%nMachine: %d cores, load"
-            + " %s before the run, %s%nJava: %s%n",
+            + " reads are medians of %d requests.%nEach broadcast round sends a new process two"
+            + " batches of %,d broadcasts, with up to %,d in flight.%nFilled memory is measured"
+            + " after the first batch. Peak memory and CPU time cover both batches.%nMachine: %d"
+            + " cores, load %s before the run, %s%nJava: %s%n",
         quick,
         memory,
         systems.get(0).label(),

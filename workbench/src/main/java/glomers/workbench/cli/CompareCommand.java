@@ -30,8 +30,8 @@ import picocli.CommandLine.ParentCommand;
     name = "compare",
     description = {
       "Compares programs side by side in challenges 3a to 3d.",
-      "Our solutions run too, unless you name several programs (3c counts as two). If you choose a"
-          + " scenario with flags such as --nemesis, it replaces the challenges.",
+      "If you name only one program, our solutions run too. The name 3c stands for two programs. If"
+          + " you choose a scenario with flags such as --nemesis, it replaces the challenges.",
       "The manual page side-by-side explains which runs decide the exit status."
     },
     customSynopsis = "glomers compare [PROGRAM]... [flags] [-- node args]",

@@ -78,8 +78,8 @@ class MaelstromStoreTest {
     CommandLineRun run = analyze("first-peer-only");
     assertThat(run.out())
         .contains(
-            "not-everywhere in the read at ",
-            " s, n1 lacked values that other nodes had at the end: [1, 4, 5, 6, 7] and 6" + " more",
+            "not-everywhere in the read at 13.219 s, n1 lacked values that other nodes had at the"
+                + " end: [1, 4, 5, 6, 7] and 6 more",
             "Other nodes with this finding: n2, n3, n4")
         .contains("With --strict, the test would be invalid.")
         .contains("test would call it invalid (finding: not-everywhere).");
@@ -88,8 +88,7 @@ class MaelstromStoreTest {
     Directories.delete(run().resolve("net-journal"));
     assertThat(again().out())
         .contains(
-            "not-everywhere in the read at ",
-            " s, the node of process 1 lacked values",
+            "not-everywhere in the read at 13.219 s, the node of process 1 lacked values",
             "the node of process 3");
   }
 

@@ -25,7 +25,7 @@ sealed interface PropertyViolation {
   record Unread(int node) implements PropertyViolation {
     @Override
     public String toString() {
-      return "n" + node + " doesn't reply to the final read immediately";
+      return "n" + node + " doesn't answer the final read with an immediate read_ok";
     }
   }
 

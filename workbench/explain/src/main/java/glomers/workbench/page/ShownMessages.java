@@ -7,7 +7,6 @@ import glomers.workbench.journal.Transmission;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,8 +37,11 @@ public final class ShownMessages {
   private final Map<String, Column> columns = new LinkedHashMap<>(); // with a row for each message
   private final Column numbers = new Column();
   private final Column values = new Column();
-  private final Set<Long> partly = new LinkedHashSet<>();
-  private long fullAt = Column.NONE; // when the first message that did not fit was sent
+
+  /** When the first message that did not fit was sent: of each chosen value, and of all. */
+  private final Map<Long, Long> fullAtOfValue = new LinkedHashMap<>();
+
+  private long fullAt = Column.NONE;
 
   /**
    * Selects messages of a run.
@@ -60,8 +62,11 @@ public final class ShownMessages {
         long[] carried = messages.values();
         boolean isChosen = LongStream.of(carried).anyMatch(chosen::contains);
         if (size() > (isChosen ? ROOM_FOR_CHOSEN : ROOM)) {
-          LongStream.of(carried).filter(chosen::contains).forEach(partly::add);
-          fullAt = fullAt == Column.NONE ? RunData.micros(messages.message().sent()) : fullAt;
+          long sent = Math.max(0, RunData.micros(messages.message().sent()));
+          LongStream.of(carried)
+              .filter(chosen::contains)
+              .forEach(value -> fullAtOfValue.merge(value, sent, Math::min));
+          fullAt = fullAt == Column.NONE ? sent : Math.min(fullAt, sent);
         } else if (isChosen || others) {
           add(messages.message(), carried, bodies.read());
         }
@@ -111,8 +116,15 @@ public final class ShownMessages {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("total", total);
     map.put("fullAt", fullAt);
+    map.put(
+        "kept",
+        chosen.stream()
+            .map(it -> List.of(it, fullAtOfValue.getOrDefault(it, Column.NONE)))
+            .toList());
     map.put("unseen", isWhole && run.possession().hasUnseenArrivals());
-    map.put("whole", chosen.stream().filter(value -> isWhole && !partly.contains(value)).toList());
+    map.put(
+        "whole",
+        chosen.stream().filter(value -> isWhole && !fullAtOfValue.containsKey(value)).toList());
     map.put("templates", templates.all());
     map.put("causes", causes);
     columns.forEach((name, column) -> map.put(name, column.toArray()));

@@ -23,7 +23,8 @@
 //                in "causes"), template (an index in "templates"; each U+0001 in it stands for the next of "numbers"), valueCount (how many
 //                of "values" it carries); "total" is how many there were in the run; "whole" lists values all of whose messages are
 //                here, whatever else is left out; "unseen" says whether values also reached nodes in ways that no message shows.
-//                "fullAt" is when the first message that did not fit in the page was sent. Missing if nothing is known about messages.
+//                "fullAt" is when the first message that did not fit in the page was sent; "kept" has the same, as [value, time], for each
+//                value whose messages get extra room. Missing if nothing is known about messages.
 //   followed     the time to which messages were read, if not all were. A later time in "had" is only that of a read
 //   trace, stderr  see trace.js; either may be missing
 //

@@ -48,7 +48,7 @@ export function spaceTime(element, run, options = {}) {
   }
   operationMarks(svg.append("g"), run, chosen.operations, value, (i) => ({ x: x(run.operations.node(i)), y: y.operation(i) }));
   arrows(svg.append("g"), run, chosen.messages, (i) => ({ x1: x(run.messages.src(i)), y1: y.sent(i), x2: x(run.messages.dest(i)), y2: y.arrived(i) }));
-  if (chosen.cutOff < chosen.stretch[1]) {
+  if (chosen.cutOff <= chosen.stretch[1]) {
     drawCutOff(svg, run.clock(chosen.cutOff), Math.max(0, y.after(chosen.cutOff)), right);
   }
   element.replaceChildren(h("div", { class: "scroll" }, head.node(), svg.node()));
@@ -155,7 +155,7 @@ function drawRepeats(svg, y, middle) {
 function drawCutOff(svg, time, top, right) {
   const mark = svg.append("g").attr("class", "cut-off").attr("transform", `translate(0 ${top})`);
   mark.append("line").attr("x1", TIME_WIDTH).attr("x2", right);
-  mark.append("text").attr("x", (TIME_WIDTH + right) / 2).attr("y", 12).text(`messages omitted after ${time}`);
+  mark.append("text").attr("x", (TIME_WIDTH + right) / 2).attr("y", 10).text(`messages omitted after ${time}`);
 }
 
 function labelOf(run, chosen, value) {

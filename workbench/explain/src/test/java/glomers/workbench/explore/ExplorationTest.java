@@ -309,7 +309,7 @@ class ExplorationTest {
   void a_state_space_that_is_not_small_is_refused(int nodes) {
     assertThatThrownBy(() -> Exploration.of(() -> new Toy((t, r) -> {})).nodes(nodes).run())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("--node-count must be 1 to 8 with --exhaustive");
+        .hasMessage("--node-count must be from 1 to 8 with --exhaustive");
   }
 
   /** n0 sends the given number of messages to n1, whose values show the order of arrival. */

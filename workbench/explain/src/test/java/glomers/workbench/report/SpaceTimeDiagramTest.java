@@ -51,7 +51,7 @@ class SpaceTimeDiagramTest {
     assertThat(count(svg, "class=\"band\"")).isEqualTo(1);
     assertThat(count(svg, "class=\"lane\"")).as("a lane for each node").isEqualTo(3);
     assertThat(count(svg, "class=\"has\"")).as("nodes that have the value").isEqualTo(2);
-    assertThat(svg).contains("partition 1: n0 -&gt; n2, n1 -&gt; n2").contains("read without it");
+    assertThat(svg).contains("partition 1: n0 -&gt; n2, n1 -&gt; n2").contains("read lacks it");
   }
 
   @Test
