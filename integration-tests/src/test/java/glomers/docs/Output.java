@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -101,7 +103,7 @@ record Output(Fence fence, String command, String text, boolean isReal, int inde
         timeless(text), timeless(corrected(printed)), line -> fence.place(index + line));
   }
 
-  /** Updates each line of the page to the output; a line that was not printed is removed. */
+  /** Updates each line of the page to the output; a line unlike any printed one is removed. */
   private String merged(String printed) {
     List<String> now = printed.lines().toList();
     StringBuilder lines = new StringBuilder();
@@ -113,9 +115,22 @@ record Output(Fence fence, String command, String text, boolean isReal, int inde
             line.equals(REST) || isReal || timeless(line).equals(timeless(now.get(found)));
         lines.append(same ? line : now.get(found)).append('\n');
         next = found + 1;
+      } else {
+        reworded(line, now.subList(next, now.size()))
+            .ifPresent(it -> lines.append(it).append('\n'));
       }
     }
     return lines.toString();
+  }
+
+  /** Returns the printed line that has most of the words of {@code line}: half of them at least. */
+  private static Optional<String> reworded(String line, List<String> printed) {
+    List<String> words = List.of(line.strip().split("\\W+"));
+    ToLongFunction<String> shared =
+        other -> words.stream().filter(List.of(other.strip().split("\\W+"))::contains).count();
+    return printed.stream()
+        .max(Comparator.comparingLong(shared))
+        .filter(best -> 2 * shared.applyAsLong(best) >= words.size());
   }
 
   private int find(String line, List<String> printed, int from) {
