@@ -12,7 +12,7 @@ final class TopologyChart {
   private static final int TOP = 92;
   private static final int WIDTH = 860;
 
-  /** The left panel has a logarithmic scale, from 5 to 500 messages an operation. */
+  /** The left panel has a logarithmic scale, from 5 to 500 messages per operation. */
   private static final int MESSAGES_LEFT = 100;
 
   private static final int MESSAGES_WIDTH = 300;
@@ -69,7 +69,7 @@ final class TopologyChart {
         16,
         43,
         "25 nodes, latency 100 ms, rate 100, seed 1; dashed: the targets of challenge 3d");
-    text("note", MESSAGES_LEFT, 66, "messages an operation (logarithmic scale)");
+    text("note", MESSAGES_LEFT, 66, "messages per operation (logarithmic scale)");
     text(
         "note",
         LATENCY_LEFT,

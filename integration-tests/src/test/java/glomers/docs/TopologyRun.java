@@ -59,7 +59,7 @@ record TopologyRun(String name, double messages, long half, long all, boolean me
     StringBuilder table =
         new StringBuilder(
             """
-            | topology | messages an operation | half of the values, ms | all values, ms | targets of 3d |
+            | topology | messages per operation | half of the values, ms | all values, ms | targets of 3d |
             |---|---|---|---|---|
             """);
     for (TopologyRun run : runs) {
