@@ -172,8 +172,8 @@ class ComparisonPageTest {
             "3b and 3c flood start the same way: n2 sends the value to n0, n1, n3 and n4 at 0.520"
                 + " s. Partition 1 stops all 4 messages. The programs first differ at 1.020 s: 3c"
                 + " flood resends the value from n2 to n0, n1, n3 and n4, but 3b does not. In 3b,"
-                + " n0, n1, n3 and n4 never get the value. In 3c flood, all nodes have the value at"
-                + " 2.520 s.");
+                + " the value never reaches n0, n1, n3 and n4. In 3c flood, all nodes have the"
+                + " value at 2.520 s.");
     // All columns have the same place for the same time.
     assertThat(
             IntStream.range(0, PROGRAMS.size())

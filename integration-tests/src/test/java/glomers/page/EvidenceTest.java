@@ -31,8 +31,8 @@ class EvidenceTest {
     try (Browser page = open("compare mine 3b --challenge 3b")) {
       assertThat(page.texts("#parting li").get(0))
           .contains(
-              "In mine, n0, n1, n2 and n4 lack the value at the end. In 3b, all nodes have the"
-                  + " value at 0.340 s");
+              "In mine, the value is missing from n0, n1, n2 and n4 at the end. In 3b, all nodes"
+                  + " have the value at 0.340 s");
       assertThat(page.count("[data-cost=all] td:first-child .fill")).isZero();
     }
   }
@@ -58,7 +58,7 @@ class EvidenceTest {
 
     try (Browser page = open("simulate mine --scenario " + ONE_VALUE + read)) {
       assertThat(page.texts(".frontier .lacked td"))
-          .contains("0.000 s, from n0, but no read after 1.000 s showed it");
+          .contains("0.000 s (sent by n0), but no read after 1.000 s showed the value");
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -84,7 +84,7 @@ class EvidenceTest {
           .contains("97 of 97 values are on every node that has a final read (2 of 5 nodes)");
     }
     try (Browser page = open("compare 3b 3c-origin --concurrency 3")) {
-      assertThat(page.texts("#parting li").get(0)).contains("n3 and n4 have no final read");
+      assertThat(page.texts("#parting li").get(0)).contains("there is no final read for n3 and n4");
     }
   }
 

@@ -50,8 +50,8 @@ class ReplayTest {
           .contains("0.179 s: n4 sends broadcast (value 0) to n0, n1, n2 and n3.")
           .contains("0.179 s: n0 receives broadcast (value 0) from n4, and now has value 0.")
           .contains(
-              "0.179 s: partition 1 stops broadcast (value 0) from n4 to n1, so the message is"
-                  + " lost.");
+              "0.179 s: The message \"broadcast (value 0)\" from n4 to n1 is lost due to partition"
+                  + " 1.");
 
       press(page, "Home");
       assertThat(page.count("#replay .node.has")).isZero();
@@ -308,7 +308,7 @@ class ReplayTest {
                   """))
           .isEqualTo(
               Arrays.asList(
-                  "partition 1 stops broadcast (value 0) from n4 to n2, so the message is lost."
+                  "The message \"broadcast (value 0)\" from n4 to n2 is lost due to partition 1."
                       + " 1 other message was lost just before.",
                   null,
                   false));

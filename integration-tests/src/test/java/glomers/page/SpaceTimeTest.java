@@ -61,7 +61,7 @@ class SpaceTimeTest {
           .contains("n0 crashed (crash 1)", "n0 restarted (crash 1)");
       assertThat(page.texts("#diagram .frontier .lacked th")).containsExactly("n0");
       assertThat(page.texts("#diagram .frontier .lacked td").get(0))
-          .matches("0\\.082 s, from n\\d, until it crashed at 2\\.856 s");
+          .matches("0\\.082 s \\(sent by n\\d\\) until n0 crashed at 2\\.856 s");
       assertThat(
               page.run(
                   """
@@ -108,7 +108,9 @@ class SpaceTimeTest {
           .filteredOn(text -> text.contains(" times"))
           .isNotEmpty()
           .allMatch(
-              text -> text.matches("n\\d sent it \\d+ times between .*, before n\\d had it\\. .*"));
+              text ->
+                  text.matches(
+                      "n\\d sent the value \\d+ times between .*, before n\\d had it\\. .*"));
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -122,7 +124,7 @@ class SpaceTimeTest {
     try (Browser page = Browser.open(report.page())) {
       page.size(1400, 900);
       assertThat(page.texts("#diagram .what.repeats"))
-          .containsExactly("36 more lost to partition 2, the last sent at 19.801 s");
+          .containsExactly("36 more lost to partition 2 (the last was sent at 19.801 s)");
       assertThat(page.count("#diagram .message")).isEqualTo(with.size() - 36);
       String arrival = "document.querySelector('#diagram .had[data-node=n3]')";
       assertThat(page.run("return " + arrival + ".getBoundingClientRect().top < 900"))

@@ -36,7 +36,7 @@ export function describe(fault) {
     const end = fault.open ? "did not restart" : `${fault.back.length < fault.down.length ? "stayed down until" : "restarted at"} ${seconds(fault.end)}`;
     return [title, `crashed at ${seconds(fault.begin)} and ${end}`];
   }
-  return [title, `${seconds(fault.begin)} to ${fault.open ? "the end" : seconds(fault.end)}${fault.affected === undefined ? "" : `, affected ${count(fault.affected, fault.touched)}`}`];
+  return [title, `lasted from ${seconds(fault.begin)} to ${fault.open ? "the end" : seconds(fault.end)}${fault.affected === undefined ? "" : ` and affected ${count(fault.affected, fault.touched)}`}`];
 }
 
 /** The colour of a fault, for the property --fault of a mark. */

@@ -47,7 +47,7 @@ export function costs({ programs, scenarios }) {
       "p",
       { class: "hint" },
       "All bars in a row use the same scale. Only messages between nodes are counted. ",
-      "A value's delay, or stable latency, is how long reads still lacked it after it was acknowledged. ",
+      "Delay (stable latency) is how long an acknowledged value was still missing from reads. ",
       '"Time to quiet" is how long nodes kept sending each other messages after the last request or fault.',
     ),
     legendOf([...KINDS, ["goal", "the challenge's target"]]),

@@ -54,7 +54,7 @@ function tries(run, value, { node, had }) {
     if (!counted.has(m.id(i))) {
       counted.add(m.id(i));
       const of = bySource.get(m.src(i)) ?? { from: run.nodes[m.src(i)], count: 0, first: Infinity, last: 0, stoppedBy: new Map() };
-      const by = m.lostBy(i) ?? "the end of the run";
+      const by = m.lostBy(i); // null if it is still in flight
       of.count++;
       of.first = Math.min(of.first, m.sent(i));
       of.last = Math.max(of.last, m.sent(i));
@@ -65,13 +65,13 @@ function tries(run, value, { node, had }) {
   return [...bySource.values()];
 }
 
-/** Tries on one link in words: such as "n4 sent it once, at 0.179 s. That message was stopped by partition 1.". Several are counted until the node had it. */
+/** Tries on one link in words: such as "n4 sent the value once, at 0.179 s. That message was stopped by partition 1.". Several are counted until the node had it. */
 export function tryText(run, { from, count: times, first, last, stoppedBy }, { name, had }) {
   const when = times === 1 ? `once, at ${run.clock(first)}` : `${times} times between ${run.clock(first)} and ${run.clock(last)}${had === Infinity ? "" : `, before ${name} had it`}`;
   const causes = [...stoppedBy].map(
-    ([by, number]) => `${stoppedBy.size > 1 ? count(number, "message") : times === 1 ? "That message" : "Those messages"} ${number === 1 ? "was" : "were"} stopped by ${by}${during(run, by)}`,
+    ([by, number]) => `${stoppedBy.size > 1 ? count(number, "message") : times === 1 ? "That message" : "Those messages"} ${number === 1 ? "was" : "were"} ${by === null ? "still in flight when the run ended" : `stopped by ${by}${during(run, by)}`}`,
   );
-  return `${from} sent it ${when}. ${causes.join(", and ")}.`;
+  return `${from} sent the value ${when}. ${causes.join(", and ")}.`;
 }
 
 function during(run, name) {
@@ -106,7 +106,7 @@ export function spreadText(run, value, nodes) {
   const asked = nodes.filter((each) => each.from === "a client").map((each) => each.name);
   const holders = nodes.filter((each) => each.had < Infinity);
   const begun = run.values.begun(value);
-  const parts = [asked.length > 0 ? `${asked.join(", ")} got the value from a client at ${run.clock(begun)}.` : "This page does not show which node got the value from a client."];
+  const parts = [asked.length > 0 ? `${asked.join(" and ")} got the value from a client at ${run.clock(begun)}.` : "This page does not show which node got the value from a client."];
   const last = Math.max(...holders.map((each) => each.had));
   const within = run.steps ? `by ${run.clock(last)}` : `within ${millis(Math.max(0, last - begun))}`;
   const m = run.messages;

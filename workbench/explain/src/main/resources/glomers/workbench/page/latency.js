@@ -38,7 +38,7 @@ export function operationLatency(run, selection) {
       chart.note.textContent =
         operations.count < operations.total ? `Only the first ${operations.count} of ${operations.total} operations are shown.` : "";
       nearest(chart, operations.count, (i) => [operations.begin(i), took(i)], y, (i) => [
-        `${operations.isRead(i) ? "read" : `broadcast ${operations.value(i)}`} at ${run.nodes[operations.node(i)] ?? "a node"}, ${operations.outcome(i)}`,
+        `${operations.isRead(i) ? "read" : `broadcast ${operations.value(i)}`}: ${run.nodes[operations.node(i)] ?? "the node"} ${operations.outcome(i) === "ok" ? "replied" : operations.outcome(i)}`,
         `started at ${seconds(operations.begin(i))}, took ${millis(took(i))}`,
       ]);
     },

@@ -35,7 +35,7 @@ export class Operations {
 
   /** "ok", or what the node did instead. */
   outcome(i) {
-    return this.columns.outcome[i] === NONE ? "never ended" : this.columns.outcomes[this.columns.outcome[i]];
+    return this.columns.outcome[i] === NONE ? "had not replied by the end" : this.columns.outcomes[this.columns.outcome[i]];
   }
 
   /** Whether a read showed a value; undefined if it failed, or if that is not known. */

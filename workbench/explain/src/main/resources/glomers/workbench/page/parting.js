@@ -85,7 +85,7 @@ export function sentences(names, runs, value) {
   }
   runs.forEach((run, r) => {
     if (run.messages.columns.unseen) {
-      texts.push(`In ${names[r]}, the workbench can't tell from the messages how some values spread.`);
+      texts.push(`For ${names[r]}, the workbench can't always tell which values a message carries.`);
     }
   });
   const ends = runs.map((run) => ending(run, value));
@@ -130,7 +130,7 @@ function partText({ in: which, message, other }, names, runs, all) {
   }
   if (other !== undefined) {
     const texts = [message, other].map((one) => (one.lostBy !== null ? `is stopped by ${one.lostBy}` : one.arrived === Infinity ? "is still in flight at the end" : `arrives at ${seconds(one.arrived)}`));
-    return `in ${names[which]}, ${message.nth === 1 ? "the message" : `attempt ${message.nth}`} ${from([message])} ${texts[0]}, but in ${names[1 - which]} it ${texts[1]}`;
+    return `in ${names[which]}, ${message.nth === 1 ? "the message" : "a retry"} ${from([message])} ${texts[0]}, but in ${names[1 - which]} it ${texts[1]}`;
   }
   const has = new Set(all[1 - which].map(({ src, dest, nth }) => `${src} ${dest} ${nth}`));
   const again = message.nth > 1;
@@ -146,13 +146,13 @@ function partText({ in: which, message, other }, names, runs, all) {
 function ending(run, value) {
   const { unread } = run.values.columns;
   const since = run.nodes.map((node, n) => run.values.since(n, value));
-  const say = (some, ofOne, ofMany) => `${list(some.map((n) => run.nodes[n]))} ${some.length === 1 ? ofOne : ofMany}`;
+  const say = (some) => list(some.map((n) => run.nodes[n]));
   const without = d3.range(since.length).filter((n) => since[n] === Infinity && (!unread.includes(n) || neverGot(run, n, value)));
   if (without.length > 0) {
-    return without.every((n) => neverGot(run, n, value)) ? `${say(without, "never gets", "never get")} the value` : `${say(without, "lacks", "lack")} the value at the end`;
+    return without.every((n) => neverGot(run, n, value)) ? `the value never reaches ${say(without)}` : `the value is missing from ${say(without)} at the end`;
   }
   if (unread.length > 0) {
-    return `${say(unread, "has", "have")} no final read${unread.length < since.length ? ", but every other node has the value at the end" : ""}`;
+    return `there is no final read for ${say(unread)}${unread.length < since.length ? ", but every other node has the value at the end" : ""}`;
   }
   return `all nodes have the value at ${since.every((time, n) => run.showsArrival(n, value, time)) ? seconds(Math.max(...since)) : "the end"}`;
 }

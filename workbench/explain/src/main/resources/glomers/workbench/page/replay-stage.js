@@ -31,7 +31,7 @@ export class Stage {
 
   #describe({ cursor, value }) {
     const { nodes } = this.run;
-    const has = nodes.map((node, n) => (value === null ? `${node} has ${cursor.has[n]}` : `${node} ${cursor.has[n] ? "has it" : "lacks it"}`));
+    const has = nodes.map((node, n) => (value === null ? `${node} has ${cursor.has[n]} value${cursor.has[n] === 1 ? "" : "s"}` : `${node} ${cursor.has[n] ? "has" : "lacks"} value ${value}`));
     const most = 12;
     return `${has.slice(0, most).join(", ")}${has.length > most ? ", …" : ""}; ${cursor.inFlight.size} messages in flight`;
   }
@@ -145,7 +145,7 @@ export class Stage {
       .join((enter) => this.#newNode(enter))
       .attr("class", (n) => `node${stopped.has(n) ? " paused" : ""}${value !== null && cursor.has[n] > 0 ? " has" : ""}${gains.has(n) ? " gained" : ""}`)
       .attr("transform", (n) => `translate(${this.places[n]})`)
-      .on("pointermove", (event, n) => tooltip.show(event, `${run.nodes[n]} has ${cursor.has[n]} of ${all} values${stopped.has(n) ? `; ${stopped.get(n)}` : ""}`));
+      .on("pointermove", (event, n) => tooltip.show(event, `${run.nodes[n]} has ${cursor.has[n]} of ${all} values${stopped.has(n) ? ` (${stopped.get(n)})` : ""}`));
     groups.select("circle").attr("r", radius);
     groups.select(".name").text((n) => (this.hasNames ? run.nodes[n] : ""));
     groups.select(".mark").attr("y", -radius - 5).text((n) => stopped.get(n) ?? "");

@@ -38,7 +38,7 @@ function arrival(events, k, i) {
   const { messages, nodes } = run;
   const what = contents(run, [i]);
   if (messages.lostBy(i) !== null) {
-    return `${messages.lostBy(i)} stops ${what} from ${nodes[messages.src(i)]} to ${nodes[messages.dest(i)]}, so the message is lost.`;
+    return `The message "${what}" from ${nodes[messages.src(i)]} to ${nodes[messages.dest(i)]} is lost due to ${messages.lostBy(i)}.`;
   }
   const gains = d3.range(events.firstGain[k], events.firstGain[k + 1]).filter((g) => events.gainNode[g] === messages.dest(i) && events.gainSign[g] > 0);
   const gained = gains.map((g) => events.gainValue[g]);
@@ -79,7 +79,7 @@ export function tag(events, k) {
 }
 
 function asked(operations, i) {
-  return operations.isRead(i) ? "read" : `broadcast of ${operations.value(i)}`;
+  return operations.isRead(i) ? "read" : `request to broadcast ${operations.value(i)}`;
 }
 
 function on(run, i) {

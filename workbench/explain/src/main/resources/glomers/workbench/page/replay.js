@@ -118,7 +118,7 @@ function beside(run, parts) {
     ["cross", "lost here"],
     ["cut", "a link that is cut"],
     ["paused", "a node that is paused, or has crashed"],
-    ["share", "a node's values, out of all broadcast so far"],
+    ["share", "how many of the broadcast values a node has"],
     ...(run.topology.length > 0 ? [["link", "a link in the suggested topology"]] : []),
   ];
   const keys = entries.map(([type, text]) => h("li", {}, h("span", { class: `replay-key ${type}`, "aria-hidden": "true" }), text));

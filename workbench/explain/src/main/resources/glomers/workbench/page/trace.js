@@ -82,7 +82,7 @@ function traced({ sentence, sources, events }, nodes) {
   return section(
     "inside",
     "Inside the program",
-    marked ? h("p", {}, h("mark", {}, `${marked[0]}:${marked[1]}`), ` in ${decisive?.[0]}. ${sentence}`) : null,
+    marked ? h("p", {}, "Look at ", h("mark", {}, `${marked[0]}:${marked[1]}`), `, which ran on ${decisive?.[0]}. ${sentence}`) : null,
     h("p", { class: "hint" }, `${marked ? "The bug may also be in earlier code, or in code that is missing. " : ""}Click an event to highlight the lines that it ran. Click a line number to jump to that line.`),
     choice([STORY, ...nodes, ALL], STORY, showEvents),
     h("div", { class: "with-source" }, list, source.element),

@@ -77,7 +77,7 @@ function explanation(run, value, fate) {
   if (!explained) {
     parts.push(h("p", { class: "spread" }, spreadText(run, value, nodes)));
     if (!run.steps && EXPLAINED.includes(fate)) {
-      parts.push(h("p", { class: "note" }, "The table shows why."));
+      parts.push(h("p", { class: "note" }, "The table shows what happened on each node."));
     }
   }
   parts.push(table(run, value, nodes));
@@ -93,7 +93,7 @@ function explanation(run, value, fate) {
 function latencyText(run, value) {
   const { columns } = run.values;
   const i = columns.value.indexOf(value);
-  return `Its stable latency is ${columns.latency[i]} ms. That is the time from when it was first acknowledged or read (${run.clock(columns.known[i])}) to the last read that lacked it.`;
+  return `The value's stable latency is ${columns.latency[i]} ms. That is the time from when it was first acknowledged or read (${run.clock(columns.known[i])}) to the last read that lacked it.`;
 }
 
 /** The frontier: who had it, and what stopped it on the way to the others. */
@@ -124,6 +124,6 @@ function hadText(run, value, { node, had, from }) {
   if (had === Infinity) {
     return neverGot(run, node, value) ? "never" : "not in any read";
   }
-  const source = from === null ? "" : `, from ${typeof from === "number" ? run.nodes[from] : from}`;
+  const source = from === null ? "" : ` (sent by ${typeof from === "number" ? run.nodes[from] : from})`;
   return heldText(run, node, value, source);
 }

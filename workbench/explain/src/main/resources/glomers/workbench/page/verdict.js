@@ -50,7 +50,7 @@ function everywhere({ nodes, values, faults, isAborted }) {
   const where = read.length === nodes.length ? "at the end" : `that has a final read (${read.length} of ${nodes.length} nodes)`;
   const isKept = read.length === nodes.length && reached === values.count && faults.every((fault) => fault.down.length === 0);
   const what = isKept ? "reached every node" : `are on every node ${where}`;
-  return [["everywhere", `${reached} of ${values.count} values ${what}${values.count < values.total ? `; this is a sample of the ${values.total} values that were broadcast` : ""}`]];
+  return [["everywhere", `${reached} of ${values.count} values ${what}${values.count < values.total ? `; the run's other values are not counted here (${values.total} were broadcast)` : ""}`]];
 }
 
 function status(run) {

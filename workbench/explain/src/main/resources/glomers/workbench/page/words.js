@@ -11,9 +11,9 @@ export function textOf(run, events, value) {
   const { messages, operations, nodes } = run;
   switch (event.kind) {
     case "fault":
-      return faultText(run, run.faults[event.i], false, partsOf(run.faults[event.i]));
+      return faultText(run, run.faults[event.i], false);
     case "repeats":
-      return `${event.i.count} more lost to ${event.i.cause}, the last sent at ${run.clock(event.i.last)}`;
+      return `${event.i.count} more lost to ${event.i.cause} (the last was sent at ${run.clock(event.i.last)})`;
     case "heal":
       return faultText(run, run.faults[event.i], true);
     case "broadcast":
@@ -27,28 +27,28 @@ export function textOf(run, events, value) {
       const sent = events.map((send) => send.i);
       const types = [...new Set(sent.map((i) => typeOf(run, i, value)))];
       const to = [...new Set(sent.map((i) => nodes[messages.dest(i)]))];
-      return `${nodes[event.node]} sends ${types.join(", ")} to ${to.join(", ")}`;
+      return `${nodes[event.node]} sends ${types.join(" and ")} to ${to.join(", ")}`;
     }
   }
 }
 
 /** What begins with a fault, or ends with it. */
-export function faultText(run, fault, isOver, detail = fault.detail) {
+export function faultText(run, fault, isOver) {
   const nodes = isOver ? fault.back : fault.down;
   if (nodes.length > 0) {
     return `${nodes.map((n) => run.nodes[n]).join(", ")} ${isOver ? "restarted" : "crashed"} (${fault.name})`;
   }
-  return isOver ? `${fault.name} ends` : `${fault.name} begins: ${detail}`;
+  return isOver ? `${fault.name} ends` : `${fault.name} begins: ${partsOf(fault)}`;
 }
 
-/** When a node had a value: such as "0.082 s, until it crashed at 2.856 s; had it again at 4.000 s". The source is whom it first had the value from. */
+/** When a node had a value: such as "0.082 s until n0 crashed at 2.856 s; had the value again from 4.000 s". The source is whom it first had the value from. */
 export function heldText(run, node, value, source = "") {
   const begin = (from) => (run.showsArrival(node, value, from) ? run.clock(from) : "an unknown time");
   const crashes = (time) => run.faults.some((fault) => fault.begin === time && fault.down.includes(node));
-  const end = (until) => (crashes(until) ? `, until it crashed at ${run.clock(until)}` : `, but no read after ${run.clock(until)} showed it`);
+  const end = (until) => (crashes(until) ? ` until ${run.nodes[node]} crashed at ${run.clock(until)}` : `, but no read after ${run.clock(until)} showed the value`);
   return run.values
     .held(node, value)
-    .map(([from, until], i) => `${i === 0 ? "" : "had it again at "}${begin(from)}${i === 0 ? source : ""}${until === Infinity ? "" : end(until)}`)
+    .map(([from, until], i) => `${i === 0 ? "" : "had the value again from "}${begin(from)}${i === 0 ? source : ""}${until === Infinity ? "" : end(until)}`)
     .join("; ");
 }
 
@@ -73,7 +73,7 @@ function linkOf(run, i) {
 export function operationText(run, i, value) {
   const { operations, nodes } = run;
   const node = nodes[operations.node(i)] ?? "a node";
-  const end = operations.outcome(i) === "ok" ? "" : `, ${operations.outcome(i)}`;
+  const end = operations.outcome(i) === "ok" ? "" : `, but ${node} ${operations.outcome(i)}`;
   if (!operations.isRead(i)) {
     return `client to ${node}: broadcast ${operations.value(i)}${end || ", acknowledged"}`;
   }
