@@ -239,7 +239,7 @@ class ReplayTest {
     words.addAll(List.of(settings.split(" ")));
     Report report = Report.of(words.toArray(String[]::new));
     assertThat(report.run().output())
-        .contains("n1 is asked to read, and crashed when the request arrived\n");
+        .contains("n1 is asked to read (it crashed when the request arrived)\n");
     assertThat(report.page()).content().contains("\"was down\"");
   }
 

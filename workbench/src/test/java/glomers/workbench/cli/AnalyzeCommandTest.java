@@ -77,10 +77,10 @@ class AnalyzeCommandTest {
         .endsWith("Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
     assertThat(run.out())
         .contains("why was       value 3 lost?")
-        .contains("The node of process 0 was asked to broadcast it at 0.000 s, and acknowledged it")
-        .contains("It was last seen in a read from the node of process 0 at 0.000 s.")
+        .contains("The node of client 0 was asked to broadcast it at 0.000 s, and acknowledged it")
+        .contains("It was last seen in a read from the node of client 0 at 0.000 s.")
         .contains(
-            "The last successful read, from the node of process 0 at 0.007 s, did not show it");
+            "The last successful read, from the node of client 0 at 0.007 s, did not show it");
     assertThat(run.status()).isEqualTo(1);
   }
 

@@ -204,7 +204,7 @@ class ArgumentErrorsTest {
         CommandLineRun.of(directory, "simulate", "relay", "--store", "file/store", "--json");
     assertThat(run.err())
         .isEqualTo(
-            "glomers: the store file/store can't be written: file is a file. To choose another"
+            "glomers: can't save the results in 'file/store': file is a file. To choose another"
                 + " directory, use --store DIR.\n");
     assertThat(run.out()).isEmpty();
     assertThat(run.status()).isEqualTo(UserException.INTERNAL_ERROR);

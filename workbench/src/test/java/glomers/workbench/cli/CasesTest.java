@@ -70,7 +70,7 @@ class CasesTest {
     assertThat(run.out())
         .containsPattern("n[0-4] sent it to n[0-4].* at .*, but partition \\d stopped (it|them)")
         .containsPattern(
-            "It finally reached n[0-4] via n[0-4] -> |n[0-4] got it at .*, from n[0-4]");
+            "It finally reached n[0-4] by this route: n[0-4] -> |n[0-4] got it at .*, from n[0-4]");
   }
 
   @Test

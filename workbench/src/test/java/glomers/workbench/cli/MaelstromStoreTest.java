@@ -139,7 +139,7 @@ class MaelstromStoreTest {
         .asString()
         .startsWith("  no-messages   messages can't be shown: ")
         .contains(why);
-    assertThat(run.out()).contains("19 lost", "The node of process 2 was asked to broadcast it");
+    assertThat(run.out()).contains("19 lost", "The node of client 2 was asked to broadcast it");
     assertThat(run.err()).isEmpty();
     assertThat(run.status()).isEqualTo(1);
   }

@@ -36,7 +36,7 @@ final class Arrival {
         hops.size() == path.size()
             ? ""
             : " (the last " + hops.size() + " of " + path.size() + " hops)";
-    return "It finally reached " + node + " via " + String.join(", ", hops) + end + ".";
+    return "It finally reached " + node + " by this route: " + String.join(", ", hops) + end + ".";
   }
 
   private static Optional<String> asked(String node, Question question, Calls calls) {

@@ -97,7 +97,8 @@ final class Attempts {
     }
     Map<String, Integer> stopped = new LinkedHashMap<>(stoppedBy);
     first.get(0).lostBy().ifPresent(name -> stopped.merge(name, -1, Integer::sum));
-    stopped.remove(Journal.NO_RECEIPT);
+    Stream.of(Journal.NO_RECEIPT, Journal.UNREAD_INPUT, Journal.UNREAD_OUTPUT)
+        .forEach(stopped::remove);
     stopped.values().removeIf(times -> times == 0);
     return List.of(Fact.sent(first.get(0)), again(more, stopped, byThen));
   }
@@ -109,7 +110,8 @@ final class Attempts {
             parts.add(name + " stopped " + (times == more ? "them all" : times + " of them")));
     int rest = more - stopped.values().stream().mapToInt(Integer::intValue).sum();
     if (rest > 0) {
-      parts.add(rest + " had not arrived" + (byThen.isEmpty() ? " by the end" : byThen));
+      String deadline = byThen.isEmpty() ? " by the end" : byThen;
+      parts.add((rest == more ? "none had" : rest + " had not") + " arrived" + deadline);
     }
     return Fact.of(
         "%s sent it to %s another %d times (most recently at %s), but %s."

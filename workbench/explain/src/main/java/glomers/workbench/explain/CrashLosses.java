@@ -118,7 +118,7 @@ final class CrashLosses {
         ? Optional.empty()
         : Optional.of(
             Fact.of(
-                "%s had appended %s to its disk, but had not synced yet."
+                "%s had appended data to its disk without syncing: %s."
                     .formatted(node, Phrases.some(lines, MAX_LINES))));
   }
 

@@ -195,8 +195,7 @@ final class Diagnosis {
               .map(Attempts::last)
               .max(Comparator.comparingLong(Transmission::id))
               .orElseThrow();
-      String until =
-          question.before() == Question.END || question.isLate() ? "" : " before that read";
+      String until = question.isLate() ? "" : question.byThen();
       facts.add(
           more == 1
               ? Fact.sent(last)

@@ -77,7 +77,7 @@ public final class Explainer {
    */
   public static List<Explanation> explain(Collection<Operation> history, SetFull.Result workload) {
     Calls calls =
-        Calls.of(history, Failures.withoutCrashes(process -> "the node of process " + process));
+        Calls.of(history, Failures.withoutCrashes(process -> "the node of client " + process));
     return workload.lost().stream().limit(MOST).map(value -> Seen.ofHistory(value, calls)).toList();
   }
 

@@ -70,7 +70,9 @@ public final class FinalReads {
     Optional<Operation> end = last.get(node).end();
     boolean answered =
         end.isPresent() && !end.get().error().equals(Optional.of(Operation.NO_ANSWER));
-    return answered ? end.get().failure() + " on its final read" : "did not answer its final read";
+    return answered
+        ? "failed its final read (it " + end.get().failure() + ")"
+        : "did not answer its final read";
   }
 
   /** Returns the run's {@link MissingValues}. */

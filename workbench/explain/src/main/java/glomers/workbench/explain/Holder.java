@@ -73,7 +73,7 @@ final class Holder {
       Optional<ClientCall> without = lacking.stream().filter(with::endsBefore).findFirst();
       if (without.isPresent()) {
         addFact(
-            "%s showed it in the read at %s, but no longer in the read at %s."
+            "%s showed it in the read at %s, but not in the later read at %s."
                 .formatted(node, with.began(), without.get().began()));
         if (with.shown().stream().noneMatch(without.get()::shows)) {
           advice.add(Advice.STARTED_OVER);

@@ -49,12 +49,12 @@ final class Seen {
     List<String> seen = new ArrayList<>();
     for (ClientCall call : broadcasts.subList(0, Math.min(MAX_BROADCASTS, broadcasts.size()))) {
       seen.add(
-          "%s was asked to broadcast it %sat %s, and %s."
+          "%s was asked to broadcast it %sat %s, %s."
               .formatted(
                   capital(call.node()),
                   seen.isEmpty() ? "" : "again ",
                   call.began(),
-                  calls.answer(call)));
+                  (call.worked() ? "and " : "but ") + calls.answer(call)));
     }
     int more = broadcasts.size() - seen.size();
     if (more > 0) {
@@ -71,15 +71,15 @@ final class Seen {
     if (with.isEmpty() && without.isEmpty()) {
       parts.add("no read succeeded");
     } else {
-      String others = without.isEmpty() ? "" : ", and " + names(without) + " did not";
+      String others = without.isEmpty() ? "" : ", but " + names(without) + " did not";
       parts.add(with.isEmpty() ? "no node showed it" : names(with) + " showed it" + others);
     }
     parts.addAll(failures(end));
     if (!end.unread().isEmpty()) {
-      parts.add("no client read from " + names(end.unread()));
+      parts.add("No client read from " + names(end.unread()));
     }
     List<String> seen = new ArrayList<>();
-    seen.add("At the end, " + String.join("; ", parts) + ".");
+    seen.add("At the end, " + String.join(". ", parts) + ".");
     if (without.isEmpty()) {
       lastWithout(value, calls).ifPresent(seen::add);
     }
@@ -100,7 +100,9 @@ final class Seen {
                     + " "
                     + (same.size() == 1
                         ? failure
-                        : failure.replace("its final read", "their final reads"))));
+                        : failure
+                            .replace("its final read", "their final reads")
+                            .replace("(it ", "(each "))));
     return parts;
   }
 

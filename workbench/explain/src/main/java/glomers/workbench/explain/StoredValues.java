@@ -133,12 +133,11 @@ final class StoredValues {
             .orElseThrow();
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "%s stored it in %s at %s, with a %s to the key %s."
+        "%s stored it in %s at %s, under the key %s."
             .formatted(
                 first.node,
                 first.service,
                 seconds(first.time),
-                first.type,
                 Printable.text(first.key, MAX_KEY_CHARS)));
     Optional<Access> next =
         writes.stream()
@@ -171,7 +170,7 @@ final class StoredValues {
   /** Describes the request that overwrote the value in the store. */
   private List<String> describeOverwrite(long value, Access write, List<Access> all) {
     String replaced =
-        "At %s, a %s by %s overwrote that key in %s with data that lacked the value."
+        "At %s, a %s request from %s overwrote that key in %s with data that lacked the value."
             .formatted(seconds(write.time), write.type, write.node, write.service);
     return last(
             all,

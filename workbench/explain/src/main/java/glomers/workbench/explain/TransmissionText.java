@@ -66,7 +66,7 @@ final class TransmissionText {
   /** The sentences about a link on which nothing was sent since a message was lost. */
   String silence(Transmission last) {
     String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "%s had sent %s nothing since %s. Its last message (message %d%s) had not arrived, because %s. Perhaps %1$s was still waiting for a reply from %2$s."
+    return "%s had last sent %s a message at %s (message %d%s), but %s. Perhaps %1$s was still waiting for a reply from %2$s."
         .formatted(
             last.src(),
             last.dest(),
@@ -130,7 +130,7 @@ final class TransmissionText {
           .formatted(what, described.add(name) ? name + ": " + about : name);
     }
     boolean wasInFlight = message.sent() < by.get().begin();
-    String did = name + (wasInFlight ? " began before delivery and" : "") + " stopped " + what;
+    String did = name + " stopped " + what + (wasInFlight ? " in flight" : "");
     return described.add(name) ? did + " (" + about + ")" : did;
   }
 
@@ -139,7 +139,7 @@ final class TransmissionText {
         .filter(
             slow ->
                 slow.fault().kind().target() == FaultKind.Target.ALL && isIn(slow, message.sent()))
-        .map(slow -> ", delayed by the fault " + slow.name() + " (" + times(slow) + ")")
+        .map(slow -> ", delayed by a slow network (" + slow.name() + ", " + times(slow) + ")")
         .findFirst()
         .orElse("");
   }
@@ -149,7 +149,7 @@ final class TransmissionText {
         .filter(pause -> pause.fault().paused().contains(message.dest()))
         .filter(pause -> !crashes.endedPause(message.dest(), pause))
         .filter(pause -> isIn(pause, message.arrived()))
-        .map(pause -> ", while " + message.dest() + " was paused " + times(pause))
+        .map(pause -> ", while " + message.dest() + " was paused (" + times(pause) + ")")
         .findFirst()
         .orElse("");
   }

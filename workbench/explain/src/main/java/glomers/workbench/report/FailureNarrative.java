@@ -83,7 +83,7 @@ public final class FailureNarrative {
         .filter(kind -> !shrunk.faults().contains(kind))
         .map(
             kind ->
-                "One of the test's faults was replaced with a simpler %s that causes the same failure."
+                "One of the test's faults was replaced with a simpler fault (%s) that causes the same failure."
                     .formatted(kind))
         .forEach(this::sentence);
   }
@@ -159,7 +159,7 @@ public final class FailureNarrative {
     if (end.type() == Type.OK) {
       return ", and acknowledges it" + when;
     }
-    return ", and" + when + " " + outcome.failures().of(begun, end);
+    return " (it " + outcome.failures().of(begun, end) + when + ")";
   }
 
   /** What each node showed in its final read. */

@@ -180,8 +180,8 @@ public final class ResultRows {
 
   private static String quiet(Recovery.Quiescence quiescence) {
     if (quiescence.undecided()) {
-      return "unknown: the nodes were silent at the end, but earlier they had resent a message"
-          + " after a silence at least as long";
+      return "unknown: the nodes were silent at the end, but not for long enough to rule out"
+          + " another retry";
     }
     return quiescence.quiet()
         ? quiescence.afterMillis() + " ms after the last request and fault"

@@ -183,11 +183,7 @@ public final class SpaceTimeDiagram {
     List<String> parts = new ArrayList<>();
     parts.add(counted(messages.size(), "message", " with the value %s drawn"));
     if (spread.between() > 0) {
-      parts.add(
-          counted(
-              spread.between(),
-              "undelivered message",
-              " %s omitted (all but each link's first and last)"));
+      parts.add(counted(spread.between(), "undelivered message", " %s omitted"));
     }
     long later = spread.later() + spread.messages().size() - messages.size();
     if (later > 0) {

@@ -81,7 +81,7 @@ public final class SweepSummary {
                 .formatted(
                     runs, count(Verdict.VALID), count(Verdict.INVALID), count(Verdict.UNKNOWN))));
     rows.add(new Row("messages", serverMessages + " between nodes"));
-    rows.add(new Row("faults", "affected " + affected + " messages and nodes in total"));
+    rows.add(new Row("faults", "affected a message or a node " + Phrases.count(affected, "time")));
     rows.addAll(remarks());
     if (!described.isEmpty()) {
       rows.add(new Row("not valid", (failed.count() == 1 ? "seed " : "seeds ") + failed));

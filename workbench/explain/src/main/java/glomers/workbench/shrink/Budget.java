@@ -86,7 +86,7 @@ public final class Budget {
       return runner.run(scenario, journal, loop);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while a failure was shrunk", e);
+      throw new IllegalStateException("interrupted while shrinking a failure", e);
     }
   }
 }

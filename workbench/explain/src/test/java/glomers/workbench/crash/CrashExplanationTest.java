@@ -37,7 +37,7 @@ class CrashExplanationTest {
     assertThat(why(Mistake.WITHOUT_SYNC, "n1", crash("crash", "1 s", "1.2 s", "\"n0\"")))
         .containsExactly(
             "n0 crashed at 1.000 s (crash 1), and restarted without the value.",
-            "n0 had appended 7 to its disk, but had not synced yet.",
+            "n0 had appended data to its disk without syncing: 7.",
             "n1 had it at that time.",
             "Nobody sent it to n0 again.");
   }
@@ -47,8 +47,8 @@ class CrashExplanationTest {
     assertThat(why(Mistake.WITHOUT_SYNC, "n0", crash("blackout", "1 s", "1.2 s", "\"n0\", \"n1\"")))
         .containsExactly(
             "n0, n1 crashed at 1.000 s (blackout 1), and restarted without the value.",
-            "n0 had appended 7 to its disk, but had not synced yet.",
-            "n1 had appended 7 to its disk, but had not synced yet.");
+            "n0 had appended data to its disk without syncing: 7.",
+            "n1 had appended data to its disk without syncing: 7.");
   }
 
   /** n1 got it, but nothing shows that it still had it at 1 s. */
@@ -62,11 +62,11 @@ class CrashExplanationTest {
                 crash("crash", "1 s", "1.2 s", "\"n0\"")))
         .containsExactly(
             "n1 crashed at 0.500 s (crash 1), and restarted without the value.",
-            "n1 had appended 7 to its disk, but had not synced yet.",
+            "n1 had appended data to its disk without syncing: 7.",
             "n0 had it at that time.",
             "Nobody sent it to n1 again.",
             "n0 crashed at 1.000 s (crash 2), and restarted without the value.",
-            "n0 had appended 7 to its disk, but had not synced yet.",
+            "n0 had appended data to its disk without syncing: 7.",
             "Nobody sent it to n0 again.");
   }
 
@@ -75,7 +75,7 @@ class CrashExplanationTest {
     assertThat(why(Mistake.WITHOUT_SYNC, "n0", CUT, crash("crash", "1 s", "1.2 s", "\"n0\"")))
         .startsWith(
             "n0 crashed at 1.000 s (crash 1), and restarted without the value.",
-            "n0 had appended 7 to its disk, but had not synced yet.",
+            "n0 had appended data to its disk without syncing: 7.",
             "No other node had it at that time.");
   }
 
@@ -87,7 +87,7 @@ class CrashExplanationTest {
         .containsExactly(
             "n0 crashed at 0.000 s, in the middle of a handler (crash 1), and restarted without the"
                 + " value.",
-            "n0 had appended 7 to its disk, but had not synced yet.",
+            "n0 had appended data to its disk without syncing: 7.",
             "No other node had it at that time.",
             "Nobody sent it to n1: it got no further than n0.",
             "n0 did not send it to any other node.");
@@ -173,7 +173,7 @@ class CrashExplanationTest {
             broadcast("0 s", "n0") + ", " + broadcast("1.5 s", "n1"),
             crash("blackout", "1 s", "2 s", "\"n0\", \"n1\""));
     assertThat(explanations(Mistake.WITHOUT_SYNC, scenario).get(0).seen())
-        .contains("n1 was asked to broadcast it again at 1.500 s, and was down.");
+        .contains("n1 was asked to broadcast it again at 1.500 s, but was down.");
   }
 
   private static String broadcast(String at, String node) {

@@ -54,7 +54,7 @@ class EndOfTestTest {
     assertThat(test.sentences(7, directory))
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, n0 showed it, and n2 did not; n1 did not answer its final read; no client"
+            "At the end, n0 showed it, but n2 did not. n1 did not answer its final read. No client"
                 + " read from n3.",
             "Nobody sent it to n2: it got no further than n0, n1, n3.");
   }
@@ -72,10 +72,10 @@ class EndOfTestTest {
     assertThat(test.sentences(7, directory))
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, no read succeeded; n0, n1 did not answer their final reads.",
+            "At the end, no read succeeded. n0, n1 did not answer their final reads.",
             "The last successful read, from n1 at 3.000 s, did not show it.",
-            "Nobody sent it to n1 before that read: it got no further than n0.",
-            "n0 did not send it to any other node before that read.");
+            "Nobody sent it to n1 by then: it got no further than n0.",
+            "n0 did not send it to any other node by then.");
   }
 
   @Test
@@ -90,9 +90,9 @@ class EndOfTestTest {
     assertThat(test.sentences(7, directory))
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, n0 showed it, and n1 did not.",
-            "Nobody sent it to n1 before that read: it got no further than n0.",
-            "n0 did not send it to any other node before that read.",
+            "At the end, n0 showed it, but n1 did not.",
+            "Nobody sent it to n1 by then: it got no further than n0.",
+            "n0 did not send it to any other node by then.",
             "n0 did not send it to n1 until 9.002 s, after the final reads had begun. Clients are"
                 + " silent for a while before those reads, so perhaps n0 passes values on only when"
                 + " a message arrives.");
@@ -112,7 +112,7 @@ class EndOfTestTest {
             .read("n1", 15_000, 7L)
             .read("n2", 9000)
             .unansweredRead("n2", 9000);
-    assertThat(test.seen(7, directory)).contains("At the end, n0, n1 showed it, and n2 did not.");
+    assertThat(test.seen(7, directory)).contains("At the end, n0, n1 showed it, but n2 did not.");
   }
 
   @Test
@@ -125,7 +125,7 @@ class EndOfTestTest {
             .read("n1", 9000);
     assertThat(test.seen(7, directory))
         .contains(
-            "At the end, no node showed it; n0 replied with the error temporarily-unavailable on"
-                + " its final read.");
+            "At the end, no node showed it. n0 failed its final read (it replied with the error"
+                + " temporarily-unavailable).");
   }
 }

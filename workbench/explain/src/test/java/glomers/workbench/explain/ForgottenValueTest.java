@@ -89,7 +89,7 @@ class ForgottenValueTest {
             .read("n0", 9000);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "n0 showed it in the read at 3.000 s, but no longer in the read at 4.000 s.",
+            "n0 showed it in the read at 3.000 s, but not in the later read at 4.000 s.",
             "A common cause is code that resets the node's state or clears its list of values.");
   }
 

@@ -38,13 +38,13 @@ class StuckValueTest {
         .containsExactly(
             "n3 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "n0 still did not show it in the read at 3.500 s.",
-            "Nobody sent it to n0 before that read: it got no further than n2, n3.",
+            "Nobody sent it to n0 by then: it got no further than n2, n3.",
             "n2 sent it to n1 at 1.001 s (message 1, type pass), but partition 1 stopped it"
                 + " (majority: n0 n1 | n2 n3, from 0.500 s to 5.000 s).",
             "n2 sent it to n1 another 2 times (most recently at 3.001 s), but partition 1 stopped"
                 + " them all.",
-            "It finally reached n0 via n3 -> n2 at 1.001 s, n2 -> n1 at 5.001 s, n1 -> n0 at"
-                + " 5.002 s.");
+            "It finally reached n0 by this route: n3 -> n2 at 1.001 s, n2 -> n1 at 5.001 s, n1 ->"
+                + " n0 at 5.002 s.");
   }
 
   @ParameterizedTest
@@ -115,7 +115,7 @@ class StuckValueTest {
             "n2 sent it to n1 at 1.001 s (message 0, type pass), but partition 1 stopped it"
                 + " (one: n2 | n0 n1, from 0.500 s to 5.000 s).",
             "n1 sent it to n0 at 5.002 s (message 2, type pass), and it was delivered at 5.004 s.",
-            "It finally reached n0 via n2 -> n1 at 5.002 s, n1 -> n0 at 5.004 s.");
+            "It finally reached n0 by this route: n2 -> n1 at 5.002 s, n1 -> n0 at 5.004 s.");
   }
 
   @Test
@@ -145,12 +145,12 @@ class StuckValueTest {
             .read("n0", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "Nobody sent it to n0 before that read: it got no further than n2.",
-            "n2 did not send it to any other node before that read.",
-            "n2 had sent n1 nothing since 0.400 s. Its last message (message 1, type sync) had not"
-                + " arrived, because partition 1 stopped it (one: n2 | n0 n1, from 0.100 s to 5.000"
-                + " s). Perhaps n2 was still waiting for a reply from n1.",
-            "It finally reached n0 via n2 -> n1 at 3.400 s, n1 -> n0 at 3.401 s.");
+            "Nobody sent it to n0 by then: it got no further than n2.",
+            "n2 did not send it to any other node by then.",
+            "n2 had last sent n1 a message at 0.400 s (message 1, type sync), but partition 1"
+                + " stopped it (one: n2 | n0 n1, from 0.100 s to 5.000 s). Perhaps n2 was still"
+                + " waiting for a reply from n1.",
+            "It finally reached n0 by this route: n2 -> n1 at 3.400 s, n1 -> n0 at 3.401 s.");
   }
 
   /** The answer of n2 has the id that the lost message to n1 had. */
@@ -254,12 +254,12 @@ class StuckValueTest {
             .read("n5", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "Nobody sent it to n5 before that read: it got no further than n0.",
+            "Nobody sent it to n5 by then: it got no further than n0.",
             "n0 sent it to n4 at 1.001 s (message 3, type pass), but it was lost: loss 1.",
             "n0 sent it to n1 at 1.001 s (message 0, type pass), but it was lost: loss 1.",
             "n0 sent it to n2 at 1.001 s (message 1, type pass), but it was lost: loss 1.",
-            "It was sent on 1 more link before that read, but did not arrive.",
-            "It finally reached n5 via n0 -> n4 at 5.001 s, n4 -> n5 at 5.002 s.");
+            "It was sent on 1 more link by then, but did not arrive.",
+            "It finally reached n5 by this route: n0 -> n4 at 5.001 s, n4 -> n5 at 5.002 s.");
   }
 
   @Test
@@ -270,9 +270,9 @@ class StuckValueTest {
     }
     assertThat(test.end().read("n8", 9000, 7L).why(7, directory))
         .endsWith(
-            "It finally reached n8 via n2 -> n3 at 2.003 s, n3 -> n4 at 2.004 s, n4 -> n5 at"
-                + " 2.005 s, n5 -> n6 at 2.006 s, n6 -> n7 at 2.007 s, n7 -> n8 at 2.008 s (the"
-                + " last 6 of 8 hops).");
+            "It finally reached n8 by this route: n2 -> n3 at 2.003 s, n3 -> n4 at 2.004 s, n4 ->"
+                + " n5 at 2.005 s, n5 -> n6 at 2.006 s, n6 -> n7 at 2.007 s, n7 -> n8 at 2.008 s"
+                + " (the last 6 of 8 hops).");
   }
 
   @Test
@@ -290,7 +290,7 @@ class StuckValueTest {
     assertThat(test.sentences(7, directory))
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, n0, n1 showed it, and n2, n3 did not.",
+            "At the end, n0, n1 showed it, but n2, n3 did not.",
             "Nobody sent it to n2, n3: it got no further than n0, n1.");
   }
 
@@ -350,9 +350,9 @@ class StuckValueTest {
             .read("n2", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "Nobody sent it to n2 before that read: it got no further than n0, n1.",
+            "Nobody sent it to n2 by then: it got no further than n0, n1.",
             "n1 was paused from 0.900 s to 6.000 s (pause 1).",
-            "It finally reached n2 via n0 -> n1 at 1.101 s, n1 -> n2 at 6.100 s.");
+            "It finally reached n2 by this route: n0 -> n1 at 1.101 s, n1 -> n2 at 6.100 s.");
   }
 
   @Test
@@ -368,7 +368,7 @@ class StuckValueTest {
     assertThat(test.why(7, directory))
         .containsExactly(
             "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 3.001"
-                + " s, delayed by the fault slow 1 (from 1.000 s to 2.000 s).",
+                + " s, delayed by a slow network (slow 1, from 1.000 s to 2.000 s).",
             "n1 got it at 3.001 s, from n0.");
   }
 
@@ -411,9 +411,9 @@ class StuckValueTest {
     assertThat(test.sentences(7, directory))
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "n1 was asked to broadcast it again at 2.000 s, and did not reply in time.",
+            "n1 was asked to broadcast it again at 2.000 s, but did not reply in time.",
             "n2 still did not show it in the read at 3.000 s.",
-            "Nobody sent it to n2 before that read: it got no further than n0, n1.",
+            "Nobody sent it to n2 by then: it got no further than n0, n1.",
             "n2 got it at 4.000 s, from n1.");
   }
 }

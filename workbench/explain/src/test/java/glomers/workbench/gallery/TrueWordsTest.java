@@ -53,22 +53,20 @@ class TrueWordsTest {
           "(n\\d+ sent it to )([n\\d, ]+, n\\d+)( at [\\d.]+ s \\(message)s"
               + " (\\d[\\d, ]*)(, type [a-z_]+\\), but .*)");
   private static final Pattern CUT_SINCE =
-      Pattern.compile("( began before delivery and)? stopped it \\(.*, from ([\\d.]+) s");
+      Pattern.compile(" stopped it( in flight)? \\(.*, from ([\\d.]+) s");
   private static final Pattern AGAIN =
-      Pattern.compile("Nobody sent it to ([n\\d, ]+) again( before that read)?\\.");
+      Pattern.compile("Nobody sent it to ([n\\d, ]+) again( by then)?\\.");
   private static final Pattern NOBODY =
       Pattern.compile(
-          "Nobody sent it to ([n\\d, ]+)( before that read)?: it got no further than ([n\\d,"
-              + " ]+)\\.");
+          "Nobody sent it to ([n\\d, ]+)( by then)?: it got no further than ([n\\d," + " ]+)\\.");
   private static final Pattern NO_FURTHER =
-      Pattern.compile("(n\\d+) did not send it to any other node( before that read)?\\.");
+      Pattern.compile("(n\\d+) did not send it to any other node( by then)?\\.");
   private static final Pattern MORE =
       Pattern.compile(
           "(n\\d+) sent it to (n\\d+) another (\\d+) times \\(most recently at ([\\d.]+) s\\), but"
               + " .*");
   private static final Pattern THERE_WERE =
-      Pattern.compile(
-          "There were (\\d+) more attempts(?: before that read)?\\. In the last one, (.*)");
+      Pattern.compile("There were (\\d+) more attempts(?: by then)?\\. In the last one, (.*)");
   private static final Pattern GOT =
       Pattern.compile("(n\\d+) got it at ([\\d.]+) s, from (n\\d+)\\.");
   private static final Pattern HOP = Pattern.compile("(n\\d+) -> (n\\d+) at ([\\d.]+) s");

@@ -142,7 +142,7 @@ class SpaceTimeDiagramTest {
     assertThat(count(svg, "class=\"sent\"")).isEqualTo(40);
     assertThat(svg)
         .contains("40 messages with the value are drawn")
-        .contains("7 undelivered messages are omitted (all but each link's first and last)")
+        .contains("7 undelivered messages are omitted")
         .contains("63 later messages are omitted")
         .contains("only the first 500 messages of the run were examined");
   }
@@ -171,9 +171,7 @@ class SpaceTimeDiagramTest {
             OptionalLong.empty(),
             List.of());
     assertThat(SpaceTimeDiagram.of(spread, "few"))
-        .contains(
-            "1 undelivered message is omitted (all but each link's first and last); 1 later message"
-                + " is omitted.");
+        .contains("1 undelivered message is omitted; 1 later message" + " is omitted.");
   }
 
   @Test

@@ -100,7 +100,8 @@ class ShrinkerTest {
         .filteredOn(
             line ->
                 line.text()
-                    .contains("One of the test's faults was replaced with a simpler partition"))
+                    .contains(
+                        "One of the test's faults was replaced with a simpler fault (partition)"))
         .hasSize(lines);
   }
 

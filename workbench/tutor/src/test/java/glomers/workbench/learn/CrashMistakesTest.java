@@ -47,19 +47,19 @@ class CrashMistakesTest {
       textBlock =
           """
           keeps its values in memory               | restart  | n0 crashed at 0.100 s (crash 1), and restarted without the value.
-          never syncs                              | restart  | n0 had appended 100 to its disk, but had not synced yet.
+          never syncs                              | restart  | n0 had appended data to its disk without syncing: 100.
           stores only what clients send            | received | n1 had it at that time.
-          syncs only what clients send             | received | n0 had appended 100 to its disk, but had not synced yet.
+          syncs only what clients send             | received | n0 had appended data to its disk without syncing: 100.
           sends nothing again after a crash        | resend   | n1 crashed at 0.100 s (crash 1), and has not sent it since.
           sends its values once after a crash      | resend   | Nobody sent it to n0 again.
-          syncs after a while                      | safe     | n0 had appended 100 to its disk, but had not synced yet.
+          syncs after a while                      | safe     | n0 had appended data to its disk without syncing: 100.
           replies before it syncs                  | safe     | in the middle of a handler (crash 1), and restarted without the value.
           replies before it tells anybody, and asks its peers | safe | No other node had it at that time.
           numbers its requests from 1              | replies  | Nobody sent it to n0 again.
           numbers the requests to each peer from 1 | replies  | Nobody sent it to n0 again.
           asks its peers                           | blackout | n0, n1 crashed
           never reads its disk, and asks its peers | blackout | n0, n1 crashed
-          syncs every ten seconds, and asks its peers | safe     | but had not synced yet.
+          syncs every ten seconds, and asks its peers | safe     | to its disk without syncing:
           """)
   void a_mistake_stops_a_program_at_its_step(String mistake, String step, String words)
       throws Exception {
@@ -120,7 +120,7 @@ class CrashMistakesTest {
         .containsSubsequence(
             "values that are never lost once a read has shown them",
             "n0 had shown it in the read at",
-            "n0 had appended 100 to its disk, but had not synced yet.")
+            "n0 had appended data to its disk without syncing: 100.")
         .doesNotContain("every acknowledged value");
   }
 
@@ -134,7 +134,7 @@ class CrashMistakesTest {
         .containsSubsequence(
             "every acknowledged value",
             "2 broadcasts",
-            "n0 had appended 100 to its disk, but had not synced yet.");
+            "n0 had appended data to its disk without syncing: 100.");
   }
 
   @Test
@@ -143,7 +143,7 @@ class CrashMistakesTest {
     assertThat(last.step().id()).isEqualTo("safe");
     assertThat(text(last))
         .containsSubsequence(
-            "n0 sent it to n1", "n0 crashed", "but had not synced yet.", "n1 had it");
+            "n0 sent it to n1", "n0 crashed", "to its disk without syncing:", "n1 had it");
   }
 
   @Tag("slow")
@@ -157,7 +157,7 @@ class CrashMistakesTest {
             LADDER.steps().stream().filter(step -> step.id().equals("safe")).toList());
     StepReport last = last(safe, Subjects.simulated("gossiping", () -> new GossipingNode(syncs)));
     assertThat(last.passed()).as(text(last)).isEqualTo(syncs == GossipingNode.Syncs.IF_ANY_IS_NEW);
-    assertThat(last.passed() || text(last).contains("but had not synced yet"))
+    assertThat(last.passed() || text(last).contains("to its disk without syncing"))
         .as(text(last))
         .isTrue();
   }

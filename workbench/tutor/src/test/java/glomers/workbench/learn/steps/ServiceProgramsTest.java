@@ -76,9 +76,9 @@ class ServiceProgramsTest {
         .allSatisfy(
             lost ->
                 assertThat(String.join(" ", lost.why()))
+                    .containsPattern("stored it in lin-kv at \\S+ s, under the key \"all\"")
                     .containsPattern(
-                        "stored it in lin-kv at \\S+ s, with a write to the key \"all\"")
-                    .containsPattern("a write by (n\\d) overwrote .* \\1 had read the key at")
+                        "a write request from (n\\d) overwrote .* \\1 had read the key at")
                     .doesNotContain("lock", "is unclear"));
     assertThat(run.outcome().findings())
         .anyMatch(finding -> finding.kind().equals("forgotten-value"))
