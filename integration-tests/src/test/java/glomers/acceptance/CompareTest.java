@@ -105,7 +105,7 @@ class CompareTest {
             """
             3a        one node: a list behind a lock   fails as intended
             3b        send to each peer, only once     passes
-            3c flood  retry until acknowledged, relay  passes
+            3c flood  relay; retry until acknowledged  passes
             3c origin retry until acknowledged         passes
             3a        your program                     fails
             """);
@@ -359,7 +359,7 @@ class CompareTest {
   void what_makes_no_sense_is_refused_in_a_line() throws Exception {
     assertRefused("arguments after -- are passed to your own programs", "--", "--relay", "origin");
     assertRefused("does not exist", "--scenario", "nowhere.json");
-    assertRefused("--nemesis takes none, or faults", "--nemesis", "rain");
+    assertRefused("--nemesis takes 'none' or comma-separated faults", "--nemesis", "rain");
   }
 
   private void assertRefused(String why, String... arguments) throws Exception {

@@ -234,7 +234,7 @@ class AnalyzeCommandTest {
           """
           broadcast_ok | {:message disallowed-key} | a broadcast_ok that Maelstrom rejects because it has the unexpected key "message"
           broadcast_ok | {:msg_id (not (integer? "a")),~ :a disallowed-key} | a broadcast_ok that Maelstrom rejects because it has an invalid value for "msg_id" and has the unexpected key "a"
-          ok           | {:type (not (= "broadcast_ok" "ok"))} | a message of type ok instead of broadcast_ok
+          ok           | {:type (not (= "broadcast_ok" "ok"))} | a message of type "ok" (expected "broadcast_ok")
           """)
   void malformed_replies_of_one_kind_are_one_line(String type, String why, String words)
       throws Exception {

@@ -68,13 +68,13 @@ class ArgumentErrorsTest {
           test 3b --node-count 99999999999 | --node-count must be from 1 to 1000
           test 3b --latency 1.5     | --latency takes a whole number of milliseconds, such as 100, not '1.5'
           test 3b --seed 0x1        | --seed takes a whole number, such as 5, not '0x1'
-          test 3b --topology ring   | --topology takes one of line, grid, tree, tree2, tree3, tree4, total, not 'ring'
-          test 3b --latency-dist x  | --latency-dist takes one of constant, uniform, exponential, not 'x'
-          test 3b --nemesis rain    | --nemesis takes none, or faults separated by commas ({faults}), not 'rain'
-          test 3b --nemesis prtition | --nemesis takes none, or faults separated by commas ({faults}), not 'prtition'. Did you mean partition?
-          test 3b --nemesis none,loss | --nemesis takes none, or faults separated by commas ({faults}), not 'none,loss'
-          test 3b --challenge 4a    | --challenge takes one of 3a, 3b, 3c, 3d, 3e, crash, not '4a'
-          test 3b --availability x  | --availability takes total, or a fraction, such as 0.9, not 'x'
+          test 3b --topology ring   | --topology takes one of [line, grid, tree, tree2, tree3, tree4, total], not 'ring'
+          test 3b --latency-dist x  | --latency-dist takes one of [constant, uniform, exponential], not 'x'
+          test 3b --nemesis rain    | --nemesis takes 'none' or comma-separated faults ({faults}), not 'rain'
+          test 3b --nemesis prtition | --nemesis takes 'none' or comma-separated faults ({faults}), not 'prtition'. Did you mean partition?
+          test 3b --nemesis none,loss | --nemesis takes 'none' or comma-separated faults ({faults}), not 'none,loss'
+          test 3b --challenge 4a    | --challenge takes one of [3a, 3b, 3c, 3d, 3e, crash], not '4a'
+          test 3b --availability x  | --availability takes 'total' or a fraction such as 0.9, not 'x'
           test --bin ''             | --bin takes a file, not ''
           test 3b --store ''        | --store takes a directory, not ''
           simulate --scenario ''    | --scenario takes a file, not ''
@@ -95,7 +95,7 @@ class ArgumentErrorsTest {
           test @file                | there is no '@file'. Specify {kinds}: {ours}
           simulate relay --seeds 0  | --seeds must be at least 1, but is 0
           simulate relay --seeds many | --seeds must be a number of seeds such as 1000, or a range such as 5..9, but is 'many'
-          simulate relay --seeds 9..5 | --seeds must begin with the smaller seed, but is 9..5
+          simulate relay --seeds 9..5 | --seeds must begin with the smaller seed, as in 5..9
           simulate relay --seeds 5 --seed 3 | use --seed or --seeds, not both
           simulate relay --shard 0/2 | --shard needs --seeds
           simulate relay --seeds 5 --shard 2/2 | --shard counts from 0, so the first number in 2/2 must be less than the second
@@ -111,8 +111,8 @@ class ArgumentErrorsTest {
           simulate relay --values 2 | --values needs --exhaustive
           simulate relay --exhaustive --cuts 9 | --cuts must be from 0 to 8
           simulate relay --nodes=a,a | --nodes can't include 'a' twice
-          simulate relay --nodes=c1 | --nodes can't include c1: names that start with c are reserved for clients
-          simulate relay --nodes=a,lin-kv | --nodes can't include lin-kv: that is the name of a Maelstrom service
+          simulate relay --nodes=c1 | --nodes can't include 'c1': names that start with 'c' are reserved for clients
+          simulate relay --nodes=a,lin-kv | --nodes can't include 'lin-kv': that is the name of a Maelstrom service
           simulate relay --nodes=a/b | --nodes has an invalid name, 'a/b'. Use up to 63 letters, digits, '_', '.' or '-', and start with a letter or digit
           simulate relay --nodes-file=nowhere | --nodes-file nowhere can't be read: it does not exist
           test 3a --key-count=3     | --key-count {transactions}

@@ -31,7 +31,7 @@ class MaelstromCausesTest {
       quoteCharacter = '`',
       textBlock =
           """
-          debug-print       | 0 | malformed-line | n2's STDOUT is not a message (not a JSON object: it begins with got at column 1): got 4
+          debug-print       | 0 | malformed-line | n2's STDOUT is not a message (not a JSON object: it begins with 'got'): got 4
           prints-a-number   | 0 | malformed-line | n2's STDOUT is valid JSON, but the message or its body is not an object. Maelstrom did not log the line
           greeting          | 1 | malformed-line | : starting up
           null-id           | 0 | malformed-line | (id must be a whole number if it is present)

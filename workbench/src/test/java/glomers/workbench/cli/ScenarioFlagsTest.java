@@ -114,7 +114,7 @@ class ScenarioFlagsTest {
           --nemesis loss       | --nemesis would have no effect: the scenario lists its own faults
           --nemesis-interval 3 | --nemesis-interval would have no effect: the scenario lists its own faults
           --challenge 3d       | --challenge can't be used with --scenario
-          --node-count 1       | there is no node 'n1': the nodes are n0 to n0
+          --node-count 1       | there is no node 'n1': the nodes are [n0]
           --concurrency 1      | an operation is scheduled on n1, which has no client because concurrency is only 1
           --time-limit 0.01    | an operation or fault is scheduled at 50 ms, after the time limit of 10 ms
           --workload echo      | --workload must be broadcast

@@ -97,7 +97,7 @@ class SimulateCommandTest {
     CommandLineRun run = simulate("relay", "--scenario", "s.json");
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     assertThat(run.err())
-        .startsWith("glomers: s.json: seed must be a whole number, but is \"x\"\n")
+        .startsWith("glomers: s.json: \"seed\" is \"x\"; expected a whole number\n")
         .doesNotContain("Exception");
   }
 

@@ -45,7 +45,7 @@ public final class EdnHistory {
     int next = text.skipBlank();
     while (next != end) {
       if (next == Parseable.END_OF_INPUT) {
-        throw parser.malformed(begin, "the " + (char) first + " on this line is never closed");
+        throw parser.malformed(begin, "the '" + (char) first + "' on this line is never closed");
       }
       long line = text.line();
       each.accept(parser.parse(line, entry(line)));
@@ -66,8 +66,8 @@ public final class EdnHistory {
         return plain(map, 1);
       }
       String found =
-          value == Parser.END_OF_INPUT ? "missing" : OperationParser.abbreviated(plain(value, 1));
-      throw parser.malformed(line, "an operation must be a map, but is " + found);
+          value == Parser.END_OF_INPUT ? "nothing" : OperationParser.abbreviated(plain(value, 1));
+      throw parser.malformed(line, "expected an operation (a map), got " + found);
     } catch (EdnIOException e) {
       throw e.getCause();
     } catch (EdnException | NumberFormatException e) {

@@ -60,8 +60,8 @@ public final class MalformedReply {
     Matcher found = TYPE.matcher(text.group(1));
     String type = found.find() ? found.group(1) : "";
     if (!type.equals(expectedType)) {
-      String which = type.isEmpty() ? "without a type" : "of type " + type;
-      return Optional.of("a message " + which + " instead of " + expectedType);
+      String which = type.isEmpty() ? "without a type" : "of type \"" + type + '"';
+      return Optional.of("a message " + which + " (expected \"" + expectedType + "\")");
     }
     String errors =
         ERROR

@@ -102,7 +102,7 @@ public record Operation(
     if (why instanceof Collection<?> parts && !parts.isEmpty()) {
       String name =
           String.valueOf(parts.iterator().next()); // a code without a name is "error 1001"
-      return "replied with " + (name.startsWith("error ") ? "" : "the error ") + name;
+      return "replied with " + (name.startsWith("error ") ? name : "the error \"" + name + '"');
     }
     return switch (String.valueOf(why)) {
       case NO_ANSWER -> "did not reply in time";
@@ -110,7 +110,7 @@ public record Operation(
       default ->
           malformedReply()
               .map(reply -> "replied with " + reply)
-              .orElseGet(() -> "failed with " + String.valueOf(why).lines().findFirst().orElse(""));
+              .orElseGet(() -> "failed (" + why.toString().lines().findFirst().orElse("") + ")");
     };
   }
 

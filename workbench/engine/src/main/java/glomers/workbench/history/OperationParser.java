@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Converts the entries of a stored history to operations, independent of the file format. It also
@@ -103,7 +102,8 @@ final class OperationParser {
     }
     if (index <= lastIndex) {
       throw malformed(
-          line, "index must increase from line to line, but " + index + " follows " + lastIndex);
+          line,
+          "\"index\" must increase from line to line, but " + index + " follows " + lastIndex);
     }
     return index;
   }
@@ -115,9 +115,7 @@ final class OperationParser {
         return type;
       }
     }
-    String names =
-        Arrays.stream(Type.values()).map(Type::toString).collect(Collectors.joining(", "));
-    throw wrong("type", "one of " + names, given);
+    throw wrong("type", "one of " + Arrays.toString(Type.values()), given);
   }
 
   private int process(Map<String, ?> entry) throws MalformedHistoryException {
@@ -125,7 +123,7 @@ final class OperationParser {
     if ("nemesis".equals(given)) {
       return Operation.NEMESIS;
     }
-    String expected = "a whole number from 0 to " + Integer.MAX_VALUE + ", or nemesis";
+    String expected = "\"nemesis\" or a whole number from 0 to " + Integer.MAX_VALUE;
     long process = number("process", expected, given);
     if (process < 0 || process > Integer.MAX_VALUE) {
       throw wrong("process", expected, given);
@@ -139,7 +137,8 @@ final class OperationParser {
       case Operation.BROADCAST -> number("the value of a broadcast", "a whole number", value);
       case Operation.READ -> type == Type.OK ? reading(process, value) : value;
       default ->
-          throw wrong("f", "broadcast or read (other workloads are not supported)", function);
+          throw wrong(
+              "f", "\"broadcast\" or \"read\" (other workloads are not supported)", function);
     };
   }
 
@@ -163,9 +162,7 @@ final class OperationParser {
     LongList shown = otherOrders.containsKey(of) ? otherOrders.get(of) : before.list();
     if (first < 0 || first > shown.size()) {
       throw wrong(
-          HistoryWriter.FIRST,
-          "from 0 to " + shown.size() + " (the size of the earlier read)",
-          first);
+          HistoryWriter.FIRST, "0 to " + shown.size() + " (the size of the earlier read)", first);
     }
     LongList then = numbers(HistoryWriter.THEN, difference.get(HistoryWriter.THEN));
     long[] all = new long[(int) first + then.size()];
@@ -178,7 +175,7 @@ final class OperationParser {
     long[] numbers = new long[elements.size()];
     int count = 0;
     for (Object element : elements) {
-      numbers[count++] = number("each value of a read", "a whole number", element);
+      numbers[count++] = number("a value in a read", "a whole number", element);
     }
     return new LongList(numbers, count);
   }
@@ -206,8 +203,8 @@ final class OperationParser {
   }
 
   private MalformedHistoryException wrong(String field, String expected, Object given) {
-    String found = given == null ? ", but is missing" : ", but is " + abbreviated(given);
+    String found = given == null ? "missing" : abbreviated(given);
     String name = field.contains(" ") ? field : '"' + field + '"';
-    return malformed(line, name + " must be " + expected + found);
+    return malformed(line, name + " is " + found + "; expected " + expected);
   }
 }

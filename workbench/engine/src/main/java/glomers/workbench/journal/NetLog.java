@@ -62,7 +62,7 @@ public final class NetLog implements Journal {
   private void print(String what, long id, Packet packet, long now) {
     String when =
         begin.isEmpty()
-            ? "before" // the beginning of the operations, which is not known yet
+            ? "(setup)" // the beginning of the operations is not known yet
             : TimeUnit.NANOSECONDS.toMillis(now - begin.getAsLong()) + " ms";
     out.println(what + " " + when + " #" + id + " " + packet.text(MAX_BODY_BYTES));
   }

@@ -33,16 +33,16 @@ public record OurProgram(
       List.of(
           part(C3A, "one node: a list behind a lock"),
           part(C3B, "send to each peer, only once"),
-          part(C3C, "retry until acknowledged, relay"),
-          variant(C3C, "--relay", "flood", "retry until acknowledged, relay"),
+          part(C3C, "relay; retry until acknowledged"),
+          variant(C3C, "--relay", "flood", "relay; retry until acknowledged"),
           variant(C3C, "--relay", "origin", "retry until acknowledged"),
           exercise(C3A, "queue", "one node: a queue without a lock"),
-          exercise(C3B, "topology", "relay to each neighbour, once"),
+          exercise(C3B, "topology", "relay once to each neighbour"),
           exercise(C3C, "backoff", "retry less and less often"),
-          exercise(C3C, "antientropy", "compare with a random peer"),
+          exercise(C3C, "antientropy", "sync values with a random peer"),
           exercise(C3C, "batch", "retry in batches"),
           exercise(CRASH, "disk", "retry, and keep values on a disk"),
-          exercise(CRASH, "group", "one sync for many values"));
+          exercise(CRASH, "group", "one disk sync for many values"));
 
   /** The names of the programs in {@link #ALL}, in the same order. */
   public static final List<String> NAMES = ALL.stream().map(OurProgram::name).toList();

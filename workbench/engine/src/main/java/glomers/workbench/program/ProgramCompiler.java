@@ -218,8 +218,8 @@ public final class ProgramCompiler {
         if (errors.isEmpty() && "compiler.err.doesnt.exist".equals(diagnostic.getCode())) {
           message +=
               "\n"
-                  + "  The workbench compiles with the JDK and its own library only, not with the"
-                  + " dependencies in pom.xml.";
+                  + "  Only the JDK and the workbench's library are available. Dependencies in"
+                  + " pom.xml are ignored.";
         }
         errors.add(
             source == null || diagnostic.getLineNumber() == Diagnostic.NOPOS

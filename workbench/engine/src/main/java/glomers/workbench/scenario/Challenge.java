@@ -130,7 +130,7 @@ public enum Challenge {
       case C3A -> "one node: a list behind a lock";
       case C3B -> "send to each peer, only once";
       case CRASH -> "retry, and keep values on a disk";
-      default -> "retry until acknowledged" + (args.contains("flood") ? ", relay" : "");
+      default -> (args.contains("flood") ? "relay; " : "") + "retry until acknowledged";
     };
   }
 

@@ -115,7 +115,7 @@ public record Format<T>(
     List<String> names = values.stream().map(Object::toString).toList();
     return of(
             label,
-            "one of " + String.join(", ", names),
+            "one of " + names,
             argument ->
                 values.stream().filter(it -> argument.equalsIgnoreCase(it + "")).findFirst(),
             Object::toString)

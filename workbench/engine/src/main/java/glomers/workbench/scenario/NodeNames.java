@@ -57,11 +57,13 @@ public final class NodeNames {
       }
       if (isClient(name)) {
         throw new IllegalArgumentException(
-            "--nodes can't include " + name + ": names that start with c are reserved for clients");
+            "--nodes can't include '"
+                + name
+                + "': names that start with 'c' are reserved for clients");
       }
       if (isService(name)) {
         throw new IllegalArgumentException(
-            "--nodes can't include " + name + ": that is the name of a Maelstrom service");
+            "--nodes can't include '" + name + "': that is the name of a Maelstrom service");
       }
       if (!seen.add(name)) {
         throw new IllegalArgumentException("--nodes can't include '" + name + "' twice");

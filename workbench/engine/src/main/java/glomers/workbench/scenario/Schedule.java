@@ -98,6 +98,6 @@ public record Schedule(
         nodes.contains(name),
         "there is no node '%s': the nodes are %s",
         name,
-        NodeNames.areNumbered(nodes) ? nodes.get(0) + " to " + last : String.join(", ", nodes));
+        nodes.size() > 1 && NodeNames.areNumbered(nodes) ? nodes.get(0) + " to " + last : nodes);
   }
 }

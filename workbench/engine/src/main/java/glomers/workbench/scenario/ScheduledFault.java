@@ -14,7 +14,7 @@ public record ScheduledFault(long fromNanos, long toNanos, Fault fault, boolean 
   public ScheduledFault {
     if (fromNanos < 0 || toNanos < fromNanos) {
       throw new IllegalArgumentException(
-          "a fault can't begin before 0 or end before it begins, but this one runs from %d to %d ms"
+          "a fault can't begin at %d ms and end at %d ms"
               .formatted(
                   TimeUnit.NANOSECONDS.toMillis(fromNanos),
                   TimeUnit.NANOSECONDS.toMillis(toNanos)));

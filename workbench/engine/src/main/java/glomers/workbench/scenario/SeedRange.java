@@ -13,7 +13,7 @@ public record SeedRange(long first, long last) {
   public static final long MAX_COUNT = 1_000_000_000;
 
   public SeedRange {
-    require(last >= first, "must begin with the smaller seed, but is " + first + ".." + last);
+    require(last >= first, "must begin with the smaller seed, as in " + last + ".." + first);
     long more = last - first; // negative if there are too many for a long
     require(more >= 0 && more < MAX_COUNT, "must cover at most " + MAX_COUNT + " seeds");
   }

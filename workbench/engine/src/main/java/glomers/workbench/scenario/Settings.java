@@ -28,7 +28,7 @@ public final class Settings {
       setting(
               "challenge",
               SIZE,
-              Format.of("ID", "one of " + Challenge.names(), Challenge::of, Challenge::id)
+              Format.of("ID", "one of [" + Challenge.names() + "]", Challenge::of, Challenge::id)
                   .withChoices(List.of(Challenge.names().split(", "))))
           .value(
               it -> it.targets().flatMap(Challenge::withTargets).orElse(Challenge.NONE),
@@ -142,8 +142,8 @@ public final class Settings {
               FAULTS,
               Format.several(
                   "FAULTS[,FAULTS...]",
-                  "none, or faults separated by commas (" + Fault.Kind.names() + ")",
-                  "a list of " + Fault.Kind.names(),
+                  "'none' or comma-separated faults (" + Fault.Kind.names() + ")",
+                  "a list of fault names (" + Fault.Kind.names() + ")",
                   Format.oneOf("FAULT", Fault.Kind.all())))
           .value(Scenario::faults, ScenarioBuilder::nemesis)
           .help(
@@ -178,12 +178,12 @@ public final class Settings {
               VERDICT,
               Format.of(
                       "FRACTION",
-                      "total, or a fraction, such as 0.9",
+                      "'total' or a fraction such as 0.9",
                       argument ->
                           argument.equals("total") ? Optional.of(1.0) : Format.decimal(argument),
                       Format::plain)
                   .inFiles(
-                      "total, or a fraction from 0 to 1",
+                      "\"total\" or a fraction from 0 to 1",
                       field -> field.equals("total") ? Optional.of(1.0) : Format.number(field),
                       share -> share))
           .value(it -> it.availability().orElse(0.0), ScenarioBuilder::availability)
@@ -257,7 +257,7 @@ public final class Settings {
         ? ""
         : latency.distribution() == Distribution.CONSTANT
             ? mean
-            : mean + " " + latency.distribution();
+            : mean + " (" + latency.distribution() + ")";
   }
 
   private static String faults(Scenario scenario) {
@@ -274,11 +274,11 @@ public final class Settings {
     private static final Format<Clients> FORMAT =
         Format.of(
                 "N|Nn",
-                "a whole number, such as 10, or a number per node, such as 4n",
+                "a whole number of clients (such as 10, or 4n for four per node)",
                 Clients::parse,
                 Clients::toString)
             .inFiles(
-                "a number of clients such as 10, or a number per node such as \"4n\"",
+                "a number of clients (such as 10, or \"4n\" for four per node)",
                 field -> parse(field.toString()),
                 clients -> (long) clients.number);
 

@@ -64,7 +64,8 @@ public record NotJson(int line, String problem) {
     }
     if (text[begin] != '{') {
       return Optional.of(
-          at(text, begin, "not a JSON object: it begins with " + quoted(text, begin)));
+          new NotJson(
+              lineOf(text, begin), "not a JSON object: it begins with " + quoted(text, begin)));
     }
     OptionalInt notUtf8 = Utf8.mistake(text);
     if (notUtf8.isPresent()) {
@@ -83,7 +84,8 @@ public record NotJson(int line, String problem) {
       int end = skipBlank(text, (int) parser.currentLocation().getByteOffset());
       return end == text.length
           ? Optional.empty()
-          : Optional.of(at(text, end, "not JSON: a second value begins with " + quoted(text, end)));
+          : Optional.of(
+              at(text, end, "not JSON: extra " + quoted(text, end) + " after the object,"));
     } catch (UnexpectedEndOfInputException e) {
       return Optional.of(new NotJson(lineOf(text, text.length), UNFINISHED));
     } catch (StreamConstraintsException e) {
@@ -106,7 +108,7 @@ public record NotJson(int line, String problem) {
     char c = (char) (text[offset] & 0xff);
     boolean closes = c == '}' || c == ']';
     if (closes && lastBefore(text, offset) == ',') {
-      return at(text, offset, "not JSON: trailing comma before " + c);
+      return at(text, offset, "not JSON: trailing comma before " + quoted(text, offset));
     }
     if (c == '\'') {
       return at(text, offset, "not JSON: expected double quotes, got a single quote", USE_DUMPS);
@@ -177,10 +179,10 @@ public record NotJson(int line, String problem) {
     char c = (char) (text[offset] & 0xff);
     if (Character.isLetter(text[offset])) {
       String word = wordAround(text, offset);
-      return word.length() <= 20 ? word : word.substring(0, 20) + "...";
+      return "'" + (word.length() <= 20 ? word : word.substring(0, 20) + "...") + "'";
     }
     boolean printable = c > ' ' && c < 0x7f;
-    return printable ? String.valueOf(c) : String.format("byte %02X", (int) c);
+    return printable ? "'" + c + "'" : String.format("byte %02X", (int) c);
   }
 
   private static char lastBefore(byte[] text, int offset) {

@@ -42,7 +42,7 @@ class ReasonsTest {
             new Finding(
                 FindingKind.NEVER_OK_BROADCAST,
                 "no broadcast succeeded (6 tried): n0 replied with error 1001 (once), replied with"
-                    + " the error temporarily-unavailable (once); n1 did not reply in time (2"
+                    + " the error \"temporarily-unavailable\" (once); n1 did not reply in time (2"
                     + " times), sent a reply that is not a valid broadcast_ok (once); n2 did not"
                     + " reply in time (once). The first error message was \"busy\""));
   }

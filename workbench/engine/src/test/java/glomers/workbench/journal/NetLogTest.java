@@ -29,7 +29,7 @@ class NetLogTest {
     assertThat(text.toString(StandardCharsets.UTF_8).lines())
         .extracting(line -> line.replaceAll(" \\{.*", ""))
         .containsExactly(
-            "send before #1 n0 -> n1", "recv 0 ms #1 n0 -> n1", "send 20 ms #2 n0 -> n1");
+            "send (setup) #1 n0 -> n1", "recv 0 ms #1 n0 -> n1", "send 20 ms #2 n0 -> n1");
   }
 
   private static long millis(long millis) {

@@ -76,8 +76,8 @@ class MaelstromsJsonTest {
           """
           {"log":"new\t7"}}     | {"log":"new\\t7"} | unexpected byte 09
           {"by":"Jos\u00e9"}}   | {"by":"Jos\ufffd"} | not valid UTF-8
-          {"type":"x"}}{"a":1} | {"type":"x"}      | a second value begins
-          {"type":"x"}} hello  | {"type":"x"}      | a second value begins with hello
+          {"type":"x"}}{"a":1} | {"type":"x"}      | extra '{' after the object
+          {"type":"x"}} hello  | {"type":"x"}      | extra 'hello' after the object
           null}                | {}                | it has no body
           [ ]}                 | {}                | its body is an empty string or list instead of an object
           ""}                  | {}                | its body is an empty string or list instead of an object

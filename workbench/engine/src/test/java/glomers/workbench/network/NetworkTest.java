@@ -302,7 +302,7 @@ class NetworkTest {
 
   @Test
   void a_malformed_message_is_refused_with_the_reason() {
-    assertThatThrownBy(() -> parse("hello")).hasMessageContaining("it begins with hello");
+    assertThatThrownBy(() -> parse("hello")).hasMessageContaining("it begins with 'hello'");
     assertThatThrownBy(() -> parse("[]")).hasMessageContaining("not a JSON object");
     assertThatThrownBy(() -> parse("{")).hasMessageContaining("a message must be on one line");
     assertThatThrownBy(() -> parse("\ufeff{}")).hasMessageContaining("byte order mark");

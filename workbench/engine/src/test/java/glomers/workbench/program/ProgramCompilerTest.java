@@ -40,7 +40,7 @@ class ProgramCompilerTest {
     Failed failed =
         (Failed) Source.compile(directory, "import com.google.common.collect.Sets; class Mine {}");
     assertThat(failed.errors().get(0).text())
-        .contains("does not exist", "not with the dependencies in pom.xml");
+        .contains("does not exist", "Dependencies in pom.xml are ignored");
   }
 
   @Test

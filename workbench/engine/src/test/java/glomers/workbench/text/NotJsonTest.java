@@ -17,33 +17,33 @@ class NotJsonTest {
       textBlock =
           """
           ~~                                         | not a JSON object: it is empty
-          hello                                      | not a JSON object: it begins with hello at column 1
-          2024-01-01 12:00:00 INFO started           | not a JSON object: it begins with 2 at column 1
-          NaN                                        | not a JSON object: it begins with NaN
-          5                                          | not a JSON object: it begins with 5
-          null                                       | not a JSON object: it begins with null
-          ['src','dest','body']                      | not a JSON object: it begins with [
-          'text'                                     | not a JSON object: it begins with "
+          hello                                      | not a JSON object: it begins with 'hello'
+          2024-01-01 12:00:00 INFO started           | not a JSON object: it begins with '2'
+          NaN                                        | not a JSON object: it begins with 'NaN'
+          5                                          | not a JSON object: it begins with '5'
+          null                                       | not a JSON object: it begins with 'null'
+          ['src','dest','body']                      | not a JSON object: it begins with '['
+          'text'                                     | not a JSON object: it begins with '"'
           {                                          | not JSON: the object is never closed; a message must be on one line
           {'src':'c0'                                | not JSON: the object is never closed
           {'src':'c0',                               | not JSON: the object is never closed
           {'src':'c                                  | not JSON: the object is never closed
           {'src':'c0','body':{'type':'read'}         | not JSON: the object is never closed
-          {'src':'c0',}                              | not JSON: trailing comma before } at column 13
-          {'src':'c0','body':{'a':[1, ]}}            | not JSON: trailing comma before ] at column 29
-          {} {}                                      | not JSON: a second value begins with { at column 4
-          {}}                                        | not JSON: a second value begins with } at column 3
+          {'src':'c0',}                              | not JSON: trailing comma before '}' at column 13
+          {'src':'c0','body':{'a':[1, ]}}            | not JSON: trailing comma before ']' at column 29
+          {} {}                                      | not JSON: extra '{' after the object, at column 4
+          {}}                                        | not JSON: extra '}' after the object, at column 3
           {'body':{'message':NaN}}                   | not JSON: expected a finite number, got NaN
           {'body':{'message':-Infinity}}             | not JSON: expected a finite number, got Infinity
           {'body':{'message':None}}                  | not JSON: expected null, got Python's None
           {'body':{'message':True}}                  | not JSON: expected true, got Python's True
           {`src`:`c0`}                               | not JSON: expected double quotes, got a single quote
-          {src:'c0'}                                 | not JSON: unexpected src at column 2
-          {'src' 'c0'}                               | not JSON: unexpected " at column 8
-          {'src':'c0' 'dest':'n0'}                   | not JSON: unexpected " at column 13
+          {src:'c0'}                                 | not JSON: unexpected 'src' at column 2
+          {'src' 'c0'}                               | not JSON: unexpected '"' at column 8
+          {'src':'c0' 'dest':'n0'}                   | not JSON: unexpected '"' at column 13
           {'src':'a	b'}                             | not JSON: unexpected byte 09 at column 10
           {'body':{'message':01}}                    | not JSON: unexpected
-          {'body':{'message':[1}}                    | not JSON: unexpected } at column 22
+          {'body':{'message':[1}}                    | not JSON: unexpected '}' at column 22
           """)
   void the_first_mistake_of_a_line_is_named(String line, String problem) {
     assertProblem(line.replace('\'', '"').replace('`', '\''), problem);

@@ -126,6 +126,6 @@ class EndOfTestTest {
     assertThat(test.seen(7, directory))
         .contains(
             "At the end, no node showed it. n0 failed its final read (it replied with the error"
-                + " temporarily-unavailable).");
+                + " \"temporarily-unavailable\").");
   }
 }

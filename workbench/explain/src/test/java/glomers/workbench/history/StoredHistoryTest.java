@@ -273,21 +273,29 @@ class StoredHistoryTest {
         List.of("{:a " + "[".repeat(100_000), "nested too deeply"),
         List.of("{:a " + "[".repeat(600) + "]".repeat(600) + "}", "nested too deeply"),
         List.of("{:a " + "1".repeat(10_000) + "x}", "1..."),
-        List.of("{:type \"\u001b[2J\"}", "but is \"\\x1b[2J\""),
-        List.of("[1 2]", "an operation must be a map, but is [1, 2]"),
-        List.of("#jepsen.history.Op", "an operation must be a map, but is missing"),
+        List.of("{:type \"\u001b[2J\"}", "is \"\\x1b[2J\"; expected"),
+        List.of("[1 2]", "expected an operation (a map), got [1, 2]"),
+        List.of("#jepsen.history.Op", "expected an operation (a map), got nothing"),
         List.of(
-            "{:f :read, :time 1, :process 0}", "\"type\" must be one of invoke, ok, fail, info"),
-        List.of("{:type :done, :f :read, :time 1, :process 0}", "but is \"done\""),
-        List.of("{:type :ok, :time 1, :process 0}", "\"f\" must be a name, but is missing"),
-        List.of("{:type :ok, :f :read, :value [], :process 0}", "\"time\" must be a whole number"),
-        List.of("{:type :ok, :f :read, :value [], :time 1.5, :process 0}", "but is 1.5"),
-        List.of("{:type :ok, :f :read, :time 1}", "\"process\" must be a whole number"),
+            "{:f :read, :time 1, :process 0}",
+            "\"type\" is missing; expected one of [invoke, ok, fail, info]"),
+        List.of("{:type :done, :f :read, :time 1, :process 0}", "is \"done\"; expected"),
+        List.of("{:type :ok, :time 1, :process 0}", "\"f\" is missing; expected a name"),
         List.of(
-            "{:type :ok, :f :read, :time 1, :process -1}", "\"process\" must be a whole number"),
-        List.of("{:type :ok, :f :read, :time 1, :process 4294967296}", "but is 4294967296"),
-        List.of("{:type :ok, :f :echo, :time 1, :process 0}", "\"f\" must be broadcast or read"),
-        List.of("{:type :ok, :f :read, :value 7, :time 1, :process 0}", "must be a list, but is 7"),
+            "{:type :ok, :f :read, :value [], :process 0}",
+            "\"time\" is missing; expected a whole number"),
+        List.of("{:type :ok, :f :read, :value [], :time 1.5, :process 0}", "is 1.5; expected"),
+        List.of(
+            "{:type :ok, :f :read, :time 1}",
+            "\"process\" is missing; expected \"nemesis\" or a whole number"),
+        List.of(
+            "{:type :ok, :f :read, :time 1, :process -1}",
+            "\"process\" is -1; expected \"nemesis\" or a whole number"),
+        List.of("{:type :ok, :f :read, :time 1, :process 4294967296}", "is 4294967296; expected"),
+        List.of(
+            "{:type :ok, :f :echo, :time 1, :process 0}",
+            "\"f\" is \"echo\"; expected \"broadcast\" or \"read\""),
+        List.of("{:type :ok, :f :read, :value 7, :time 1, :process 0}", "is 7; expected a list"),
         List.of("{:type :ok, :f :broadcast, :time 1, :process 0}", "the value of a broadcast"),
         List.of("{:type :ok, :f :read, :value [], :time 1, :process 0, :index 0}", "0 after 0"));
   }
@@ -304,11 +312,11 @@ class StoredHistoryTest {
         List.of("{\"index\":1,\"ti", "not JSON: the object is never closed"),
         List.of("hello", "not a JSON object: \"hello\""),
         List.of("null", "not a JSON object"),
-        List.of("{} {}", "not JSON: a second value begins"),
-        List.of("{}", "\"type\" must be one of invoke, ok, fail, info, but is missing"),
+        List.of("{} {}", "not JSON: extra '{' after the object"),
+        List.of("{}", "\"type\" is missing; expected one of [invoke, ok, fail, info]"),
         List.of(
             "{\"time\":1,\"process\":1,\"type\":\"ok\",\"f\":\"broadcast\",\"value\":1e3}",
-            "the value of a broadcast must be a whole number"));
+            "the value of a broadcast is 1E+3; expected a whole number"));
   }
 
   @ParameterizedTest

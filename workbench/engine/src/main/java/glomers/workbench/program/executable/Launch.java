@@ -60,7 +60,7 @@ public record Launch(Optional<BuiltFile> built, boolean isUnknown) {
   public Optional<String> remark(Path program) {
     return isUnknown
         ? Optional.of(
-            "learn can't tell which program %s starts, so it may have tested an old build"
+            "this may be an old build: learn can't tell which program the script '%s' runs"
                 .formatted(program.getFileName()))
         : built
             .filter(seen -> !seen.classes().isEmpty())

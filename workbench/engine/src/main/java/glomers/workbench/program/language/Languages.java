@@ -54,7 +54,7 @@ public final class Languages {
           new Main("(?s).*\\bpackage main\\b.*\\bfunc main\\(\\).*"),
           new Buffer("\\bbufio\\.New(Read)?Writer", "Flush() on a bufio.Writer"),
           new Advice(Topic.CONCURRENCY, "each message may be handled in its own goroutine"),
-          new Advice(Topic.OWN_DIRECTORY, "filepath.Dir of os.Executable()"),
+          new Advice(Topic.OWN_DIRECTORY, "os.Executable() and filepath.Dir()"),
           Line.RELATIVE_PATH_NOT_FOUND.is(
               "go: (go\\.mod file not found|cannot find main module).*|no Go files in .*"
                   + "|.*\\bopen (?!/)\\S+: no such file or directory.*"),

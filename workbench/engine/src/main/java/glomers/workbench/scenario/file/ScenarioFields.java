@@ -83,8 +83,7 @@ final class ScenarioFields {
     for (String name : object.propertyNames()) {
       if (!known.contains(name)) {
         throw new MalformedScenarioException(
-            "%s: unknown field %s%s; expected one of %s"
-                .formatted(file, where, name, String.join(", ", known)));
+            "%s: unknown field \"%s%s\"; expected one of %s".formatted(file, where, name, known));
       }
     }
   }
@@ -94,7 +93,7 @@ final class ScenarioFields {
     String text = object.has(name) ? object.get(name).toString() : "missing";
     String quoted = text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
     return new MalformedScenarioException(
-        "%s: %s%s must be %s, but is %s".formatted(file, where, name, expected, quoted));
+        "%s: \"%s%s\" is %s; expected %s".formatted(file, where, name, quoted, expected));
   }
 
   /** The error for fields that contradict each other. */

@@ -24,7 +24,7 @@ final class ScenarioParser {
       Pattern.compile("\\S+ (->|<->) \\S+").asMatchPredicate();
 
   private static final Format<List<String>> LINKS =
-      Format.texts("a list of links such as \"n0 -> n1\", or \"n0 <-> n1\" for both directions")
+      Format.texts("a list of links, such as [\"n0 -> n1\", \"n1 <-> n2\"]")
           .onlyIf(texts -> !texts.isEmpty() && texts.stream().allMatch(IS_LINK));
 
   private static final Format<List<String>> NODES =
@@ -50,12 +50,12 @@ final class ScenarioParser {
     for (Setting<?> setting : Settings.BY_SUBJECT) {
       Optional<String> writtenOut = setting.whyWrittenOut(schedule);
       if (writtenOut.isPresent() && fields.has(setting.name())) {
-        throw fields.wrong(writtenOut.get() + ", so remove the field " + setting.name());
+        throw fields.wrong(writtenOut.get() + ", so remove the field \"" + setting.name() + '"');
       }
       read(setting, fields, scenario);
     }
     if (fields.has(Settings.NODES.name()) && fields.has(Settings.NODE_COUNT.name())) {
-      throw fields.wrong("specify either nodes or node-count, not both");
+      throw fields.wrong("specify either \"nodes\" or \"node-count\", not both");
     }
     if (!fields.has(Settings.TIME_LIMIT.name())) {
       scenario.fitTimeLimitToSchedule();
@@ -64,7 +64,7 @@ final class ScenarioParser {
     try {
       return new ScenarioFile(program, args, scenario.build());
     } catch (IllegalArgumentException e) {
-      throw fields.wrong(e.getMessage().replaceFirst("^--", ""));
+      throw fields.wrong(e.getMessage().replaceAll("(?<!\\S)--([a-z-]+)", "\"$1\""));
     }
   }
 

@@ -122,8 +122,8 @@ class LaunchTest {
   void if_no_jvm_tells_the_doubt_is_said() throws Exception {
     assertThat(remark(script("in-container", "true")))
         .contains(
-            "learn can't tell which program in-container starts, so it may have tested an old"
-                + " build.");
+            "this may be an old build: learn can't tell which program the script 'in-container'"
+                + " runs.");
     project.file("node.py", 1, "");
     assertThat(remark(script("python", "true \"${0%/*}/node.py\""))).isEmpty();
   }

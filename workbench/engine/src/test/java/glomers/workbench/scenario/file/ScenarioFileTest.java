@@ -161,56 +161,56 @@ class ScenarioFileTest {
       textBlock =
           """
           {"node-count": 2                           | line 1 is not JSON: the object is never closed
-          {"node-count": 2,}                         | line 1 is not JSON: trailing comma before } at column 18
+          {"node-count": 2,}                         | line 1 is not JSON: trailing comma before '}' at column 18
           {"seed": 1, "seed": 2}                     | duplicate key "seed"
-          {} {}                                      | line 1 is not JSON: a second value begins
+          {} {}                                      | line 1 is not JSON: extra '{' after the object
           []                                         | a scenario must be a JSON object
-          {"node": 2}                                | unknown field node;
-          {"\\u001b[2J": 2}                          | unknown field \\x1b[2J;
-          {"nodes": 2}                               | nodes must be a list of names, such as ["n1", "n2"], but is 2
-          {"nodes": ["a", "a"]}                      | nodes must differ: a appears twice
-          {"nodes": ["a"], "node-count": 1}          | specify either nodes or node-count, not both
-          {"node-count": 0}                          | node-count must be a whole number from 1 to 1000, but is 0
-          {"node-count": "2"}                        | node-count must be a whole number from 1 to 1000, but is "2"
-          {"rate": "fast"}                           | rate must be a number, but is "fast"
-          {"rate": 1e400}                            | rate must be from 0.001 to 1000000
-          {"time-limit": "86400.1 s"}                | time-limit must be from 0 to 86400 seconds
-          {"nemesis-interval": "0 s"}                | nemesis-interval must be more than 0
+          {"node": 2}                                | unknown field "node";
+          {"\\u001b[2J": 2}                          | unknown field "\\x1b[2J";
+          {"nodes": 2}                               | "nodes" is 2; expected a list of names, such as ["n1", "n2"]
+          {"nodes": ["a", "a"]}                      | "nodes" can't include 'a' twice
+          {"nodes": ["a"], "node-count": 1}          | specify either "nodes" or "node-count", not both
+          {"node-count": 0}                          | "node-count" is 0; expected a whole number from 1 to 1000
+          {"node-count": "2"}                        | "node-count" is "2"; expected a whole number from 1 to 1000
+          {"rate": "fast"}                           | "rate" is "fast"; expected a number
+          {"rate": 1e400}                            | "rate" must be from 0.001 to 1000000
+          {"time-limit": "86400.1 s"}                | "time-limit" must be from 0 to 86400 seconds
+          {"nemesis-interval": "0 s"}                | "nemesis-interval" must be more than 0
           {"nemesis": ["loss"], "nemesis-interval": "0.1 ms"} | there would be more than 10000 faults
-          {"repeat-values": 1e400}                   | repeat-values must be true, false, or a fraction
-          {"availability": 1e400}                    | availability must be 'total' or a fraction
-          {"seed": 7.5}                              | seed must be a whole number, but is 7.5
-          {"seed": 9007199254740993.0}               | seed must be a whole number
-          {"latency": "1 0 ms"}                      | latency must be a time such as
-          {"seed": 1e30}                             | seed must be a whole number, but is 1
-          {"seed": 9223372036854775808}              | seed must be a whole number, but is 9223372036854775808
-          {"operations": [], "rate": 3}              | the scenario lists its own operations, so remove the field rate
-          {"operations": [], "repeat-values": true}  | the scenario lists its own operations, so remove the field repeat-values
-          {"faults": [], "nemesis-interval": "2 s"}  | the scenario lists its own faults, so remove the field nemesis-interval
-          {"operations": [{"at": "100000 s", "node": "n0", "read": true}]}            | time-limit must be from 0 to 86400 seconds
-          {"time-limit": 20}                         | time-limit must be a time such as "0.5 s" or "20 ms", but is 20
-          {"time-limit": "20 m"}                     | time-limit must be a time such as
-          {"latency": "0.0000001 ms"}                | latency must be a time such as
-          {"topology": "star"}                       | topology must be one of line, grid
-          {"challenge": "4a"}                        | challenge must be one of 3a, 3b, 3c, 3d, 3e, crash, but is "4a"
-          {"concurrency": "n"}                       | concurrency must be a number of clients
-          {"nemesis": ["fire"]}                      | nemesis must be a list of partition, one-way
+          {"repeat-values": 1e400}                   | "repeat-values" is "Infinity"; expected true, false, or a fraction
+          {"availability": 1e400}                    | "availability" must be 'total' or a fraction
+          {"seed": 7.5}                              | "seed" is 7.5; expected a whole number
+          {"seed": 9007199254740993.0}               | "seed" is 9.007199254740992E15; expected a whole number
+          {"latency": "1 0 ms"}                      | "latency" is "1 0 ms"; expected a time such as
+          {"seed": 1e30}                             | "seed" is 1.0E30; expected a whole number
+          {"seed": 9223372036854775808}              | "seed" is 9223372036854775808; expected a whole number
+          {"operations": [], "rate": 3}              | the scenario lists its own operations, so remove the field "rate"
+          {"operations": [], "repeat-values": true}  | the scenario lists its own operations, so remove the field "repeat-values"
+          {"faults": [], "nemesis-interval": "2 s"}  | the scenario lists its own faults, so remove the field "nemesis-interval"
+          {"operations": [{"at": "100000 s", "node": "n0", "read": true}]}            | "time-limit" must be from 0 to 86400 seconds
+          {"time-limit": 20}                         | "time-limit" is 20; expected a time such as "0.5 s" or "20 ms"
+          {"time-limit": "20 m"}                     | "time-limit" is "20 m"; expected a time such as
+          {"latency": "0.0000001 ms"}                | "latency" is "0.0000001 ms"; expected a time such as
+          {"topology": "star"}                       | "topology" is "star"; expected one of [line, grid
+          {"challenge": "4a"}                        | "challenge" is "4a"; expected one of [3a, 3b, 3c, 3d, 3e, crash]
+          {"concurrency": "n"}                       | "concurrency" is "n"; expected a number of clients
+          {"nemesis": ["fire"]}                      | "nemesis" is ["fire"]; expected a list of fault names (partition, one-way
           {"nemesis": ["loss"], "faults": []}        | the scenario lists its own faults
-          {"strict": "yes"}                          | strict must be true or false
-          {"repeat-values": 2}                       | repeat-values must be true, false, or a fraction
-          {"operations": {}}                         | operations must be a list of operations
-          {"operations": [{"node": "n0", "read": true}]}                              | operations[0].at must be a time
-          {"operations": [{"at": "0 s", "read": true}]}                               | operations[0].node must be a node, such as "n0", but is missing
+          {"strict": "yes"}                          | "strict" is "yes"; expected true or false
+          {"repeat-values": 2}                       | "repeat-values" is 2; expected true, false, or a fraction
+          {"operations": {}}                         | "operations" is {}; expected a list of operations
+          {"operations": [{"node": "n0", "read": true}]}                              | "operations[0].at" is missing; expected a time
+          {"operations": [{"at": "0 s", "read": true}]}                               | "operations[0].node" is missing; expected a node, such as "n0"
           {"operations": [{"at": "0 s", "node": "n0"}]}                               | operations[0]: specify either "broadcast"
-          {"operations": [{"at": "0 s", "node": "n0", "broadcast": 1.5}]}             | operations[0].broadcast must be a whole number (0 or more)
-          {"operations": [{"at": "0 s", "node": "n0", "write": 1, "read": true}]}     | unknown field operations[0].write;
+          {"operations": [{"at": "0 s", "node": "n0", "broadcast": 1.5}]}             | "operations[0].broadcast" is 1.5; expected a whole number (0 or more)
+          {"operations": [{"at": "0 s", "node": "n0", "write": 1, "read": true}]}     | unknown field "operations[0].write";
           {"operations": [{"at": "0 s", "node": "n9", "read": true}]}                 | there is no node 'n9': the nodes are n0 to n4
-          {"faults": [{"fault": "fire", "from": "0 s", "to": "1 s"}]}                 | faults[0].fault must be one of partition
+          {"faults": [{"fault": "fire", "from": "0 s", "to": "1 s"}]}                 | "faults[0].fault" is "fire"; expected one of [partition
           {"faults": [{"fault": "slow", "from": "2 s", "to": "1 s"}]}                 | faults[0]: a fault can't begin
-          {"faults": [{"fault": "partition", "from": "0 s", "to": "1 s"}]}            | faults[0].cut must be a list of links such as "n0 -> n1"
-          {"faults": [{"fault": "one-way", "from": "0 s", "to": "1 s", "cut": ["n0-n1"]}]} | faults[0].cut must be a list of links
-          {"faults": [{"fault": "pause", "from": "0 s", "to": "1 s", "nodes": []}]}   | faults[0].nodes must be a list of nodes
-          {"faults": [{"fault": "loss", "from": "0 s", "to": "1 s"}]}                 | faults[0].percent must be a whole number from 1 to 100
+          {"faults": [{"fault": "partition", "from": "0 s", "to": "1 s"}]}            | "faults[0].cut" is missing; expected a list of links, such as ["n0 -> n1"
+          {"faults": [{"fault": "one-way", "from": "0 s", "to": "1 s", "cut": ["n0-n1"]}]} | "faults[0].cut" is ["n0-n1"]; expected a list of links
+          {"faults": [{"fault": "pause", "from": "0 s", "to": "1 s", "nodes": []}]}   | "faults[0].nodes" is []; expected a list of nodes
+          {"faults": [{"fault": "loss", "from": "0 s", "to": "1 s"}]}                 | "faults[0].percent" is missing; expected a whole number from 1 to 100
           """)
   void the_error_for_a_malformed_file_says_where_and_what_is_expected(String text, String words)
       throws Exception {
