@@ -66,7 +66,7 @@ class CompareSeedsTest {
           compare                             | Challenge 3c     | 3c flood, 3c origin | 0
           compare 3b                          | Challenge 3b     | 3b                  | 0
           compare 3a 3b                       | Challenge 3b     | 3b                  | 0
-          compare 3a 3b --node-count 2        | as the flags say | all programs        | 1
+          compare 3a 3b --node-count 2        | Custom scenario  | all programs        | 1
           compare 3b 3c-origin --challenge 3c | Challenge 3c     | all programs        | 1
           compare mine 3a                     | Challenge 3c     | mine                | 1
           """)
@@ -88,7 +88,7 @@ class CompareSeedsTest {
 
     CommandRun run = run("compare " + words + " --seeds 1");
 
-    assertThat(run.output()).startsWith("Challenge 3b").contains("covers project: 0 of 1 run");
+    assertThat(run.output()).startsWith("Challenge 3b").contains("Verdict for project: 0 of 1 run");
     assertThat(run.status()).isEqualTo(1);
   }
 

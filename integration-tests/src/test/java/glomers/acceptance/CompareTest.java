@@ -66,7 +66,7 @@ class CompareTest {
   void the_last_line_sums_up_all_rows_of_the_users_scenario_and_the_seed_is_1() throws Exception {
     CommandRun run = compare("--time-limit", "2", "--topology", "line", "--concurrency", "2n");
     assertThat(run.output())
-        .startsWith("as the flags say: 5 nodes, 2 s, rate 5, 10 clients, topology line, seed 1\n")
+        .startsWith("Custom scenario: 5 nodes, 2 s, rate 5, 10 clients, topology line, seed 1\n")
         .contains("Verdict for all programs: 3 of 4 runs valid (not valid: 3a)\n")
         .containsPattern("--seeds 100\\.\nThe report is in ")
         .endsWith(
@@ -207,9 +207,9 @@ class CompareTest {
       delimiter = '|',
       textBlock =
           """
-          3b 3c                       | 3b, 3c flood, 3c origin               | the named programs: 3 of 3 runs
-          3c                          | 3c flood, 3c origin                   | the named programs: 2 of 2 runs
-          3c-origin 3a-queue 3c       | 3c origin, 3a-queue, 3c flood         | the named programs: 2 of 3 runs
+          3b 3c                       | 3b, 3c flood, 3c origin               | these programs: 3 of 3 runs
+          3c                          | 3c flood, 3c origin                   | these programs: 2 of 2 runs
+          3c-origin 3a-queue 3c       | 3c origin, 3a-queue, 3c flood         | these programs: 2 of 3 runs
           3b 3b                       | 3a, 3b, 3c flood, 3c origin           | 3b: 1 of 1 run
           3c-batch                    | 3a, 3b, 3c flood, 3c origin, 3c-batch | 3c-batch: 1 of 1 run
           b ./b                       | 3a, 3b, 3c flood, 3c origin, b        | your program: 1 of 1 run
@@ -359,7 +359,10 @@ class CompareTest {
   void what_makes_no_sense_is_refused_in_a_line() throws Exception {
     assertRefused("arguments after -- are passed to your own programs", "--", "--relay", "origin");
     assertRefused("does not exist", "--scenario", "nowhere.json");
-    assertRefused("--nemesis takes 'none' or comma-separated faults", "--nemesis", "rain");
+    assertRefused(
+        "invalid value 'rain' for --nemesis: expected 'none' or comma-separated faults",
+        "--nemesis",
+        "rain");
   }
 
   private void assertRefused(String why, String... arguments) throws Exception {

@@ -235,7 +235,7 @@ class ComparisonPageTest {
     assertThat(page()).isNotEqualTo(page).hasBinaryContent(bytes);
     assertThat(directory.resolve("store/latest")).doesNotExist();
     try (Browser opened = Browser.open(page)) {
-      assertThat(opened.texts(".scoreboard tbody th")).containsExactly("as the flags say");
+      assertThat(opened.texts(".scoreboard tbody th")).containsExactly("Custom scenario");
       assertThat(opened.texts(".repeat code"))
           .containsExactly("./glomers compare --nemesis partition --time-limit 5 --seed 3");
       assertThat(opened.count("#costs article")).isEqualTo(1);

@@ -70,7 +70,7 @@ public final class Maelstrom {
   public static Optional<String> problem(Scenario scenario) {
     return Settings.ALL.stream()
         .flatMap(setting -> setting.problemOfMaelstrom(scenario).stream())
-        .map(problem -> "a real Maelstrom" + problem)
+        .map(problem -> "the real Maelstrom" + problem)
         .findFirst();
   }
 

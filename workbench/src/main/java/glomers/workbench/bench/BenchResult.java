@@ -86,17 +86,17 @@ public record BenchResult(
     String quick = config.quick() ? "This was a quick run, so the figures are not reliable.\n" : "";
     return String.format(
         Locale.ROOT,
-        "%s%sRatios are relative to %s.%nStart times are medians of %d starts of one node, and of"
-            + " %s of %d nodes at once.%nMemory, broadcasts and round trips are medians of %s, and"
-            + " reads are medians of %d requests.%nEach broadcast round sends a new process two"
-            + " batches of %,d broadcasts, with up to %,d in flight.%nFilled memory is measured"
-            + " after the first batch. Peak memory and CPU time cover both batches.%nMachine: %d"
-            + " cores, load %s before the run, %s%nJava: %s%n",
+        "%s%sRatios are relative to %s.%nStart times are medians (%d rounds with one node, %s with"
+            + " %d nodes at once).%nMemory, broadcasts and round trips are medians of %s, and reads"
+            + " are medians of %d requests.%nEach broadcast round sends a new process two batches"
+            + " of %,d broadcasts, with up to %,d in flight.%n\"filled MB\" is measured after the"
+            + " first batch. Peak memory and CPU time cover both batches.%nMachine: %d cores, load"
+            + " %s before the run, %s%nJava: %s%n",
         quick,
         memory,
         systems.get(0).label(),
         config.starts(),
-        Phrases.count(config.concurrentStartRounds(), "start"),
+        Phrases.count(config.concurrentStartRounds(), "round"),
         config.concurrentStarts(),
         Phrases.count(config.rounds(), "round"),
         config.reads(),

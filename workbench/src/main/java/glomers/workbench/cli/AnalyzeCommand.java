@@ -20,7 +20,7 @@ import picocli.CommandLine.ParentCommand;
       "Checks a stored run again, and explains it.",
       "For a run of the real Maelstrom, it also reads the net-journal and the logs, to show why"
           + " values were lost or stale. For a run of the workbench, it prints the stored verdict"
-          + " and explanations, and the path of the page."
+          + " and explanations, and the path of the report."
     },
     customSynopsis = "glomers analyze HISTORY [--strict] [--json] [--open]",
     footerHeading = "%nExamples:%n",

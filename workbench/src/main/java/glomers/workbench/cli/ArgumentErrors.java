@@ -23,7 +23,7 @@ final class ArgumentErrors {
       Map.ofEntries(
           Map.entry("N", "a whole number, such as 5"),
           Map.entry("N|A..B", "a number of seeds, such as 1000, or a range, such as 5..9"),
-          Map.entry("I/N", "a shard's index and the number of shards, such as 0/4"),
+          Map.entry("I/N", "a shard, such as 0/4 (the first of four)"),
           Map.entry("ID", "a challenge, such as 3d"),
           Map.entry("NAME", "a workload's name (broadcast)"),
           Map.entry("NODE", "a node's name, such as n1"),
@@ -64,7 +64,7 @@ final class ArgumentErrors {
     return takes.contains("whole") && NUMBER.matcher(value).matches()
         ? "%s takes a whole number, but %s is too %s"
             .formatted(name, value, SMALL.matcher(value).matches() ? "small" : "large")
-        : "%s takes %s, not '%s'".formatted(name, takes, value);
+        : "invalid value '%s' for %s: expected %s".formatted(value, name, takes);
   }
 
   /** What an argument accepts. */

@@ -33,8 +33,8 @@ import picocli.CommandLine.ParentCommand;
     name = "bench",
     description = {
       "Measures the speed and memory use of programs.",
-      "They run as real processes and take turns, so that other load on the machine affects them"
-          + " equally. By default, it measures our three parts.",
+      "The programs run as real processes and take turns, so that other load on the machine affects"
+          + " them equally. The default is our solutions to 3a, 3b and 3c.",
       "The exit status is 1 if a program dies, does not reply, or replies incorrectly."
     },
     customSynopsis = "glomers bench [PROGRAM]... [flags] [-- node args]",

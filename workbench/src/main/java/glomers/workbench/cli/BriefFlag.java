@@ -16,7 +16,7 @@ final class BriefFlag {
   void refuse(String other) {
     if (brief) {
       throw new UsageException(
-          "--brief would have no effect: " + other + " prints its own results");
+          "--brief would have no effect: " + other + " has its own output format");
     }
   }
 

@@ -30,9 +30,10 @@ import picocli.CommandLine.ParentCommand;
     name = "compare",
     description = {
       "Compares programs side by side in challenges 3a to 3d.",
-      "If you name only one program, our solutions run too. The name 3c stands for two programs. If"
-          + " you choose a scenario with flags such as --nemesis, it replaces the challenges.",
-      "The manual page side-by-side explains which runs decide the exit status."
+      "If you name only one program, our solutions run too. The name 3c selects both of our 3c"
+          + " solutions. Use flags such as --nemesis to run a custom scenario instead of the"
+          + " challenges.",
+      "The manual page `side-by-side` explains which runs decide the exit status."
     },
     customSynopsis = "glomers compare [PROGRAM]... [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
@@ -51,7 +52,7 @@ final class CompareCommand implements Callable<Integer> {
 
   private static final String NO_PROCESSES =
       "--seeds needs virtual time, so it does not work with --real or an executable file. To test"
-          + " real processes many times, use test --test-count N";
+          + " real processes many times, use `test --test-count N`";
 
   @HelpSection.In(HelpSection.PROGRAM)
   @Option(names = "--real", description = "Run real processes in real time. This takes minutes.")
@@ -100,7 +101,7 @@ final class CompareCommand implements Callable<Integer> {
       scenarios.put(file.name(), flags.over(read.get().scenario()));
     } else if (flags.any()) {
       scenarios.put(
-          flags.value(Settings.CHALLENGE).map(Challenge::id).orElse("as the flags say"),
+          flags.value(Settings.CHALLENGE).map(Challenge::id).orElse(Comparison.CUSTOM),
           flags.scenario(Optional.empty(), SEED));
     } else if (seeds.isPresent()) {
       String id = latestChallenge().id();

@@ -60,8 +60,7 @@ final class ExhaustiveFlags {
       names = "--timers",
       paramLabel = "N",
       description =
-          "How many timers, in total, to try firing at every possible moment. The rest fire in"
-              + " order at the end (default: 1).")
+          "How many timers may fire during a run (default: 1). The rest fire in order at the end.")
   private int timers = Bound.DEFAULT.timers();
 
   @Option(names = "--early-timers", description = "Let timers fire while messages are in flight.")

@@ -242,7 +242,7 @@ public final class Glomers implements Runnable {
     }
     if (isOutOfMemory(e)) {
       err.println(
-          "glomers: out of memory: this needs more than the "
+          "glomers: out of memory: this command needs more than the "
               + (Runtime.getRuntime().maxMemory() >> 20)
               + " MB that the workbench can use.\n"
               + "Try fewer nodes, a lower --rate or a shorter --time-limit. "

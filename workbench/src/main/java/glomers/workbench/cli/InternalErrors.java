@@ -17,14 +17,14 @@ final class InternalErrors {
   /** Writes the stack trace to a new file in {@code directory}, and returns the lines to print. */
   static List<String> report(Throwable bug, Path directory) {
     String summary =
-        "glomers: internal error, a bug in the workbench: "
+        "glomers: internal error (a bug in the workbench): "
             + Printable.text(bug.toString(), MAX_CHARS);
     try {
       Path file = Files.createTempFile(directory, "glomers-error-", ".txt");
       try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
         bug.printStackTrace(out);
       }
-      return List.of(summary, "To report it, send your command and " + file);
+      return List.of(summary, "To report it, send us your command line and the file " + file);
     } catch (IOException e) {
       return List.of(
           summary, "It was thrown at " + Arrays.stream(bug.getStackTrace()).limit(3).toList());

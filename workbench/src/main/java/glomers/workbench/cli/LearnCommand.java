@@ -118,7 +118,7 @@ final class LearnCommand implements Callable<Integer> {
       names = "--skip",
       paramLabel = "STEP",
       completionCandidates = Completions.OptionalSteps.class,
-      description = "Skip this optional step: ${COMPLETION-CANDIDATES}" + ". Can be repeated.")
+      description = "Skip an optional step (${COMPLETION-CANDIDATES}). Can be repeated.")
   private List<String> skip = new ArrayList<>();
 
   @HelpSection.In(HelpSection.OUTPUT)
@@ -131,7 +131,7 @@ final class LearnCommand implements Callable<Integer> {
   @Option(
       names = "--repeat",
       paramLabel = "N",
-      description = "With --once: repeat this many times, and print the median time (default: 1).")
+      description = "With --once: run the steps N times, and print the median time (default: 1).")
   private int repeat = 1;
 
   @HelpSection.In(HelpSection.OUTPUT)

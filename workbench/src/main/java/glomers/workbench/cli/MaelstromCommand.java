@@ -72,7 +72,7 @@ final class MaelstromCommand implements Callable<Integer> {
     Scenario scenario = flags.scenario(named);
     if (scenario.hasCrashes()) {
       throw new UsageException(
-          "the real Maelstrom can't crash nodes. To run the program there, use --challenge 3c"
+          "the real Maelstrom can't crash nodes. To test without crashes, use --challenge 3c"
               + (flags.value(Settings.NEMESIS).isPresent() ? ", and leave out --nemesis" : ""));
     }
     Optional<String> problem = Maelstrom.problem(scenario);

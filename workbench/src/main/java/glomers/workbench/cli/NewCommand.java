@@ -25,7 +25,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Creates a project for your own program.",
       "The project contains a Java file with empty handlers, a test, a pom.xml for your IDE, and a"
-          + " script that starts a node. Creating it never overwrites a file."
+          + " script that starts a node. Creating a project never overwrites files."
     },
     customSynopsis = {
       "glomers new ${bundle:tasks} DIR [--from PROGRAM]",

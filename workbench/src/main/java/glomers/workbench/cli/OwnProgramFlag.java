@@ -49,8 +49,8 @@ final class OwnProgramFlag {
             challenge ->
                 System.err.println(
                     Lines.wrapped(
-                        "warning: this run has no faults, but the project's challenge does. To add"
-                            + " them, use --challenge "
+                        "warning: this run has no faults, unlike the project's challenge. To add"
+                            + " faults, use --challenge "
                             + challenge.id())));
   }
 }

@@ -26,9 +26,9 @@ final class RefusedFlags {
   private static final String LOG =
       "is for Jepsen's log, which the workbench does not write. For results as JSON, use --json";
 
-  private static final String NOT_THERE = "is not supported by the real Maelstrom. ";
+  private static final String NOT_THERE = "is not supported by the real Maelstrom";
 
-  private static final String VIRTUAL = NOT_THERE + "Use simulate instead";
+  private static final String VIRTUAL = NOT_THERE + ". Use the simulate command instead";
 
   /** Flags of Maelstrom's test command that have no effect on its broadcast workload either. */
   private static final Map<String, String> MEANINGLESS =
@@ -56,26 +56,26 @@ final class RefusedFlags {
 
   private static final Map<String, String> ONLY_HERE =
       Map.ofEntries(
-          Map.entry("--scenario", NOT_THERE + "It always picks random operations and faults"),
-          Map.entry("--store", NOT_THERE + "Its results are in ./store"),
-          Map.entry("--json", NOT_THERE + "Its results are EDN, in store/latest/results.edn"),
-          Map.entry("--seeds", NOT_THERE + "It has no seeds"),
-          Map.entry("--shard", NOT_THERE + "It has no seeds"),
-          Map.entry("--shrink", NOT_THERE + "Its runs can't be reproduced"),
-          Map.entry("--svg", NOT_THERE + "It writes messages.svg to its store"),
-          Map.entry("--svg-value", NOT_THERE + "It writes messages.svg to its store"),
-          Map.entry("--brief", NOT_THERE + "It always prints its full results"),
-          Map.entry("--no-report", NOT_THERE + "This command always writes a page"),
-          Map.entry("--open", NOT_THERE + "Afterwards, use analyze store/latest --open"),
+          Map.entry("--scenario", NOT_THERE + ", which always picks random operations and faults"),
+          Map.entry("--store", NOT_THERE + ", which writes its results to ./store"),
+          Map.entry("--json", NOT_THERE + ", which writes EDN to store/latest/results.edn"),
+          Map.entry("--seeds", NOT_THERE + ", which has no seeds"),
+          Map.entry("--shard", NOT_THERE + ", which has no seeds"),
+          Map.entry("--shrink", NOT_THERE + ", whose runs can't be reproduced"),
+          Map.entry("--svg", NOT_THERE + ", which writes messages.svg to its store"),
+          Map.entry("--svg-value", NOT_THERE + ", which writes messages.svg to its store"),
+          Map.entry("--brief", NOT_THERE + ", which always prints its full results"),
+          Map.entry("--no-report", "is not supported by this command, which always writes a page"),
+          Map.entry("--open", NOT_THERE + ". After the run, use `analyze store/latest --open`"),
           Map.entry("--exhaustive", VIRTUAL),
-          Map.entry("--races", NOT_THERE + "Use simulate instead"),
+          Map.entry("--races", VIRTUAL),
           Map.entry("--values", VIRTUAL),
           Map.entry("--cuts", VIRTUAL),
           Map.entry("--timers", VIRTUAL),
           Map.entry("--early-timers", VIRTUAL),
           Map.entry("--overtaking", VIRTUAL),
           Map.entry("--max-states", VIRTUAL),
-          Map.entry("--real", NOT_THERE + "It always runs real processes"));
+          Map.entry("--real", NOT_THERE + ", which always runs real processes"));
 
   /** Has no effect: the workbench never logs in to another machine. */
   private static final String NO_SSH = "--no-ssh";

@@ -55,7 +55,7 @@ final class ScenarioFlags {
   @Option(
       names = {"-w", "--workload"},
       paramLabel = "NAME",
-      description = "The workload, which must be broadcast.")
+      description = "The workload, which must be 'broadcast'.")
   private String workload = WORKLOAD;
 
   private long chosenSeed = new SecureRandom().nextInt(1_000_000);
@@ -114,7 +114,7 @@ final class ScenarioFlags {
   /** Replaces the settings for which a flag is given. */
   private Scenario changed(ScenarioBuilder scenario) {
     if (!workload.equals(WORKLOAD)) {
-      throw new UsageException("--workload must be broadcast, but is '" + workload + "'");
+      throw new UsageException("--workload must be 'broadcast', but is '" + workload + "'");
     }
     Settings.ALL.forEach(setting -> apply(setting, scenario));
     List<String> names = new ArrayList<>(nodesFile.map(this::lines).orElse(List.of()));

@@ -25,10 +25,7 @@ public final class SeedRangeText {
       return SeedRange.count(number(text));
     }
     Matcher range = RANGE.matcher(text);
-    require(
-        range.matches(),
-        "must be a number of seeds such as 1000, or a range such as 5..9, but"
-            + (" is '" + text + "'"));
+    require(range.matches(), "must look like 1000 or 5..9, but is '" + text + "'");
     return new SeedRange(number(range.group(1)), number(range.group(2)));
   }
 
@@ -41,10 +38,7 @@ public final class SeedRangeText {
   public static SeedRange shard(SeedRange whole, String text) {
     Matcher shard = SHARD.matcher(text);
     require(
-        shard.matches(),
-        "must be a shard's index and the number of shards, such as 0/4 to 3/4, but is '"
-            + text
-            + "'");
+        shard.matches(), "must look like 0/4 (the first of four shards), but is '" + text + "'");
     return whole.shard(number(shard.group(1)), number(shard.group(2)));
   }
 

@@ -18,7 +18,7 @@ final class ShrinkFlag {
   /** Refuses it together with another flag. */
   void refuse(String other) {
     if (shrink) {
-      throw new UsageException("--shrink can't be used with " + other + ". Use --seed instead");
+      throw new UsageException("--shrink needs a single run, so use --seed, not " + other);
     }
   }
 }

@@ -68,8 +68,8 @@ final class SimulateCommand implements Callable<Integer> {
       paramLabel = "PROGRAM",
       completionCandidates = Completions.OurPrograms.class,
       description =
-          "What to test: a directory with Java source, or one of our solutions (listed below). You"
-              + " can omit it if the scenario file names one of them.")
+          "What to test: a directory with Java source, or one of our solutions (listed below)."
+              + " Optional if the scenario file names one of our solutions.")
   private Optional<String> word = Optional.empty();
 
   @Mixin private OwnProgramFlag own;
@@ -180,7 +180,9 @@ final class SimulateCommand implements Callable<Integer> {
     SystemUnderTest service = Programs.checkedPart(name, args, Use.SIMULATION);
     if (word.isEmpty() && service.inProcess().isEmpty()) {
       throw new UsageException(
-          "the scenario's program '" + name + "' is not one of ours, so " + NO_PROGRAM);
+          "the scenario's program '"
+              + name
+              + "' is not one of ours, so you must pass its directory");
     }
     return service;
   }

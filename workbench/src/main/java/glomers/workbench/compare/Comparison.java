@@ -50,6 +50,9 @@ public record Comparison(
     Optional<Challenge> challenge,
     Optional<SeedRange> seeds,
     ScenarioArguments arguments) {
+  /** The name in JSON of a scenario that flags define. */
+  public static final String CUSTOM = "as the flags say";
+
   /**
    * The seeds for our parts' costs, because one seed's partitions may hide how the designs differ.
    */
@@ -210,9 +213,8 @@ public record Comparison(
     }
     boolean isOne = judged.size() == 1;
     if (judged.get(0).isOurs()) {
-      String which = isOne ? judged.get(0).system().label() : "the named programs";
-      String where = " in the challenges " + (isOne ? "it" : "they") + " should pass";
-      return isOneScenario ? which : which + where;
+      String which = isOne ? judged.get(0).system().label() : "these programs";
+      return isOneScenario ? which : "the challenges that " + which + " should pass";
     }
     Optional<String> flag = given.stream().flatMap(it -> it.flag().stream()).findFirst();
     return isOne ? flag.map("the program from "::concat).orElse("your program") : "your programs";

@@ -56,7 +56,8 @@ public final class ComparisonPage {
     data.put("scenarios", scenarios(lineup, runs));
     if (!sweeps.isEmpty()) {
       boolean isOneScenario = runs.size() == sweeps.size();
-      data.put("swept", isOneScenario ? runs.get(0).row().settings() : Challenge.last().id());
+      String swept = isOneScenario ? runs.get(0).row().settings() : Challenge.last().id();
+      data.put("swept", ComparisonTable.displayName(swept));
       data.put("sweeps", lineup.columns().stream().map(sweeps::get).map(SweepStrips::of).toList());
     }
     List<String> names = lineup.columns().stream().map(it -> it.system().label()).toList();
@@ -122,7 +123,7 @@ public final class ComparisonPage {
       List<ComparedRun> own = order.stream().map(entry.getValue()::get).toList();
       Scenario scenario = own.get(0).row().outcome().scenario();
       Map<String, Object> map = new LinkedHashMap<>();
-      map.put("name", entry.getKey());
+      map.put("name", ComparisonTable.displayName(entry.getKey()));
       map.put("settings", ScenarioText.settings(scenario));
       map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
       map.put("nodes", scenario.nodeCount());

@@ -102,10 +102,12 @@ public final class ComparisonTable {
 
   /** Returns a scenario's name and its settings, without the seed. */
   public static String title(String name, Scenario scenario) {
-    return (Challenge.of(name).isPresent() ? "Challenge " : "")
-        + name
-        + ": "
-        + ScenarioText.settings(scenario);
+    String prefix = Challenge.of(name).isPresent() ? "Challenge " : "";
+    return prefix + displayName(name) + ": " + ScenarioText.settings(scenario);
+  }
+
+  static String displayName(String scenario) {
+    return scenario.equals(Comparison.CUSTOM) ? "Custom scenario" : scenario;
   }
 
   private static String line(Row row, int width) {

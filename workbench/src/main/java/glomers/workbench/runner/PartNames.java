@@ -23,13 +23,13 @@ public final class PartNames {
 
   /** How to run a challenge that has no part, for the end of an error. */
   static String challengeHint(String challenge) {
-    return ". To run %s in challenge %s, use %1$s --challenge %2$s"
+    return ". To run our %s program in challenge %s, use `%1$s --challenge %2$s`"
         .formatted(OurProgram.solving(Challenge.of(challenge).orElseThrow()).name(), challenge);
   }
 
   /** The error about a word that is not among some names, with a suggestion. */
   public static String unknown(String word, List<String> names) {
-    String message = "there is no '" + word + "': choose one of " + String.join(", ", names);
+    String message = "no template for '" + word + "': choose one of " + String.join(", ", names);
     if (Challenge.of(word).isPresent()) {
       return message + challengeHint(word);
     }

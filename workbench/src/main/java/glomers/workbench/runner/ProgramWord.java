@@ -87,7 +87,7 @@ public record ProgramWord(String word, Path directory) {
 
   /** Returns the error message for an argument that matches no program. */
   public static String unknown(String word) {
-    return "there is no '%s'. Specify %s: %s%s"
+    return "there is no program '%s'. Specify %s: %s%s"
         .formatted(word, KINDS, String.join(", ", OurProgram.NAMES), hint(word));
   }
 

@@ -139,8 +139,8 @@ class AnalyzeCommandTest {
     String odd = GOOD.replace("[3]", "[3 3 9]");
     CommandLineRun run = analyze(odd);
     assertThat(run.out())
-        .contains("the node of process 0 showed value 3 more than once")
-        .contains("the node of process 0 showed 9, which nobody had broadcast");
+        .contains("the node of client 0 showed value 3 more than once")
+        .contains("the node of client 0 showed 9, which nobody had broadcast");
     assertThat(run.status()).isZero();
     assertThat(analyze(odd, "--strict").status()).isEqualTo(1);
     assertThat(analyze(GOOD, "--strict").status()).isZero();

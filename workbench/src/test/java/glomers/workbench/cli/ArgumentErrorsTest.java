@@ -39,13 +39,13 @@ class ArgumentErrorsTest {
           help tset                 | there is no command 'tset'. Did you mean test?
           serve                     | there is no command 'serve': a run's page needs no server. Open store/latest/report.html, or add --open to a test
           learning                  | there is no command 'learning'
-          test 3bb                  | there is no '3bb'. Specify {kinds}: {ours}. Did you mean 3b?
-          bench part-3c             | there is no 'part-3c'. Specify {kinds}: {ours}. Did you mean 3c?
-          test 3d                   | there is no '3d'. Specify {kinds}: {ours}. To run 3c in challenge 3d, use 3c --challenge 3d
-          test ''                   | there is no ''. Specify {kinds}: {ours}
+          test 3bb                  | there is no program '3bb'. Specify {kinds}: {ours}. Did you mean 3b?
+          bench part-3c             | there is no program 'part-3c'. Specify {kinds}: {ours}. Did you mean 3c?
+          test 3d                   | there is no program '3d'. Specify {kinds}: {ours}. To run our 3c program in challenge 3d, use `3c --challenge 3d`
+          test ''                   | there is no program ''. Specify {kinds}: {ours}
           test                      | specify a program to test: {kinds}, such as 3a, 3b or 3c
           test 3b 3c                | unexpected argument: '3c'
-          compare 3b 3c-bacth       | there is no '3c-bacth'. Specify {kinds}: {ours}. Did you mean 3c-batch?
+          compare 3b 3c-bacth       | there is no program '3c-bacth'. Specify {kinds}: {ours}. Did you mean 3c-batch?
           analyze a b               | unexpected argument: 'b'
           test 3b --tme-limit 5     | test has no flag --tme-limit. Did you mean --time-limit?
           test 3b --tme-limit=5     | test has no flag --tme-limit. Did you mean --time-limit?
@@ -55,19 +55,19 @@ class ArgumentErrorsTest {
           test 3b --frequency 5     | test has no flag --frequency
           test 3b --seed 1 --seed 1 | --seed can only be given once
           test 3b --json --json     | --json can only be given once
-          test 3b --time-limit abc  | --time-limit takes a number of seconds, such as 20 or 0.5, not 'abc'
-          test 3b --time-limit 20d  | --time-limit takes a number of seconds, such as 20 or 0.5, not '20d'
-          test 3b --time-limit NaN  | --time-limit takes a number of seconds, such as 20 or 0.5, not 'NaN'
-          test 3b --time-limit ''   | --time-limit takes a number of seconds, such as 20 or 0.5, not ''
+          test 3b --time-limit abc  | invalid value 'abc' for --time-limit: expected a number of seconds, such as 20 or 0.5
+          test 3b --time-limit 20d  | invalid value '20d' for --time-limit: expected a number of seconds, such as 20 or 0.5
+          test 3b --time-limit NaN  | invalid value 'NaN' for --time-limit: expected a number of seconds, such as 20 or 0.5
+          test 3b --time-limit ''   | invalid value '' for --time-limit: expected a number of seconds, such as 20 or 0.5
           test 3b --time-limit      | --time-limit takes a number of seconds, such as 20 or 0.5, but got nothing
           test 3b --rate --seed 1   | --rate takes a number of operations per second, such as 10 or 0.5, but got nothing
-          test 3b --rate fast       | --rate takes a number of operations per second, such as 10 or 0.5, not 'fast'
-          test 3b --nemesis-interval x | --nemesis-interval takes a number of seconds, such as 20 or 0.5, not 'x'
-          test 3b --node-count five | --node-count takes a whole number, such as 5, not 'five'
-          test 3b --node-count 2.5  | --node-count takes a whole number, such as 5, not '2.5'
+          test 3b --rate fast       | invalid value 'fast' for --rate: expected a number of operations per second, such as 10 or 0.5
+          test 3b --nemesis-interval x | invalid value 'x' for --nemesis-interval: expected a number of seconds, such as 20 or 0.5
+          test 3b --node-count five | invalid value 'five' for --node-count: expected a whole number, such as 5
+          test 3b --node-count 2.5  | invalid value '2.5' for --node-count: expected a whole number, such as 5
           test 3b --node-count 99999999999 | --node-count must be from 1 to 1000
-          test 3b --latency 1.5     | --latency takes a whole number of milliseconds, such as 100, not '1.5'
-          test 3b --seed 0x1        | --seed takes a whole number, such as 5, not '0x1'
+          test 3b --latency 1.5     | invalid value '1.5' for --latency: expected a whole number of milliseconds, such as 100
+          test 3b --seed 0x1        | invalid value '0x1' for --seed: expected a whole number, such as 5
           test 3b --topology ring   | --topology takes one of [line, grid, tree, tree2, tree3, tree4, total], not 'ring'
           test 3b --latency-dist x  | --latency-dist takes one of [constant, uniform, exponential], not 'x'
           test 3b --nemesis rain    | --nemesis takes 'none' or comma-separated faults ({faults}), not 'rain'
@@ -75,9 +75,9 @@ class ArgumentErrorsTest {
           test 3b --nemesis none,loss | --nemesis takes 'none' or comma-separated faults ({faults}), not 'none,loss'
           test 3b --challenge 4a    | --challenge takes one of [3a, 3b, 3c, 3d, 3e, crash], not '4a'
           test 3b --availability x  | --availability takes 'total' or a fraction such as 0.9, not 'x'
-          test --bin ''             | --bin takes a file, not ''
-          test 3b --store ''        | --store takes a directory, not ''
-          simulate --scenario ''    | --scenario takes a file, not ''
+          test --bin ''             | invalid value '' for --bin: expected a file
+          test 3b --store ''        | invalid value '' for --store: expected a directory
+          simulate --scenario ''    | invalid value '' for --scenario: expected a file
           simulate relay --exhaustive --node-count 3000000000 | --node-count must be from 1 to 8 with --exhaustive
           simulate relay --exhaustive --node-count -3000000000 | --node-count must be from 1 to 8 with --exhaustive
           simulate relay --exhaustive --values 3000000000 | --values takes a whole number, but 3000000000 is too large
@@ -88,24 +88,24 @@ class ArgumentErrorsTest {
           test 3b --concurrency 0   | --concurrency takes a whole number, but 0 is too small
           simulate relay --seeds 99999999999999999999 | --seeds has a number that is too large: 99999999999999999999
           simulate relay --seeds -9000000000000000000..9000000000000000000 | --seeds must cover at most 1000000000 seeds
-          simulate 3c --exhaustive --values x | --values takes a whole number, such as 5, not 'x'
+          simulate 3c --exhaustive --values x | invalid value 'x' for --values: expected a whole number, such as 5
           analyze                   | analyze takes a history file or its directory, such as store/latest, but got nothing
-          analyze ''                | analyze takes a history file or its directory, such as store/latest, not ''
+          analyze ''                | invalid value '' for analyze: expected a history file or its directory, such as store/latest
           analyze store -- x        | arguments after -- are passed to the nodes, but analyze runs no nodes
-          test @file                | there is no '@file'. Specify {kinds}: {ours}
+          test @file                | there is no program '@file'. Specify {kinds}: {ours}
           simulate relay --seeds 0  | --seeds must be at least 1, but is 0
-          simulate relay --seeds many | --seeds must be a number of seeds such as 1000, or a range such as 5..9, but is 'many'
+          simulate relay --seeds many | --seeds must look like 1000 or 5..9, but is 'many'
           simulate relay --seeds 9..5 | --seeds must begin with the smaller seed, as in 5..9
           simulate relay --seeds 5 --seed 3 | use --seed or --seeds, not both
           simulate relay --shard 0/2 | --shard needs --seeds
           simulate relay --seeds 5 --shard 2/2 | --shard counts from 0, so the first number in 2/2 must be less than the second
-          simulate relay --seeds 5 --shard x | --shard must be a shard's index and the number of shards, such as 0/4 to 3/4, but is 'x'
+          simulate relay --seeds 5 --shard x | --shard must look like 0/4 (the first of four shards), but is 'x'
           simulate relay --seeds 5 --shard 0/6 | --shard asks for 6 shards, which is more than the number of seeds (5)
           simulate relay --seeds 3 --svg x.svg | --svg can't be used with --seeds: only a single run has a picture
           simulate relay --open --no-report | --open can't be used with --no-report: there would be no page to open
           test 3a --test-count 3 --open | --open needs a single run, so it can't be used with --test-count
           test 3a --test-count 0    | --test-count must be from 1 to 10000, but is 0
-          test 3a -w echo           | --workload must be broadcast, but is 'echo'
+          test 3a -w echo           | --workload must be 'broadcast', but is 'echo'
           simulate relay --exhaustive --seed 1 | --seed can't be used with --exhaustive, which tries every order of events instead of simulating one run
           simulate relay --exhaustive --nemesis loss | --nemesis can't be used with --exhaustive, which tries every order of events instead of simulating one run
           simulate relay --values 2 | --values needs --exhaustive
@@ -135,8 +135,8 @@ class ArgumentErrorsTest {
           learn mine --challenge 3f | there is no challenge '3f': choose one of 3a, 3b, 3c, 3d, 3e, crash
           test --program mine --bin mine | --bin can't be used with --program: both specify the program to test
           maelstrom --program mine --bin mine | --bin can't be used with --program: both specify the program to test
-          new 3d x                  | there is no '3d': choose one of 3a, 3b, 3c, crash. To run 3c in challenge 3d, use 3c --challenge 3d
-          bench 3x --quick          | there is no '3x'. Specify {kinds}: {ours}
+          new 3d x                  | no template for '3d': choose one of 3a, 3b, 3c, crash. To run our 3c program in challenge 3d, use `3c --challenge 3d`
+          bench 3x --quick          | there is no program '3x'. Specify {kinds}: {ours}
           bench --growth 3b         | --growth measures our own solutions, and takes no programs
           bench --growth --bin node | --growth measures our own solutions, and takes no programs
           bench --growth --quick    | our 3b is not on the class path

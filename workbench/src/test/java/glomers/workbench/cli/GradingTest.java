@@ -98,7 +98,7 @@ class GradingTest {
     JsonNode climb = JsonMapper.shared().readTree(run.out());
     assertThat(climb.get("name").asString()).isEqualTo("none");
     assertThat(climb.get("status").asString()).isEqualTo("refused");
-    assertThat(climb.get("reason").asString()).contains("there is no 'none'");
+    assertThat(climb.get("reason").asString()).contains("there is no program 'none'");
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 

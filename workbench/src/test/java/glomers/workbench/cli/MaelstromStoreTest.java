@@ -88,8 +88,8 @@ class MaelstromStoreTest {
     Directories.delete(run().resolve("net-journal"));
     assertThat(again().out())
         .contains(
-            "not-everywhere in the read at 13.219 s, the node of process 1 lacked values",
-            "the node of process 3");
+            "not-everywhere in the read at 13.219 s, the node of client 1 lacked values",
+            "the node of client 3");
   }
 
   @Test

@@ -117,7 +117,7 @@ class ScenarioFlagsTest {
           --node-count 1       | there is no node 'n1': the nodes are [n0]
           --concurrency 1      | an operation is scheduled on n1, which has no client because concurrency is only 1
           --time-limit 0.01    | an operation or fault is scheduled at 50 ms, after the time limit of 10 ms
-          --workload echo      | --workload must be broadcast
+          --workload echo      | --workload must be 'broadcast'
           """)
   void a_flag_without_effect_on_a_schedule_is_refused(String words, String message) {
     assertRefused(words, WRITTEN, message);

@@ -107,7 +107,9 @@ class SimulateCommandTest {
     CommandLineRun run = simulate("--scenario", "s.json");
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     assertThat(run.err()).contains("specify a program to test");
-    assertThat(simulate("nobody").err()).contains("there is no 'nobody'").contains("3c-batch");
+    assertThat(simulate("nobody").err())
+        .contains("there is no program 'nobody'")
+        .contains("3c-batch");
   }
 
   private CommandLineRun simulate(String... words) throws Exception {
