@@ -43,7 +43,11 @@ class NewProjectIT {
     assertThat(unfinished.status).as(unfinished.output).isNotZero();
     assertThat(unfinished.output)
         .contains(
-            "step 2 of " + steps + " for challenge " + challenge + " fails: acknowledges topology",
+            "step 2 of "
+                + steps
+                + " for challenge "
+                + challenge
+                + " fails: \"acknowledges topology\"",
             "expected  a topology_ok reply to topology within 5 s of virtual time",
             "got       n0 did not answer topology within 5 s",
             "debug     the test BroadcastNodeTest#replay_the_last_failure",

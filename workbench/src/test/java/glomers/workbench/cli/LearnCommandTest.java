@@ -196,7 +196,8 @@ class LearnCommandTest {
         PrintStream keys = new PrintStream(learn.getOutputStream(), true, StandardCharsets.UTF_8)) {
       assertThat(untilKeys(screen)).contains("fails   shows each value once");
       keys.println("s");
-      assertThat(untilKeys(screen)).contains("6 of 9 steps, 3 skipped, ", "All other steps pass.");
+      assertThat(untilKeys(screen))
+          .contains("6 of 9 steps, 3 skipped, ", "All steps that ran pass.");
       keys.println("q");
       assertThat(learn.waitFor()).isZero();
     } finally {
@@ -326,7 +327,7 @@ class LearnCommandTest {
     LearnCommand learn = glomers.getSubcommands().get("learn").getCommand();
     assertThat(learn.afterwards().next().commands())
         .startsWith(
-            "./glomers learn %s/node --challenge crash  # nodes that crash".formatted(directory),
+            "./glomers learn %s/node --challenge crash  # survive crashes".formatted(directory),
             "./glomers learn %s/node --challenge 3d".formatted(directory));
     Afterwards project =
         new Afterwards(
@@ -337,7 +338,7 @@ class LearnCommandTest {
                 .formatted(directory));
     assertThat(project.next().commands())
         .startsWith(
-            "./glomers new crash %1$s/my-crash --from %1$s/my-3c  # nodes that crash"
+            "./glomers new crash %1$s/my-crash --from %1$s/my-3c  # survive crashes"
                 .formatted(directory),
             "./glomers learn my-3c --challenge 3d");
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RacesFlagTest {
   private static final String MAP = "unacked = new HashMap<>()";
 
-  private static final String REMARK = "the concurrency checks are incomplete. While they ran, n";
+  private static final String REMARK = "the concurrency checks are incomplete because n";
 
   @TempDir private Path directory;
   private Path file;

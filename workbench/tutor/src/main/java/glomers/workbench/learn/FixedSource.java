@@ -131,7 +131,7 @@ public final class FixedSource implements Source {
   private List<String> explained(String problem) {
     Path file = executable().orElseThrow();
     return build.isPresent() && Files.isRegularFile(file) && !Files.isExecutable(file)
-        ? List.of(problem, "Add && chmod +x FILE to the end of your --build command.")
+        ? List.of(problem, "Append '&& chmod +x FILE' to your --build command.")
         : List.of(problem);
   }
 

@@ -185,7 +185,7 @@ public final class LadderText {
 
   /** Names what the learner can skip after a failure, in words that follow "to skip". */
   static String skipped(StepReport report) {
-    return report.skipsOnlyThreads() ? "the concurrency checks" : "it";
+    return report.skipsOnlyThreads() ? "the concurrency checks" : "this step";
   }
 
   /** A bar that shows how many steps passed. */

@@ -135,7 +135,7 @@ public final class ProjectClimb {
       if (index >= reports.size()) {
         check = skip -> skip.accept("step " + reports.size() + " must pass first");
       } else if (reports.get(index).isSkipped()) {
-        check = skip -> skip.accept("the test skips \"" + step.id() + "\"");
+        check = skip -> skip.accept("you chose to skip the step \"" + step.id() + "\"");
       } else if (reports.get(index).stops()) {
         String text = failure(reports, source, method);
         check =
@@ -166,7 +166,7 @@ public final class ProjectClimb {
       System.out.println(
           "Skipped the replay: "
               + reason
-              + ". A step must fail first, either in learn or in the test that runs the steps.");
+              + ". A step must fail first, either in `glomers learn` or in these tests.");
       skip.accept(reason);
       return;
     }
@@ -199,7 +199,7 @@ public final class ProjectClimb {
     Step step = last.step();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "step %d of %d for challenge %s fails: %s"
+        "step %d of %d for challenge %s fails: \"%s\""
             .formatted(
                 reports.size(), ladder.steps().size(), ladder.challenge().id(), step.sentence()));
     LadderText text = new LadderText(ladder, Ansi.OFF, 2);

@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
  */
 public record SourceExcerpt(String file, List<Line> lines) {
   /**
-   * Matches a source location such as {@code BroadcastNode.java:50}, or the short form {@code
-   * (:52)} for another line of the same file.
+   * Matches a source location such as {@code BroadcastNode.java:50}, or the short form {@code (line
+   * 52)} for another line of the first file that the text names.
    */
   private static final Pattern LOCATION =
-      Pattern.compile("(?<file>[\\w$-]+\\.\\w+):(?<line>\\d+)|\\(:(?<further>\\d+)\\)");
+      Pattern.compile("(?<file>[\\w$-]+\\.\\w+):(?<line>\\d+)|\\(line (?<further>\\d+)\\)");
 
   /** The number of lines shown before and after each referenced line. */
   private static final int CONTEXT_LINES = 2;
@@ -92,12 +92,12 @@ public record SourceExcerpt(String file, List<Line> lines) {
   }
 
   private static void collectLocations(String text, Map<String, Set<Integer>> linesByFile) {
-    String file = "";
+    String firstFile = "";
     Matcher location = LOCATION.matcher(text);
     while (location.find()) {
-      boolean isFurther = location.group("file") == null;
-      file = isFurther ? file : location.group("file");
-      String line = location.group(isFurther ? "further" : "line");
+      String file = location.group("file") == null ? firstFile : location.group("file");
+      firstFile = firstFile.isEmpty() ? file : firstFile;
+      String line = location.group(location.group("file") == null ? "further" : "line");
       // Ignore implausibly long line numbers, because they might overflow an int.
       if (line.length() < 7) {
         linesByFile.computeIfAbsent(file, name -> new TreeSet<>()).add(Integer.parseInt(line));

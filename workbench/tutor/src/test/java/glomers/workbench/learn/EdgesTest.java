@@ -47,8 +47,8 @@ class EdgesTest {
           trusts its group of six      | targets-3e      | 25 nodes and a partition between odd and even nodes.
           searches its records         | received        | a partition that delays values 1 and 7
           resends only what peers sent | resend          | a single crash, on the node that got
-          searches its records         | challenge-crash | a crash of n0, which got value 17 before
-          resends for ten seconds      | challenge-crash | 140 values and two blackouts
+          searches its records         | challenge-crash | values that reach n0 out of order (17, then
+          resends for ten seconds      | challenge-crash | 140 values and a 20 s partition, during which all nodes crash twice
           """)
   void a_required_run_stops_a_mistake_and_says_what_is_unusual(
       String mistake, String step, String unusual) throws Exception {
@@ -73,7 +73,7 @@ class EdgesTest {
           knows ten peers          | C3B   | 25 nodes:
           retries only to ten peers | C3C  | 25 nodes and a partition:
           tries 1000 times         | C3C   | a partition of ten minutes:
-          queues 100 values        | C3C   | 140 values during a partition of 20 s:
+          queues 100 values        | C3C   | 140 values sent during a 20 s partition:
           """)
   void a_run_beyond_the_challenge_makes_a_remark_that_can_be_repeated(
       String mistake, Challenge challenge, String words) throws Exception {

@@ -56,7 +56,7 @@ class EndlessValuesTest {
   void the_remark_has_the_rate_and_both_meanings() throws Exception {
     assertThat(remarks(Subjects.simulated("mine", () -> new Ticker("all"))).get(0).message())
         .containsPattern("\\(2[34]\\.\\d messages per second")
-        .contains("on purpose", "acknowledgements are not stopping them");
+        .contains("on purpose", "they should stop once acknowledged");
   }
 
   @Test

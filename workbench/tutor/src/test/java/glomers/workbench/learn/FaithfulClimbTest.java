@@ -133,7 +133,7 @@ class FaithfulClimbTest {
                     .map(Finding::message)
                     .singleElement()
                     .asString()
-                    .startsWith("the concurrency checks are incomplete. While they ran, n")
+                    .startsWith("the concurrency checks are incomplete because n")
                     .contains(words));
   }
 

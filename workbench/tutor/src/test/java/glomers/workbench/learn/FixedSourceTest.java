@@ -156,7 +156,7 @@ class FixedSourceTest {
     assertThat(((Attempt.Broken) source(program, Optional.of(forgets)).attempt()).lines())
         .containsExactly(
             program + " is not executable: run chmod +x on it",
-            "Add && chmod +x FILE to the end of your --build command.");
+            "Append '&& chmod +x FILE' to your --build command.");
   }
 
   @Test

@@ -61,9 +61,9 @@ class ProjectClimbTest {
     List<String> rows = rows(climb());
     assertThat(rows.subList(0, 6)).containsOnly("passes");
     assertThat(rows.get(6))
-        .startsWith("step 7 of 9 for challenge 3b fails: shows each value once")
+        .startsWith("step 7 of 9 for challenge 3b fails: \"shows each value once\"")
         .contains("Maelstrom would pass this program in challenge 3b")
-        .contains("To skip it, pass \"duplicates\" to ProjectClimb.of.");
+        .contains("To skip this step, pass \"duplicates\" to ProjectClimb.of.");
     assertThat(rows.subList(7, 9)).containsOnly("step 7 must pass first");
     assertThat(result(climb()::replayLastFailure)).contains("still fails");
     Files.writeString(directory.resolve("pom.xml"), "<challenge>3a</challenge>");
@@ -72,7 +72,8 @@ class ProjectClimbTest {
         .contains("still fails");
     Files.writeString(directory.resolve("pom.xml"), "<challenge>3b</challenge>");
 
-    assertThat(rows(climb("duplicates"))).containsOnly("passes", "the test skips \"duplicates\"");
+    assertThat(rows(climb("duplicates")))
+        .containsOnly("passes", "you chose to skip the step \"duplicates\"");
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     assertThat(StandardStreams.capture(printed, printed, () -> result(climb()::replayLastFailure)))
         .isEqualTo("there is no failing run to replay");
@@ -99,7 +100,7 @@ class ProjectClimbTest {
 
     List<String> rows = rows(climb("concurrent"));
     assertThat(rows.get(5)).isEqualTo("passes");
-    assertThat(rows.get(6)).contains("fails: shows each value once");
+    assertThat(rows.get(6)).contains("fails: \"shows each value once\"");
   }
 
   @Test

@@ -46,8 +46,8 @@ final class CrashSteps {
                       "After a crash, a node no longer knows which values its peers have. When it"
                           + " restarts, it must send its values to every node that may lack them.",
                       List.of(
-                          "Suppose a node sends a value and crashes before it is acknowledged. Who"
-                              + " remembers to resend it?",
+                          "Suppose a node crashes before a peer acknowledges a value. Who remembers"
+                              + " to resend the value?",
                           "Sending a value to a node that already has it does no harm."))
                   .withJavaHint(
                       "In start(), a node does not know its peers yet. Which handler runs next?"),
@@ -64,8 +64,8 @@ final class CrashSteps {
                   List.of(
                       "Imagine a crash between any two lines of the handler. After which line is it"
                           + " safe to reply?",
-                      "Like a client, a peer treats your reply as a promise to keep the value. And"
-                          + " a peer that got a value from you might never send it back.")),
+                      "Like a client, a peer treats your reply as a promise to keep the value."
+                          + " Don't count on your peers to send your values back after a crash.")),
               Check.All.of(
                   runs(18, CrashScenarios::immediateCrash),
                   runs(2, CrashScenarios::beforeSync),
@@ -82,8 +82,8 @@ final class CrashSteps {
                           "How does your program find the request that a reply answers?",
                           "After a crash, what is the msg_id of your first request? Did a request"
                               + " before the crash use the same msg_id?",
-                          "What number is different each time a node starts? Keep it below 2^53, so"
-                              + " that every JSON library reads it exactly.")),
+                          "How could the first msg_id differ after each restart? Keep msg_id below"
+                              + " 2^53, so that every JSON library reads it exactly.")),
                   runs(3, CrashScenarios::oldReplies))
               .about(FindingKind.ROUNDED_ID),
           new Step(
@@ -95,7 +95,7 @@ final class CrashSteps {
                       + " in memory any more, so they must be stored somewhere else, such as on"
                       + " disk.",
                   List.of(
-                      "Where is a value when no node has it in memory?",
+                      "If every node loses its memory, where can a value survive?",
                       "If a node recovers its values from its peers, what happens when they have"
                           + " crashed too?")),
               Check.All.of(

@@ -64,7 +64,7 @@ record EdgeCase(String description, Scenario scenario) {
     List<ScheduledFault> faults = new ArrayList<>(scenario.schedule().scheduledFaults());
     faults.add(fault("blackout", scenario.timeLimitNanos() + Scenario.seconds(2), nodes));
     return new EdgeCase(
-        description + ", followed by a blackout",
+        description + ", followed by a crash of all nodes",
         Scenarios.written(nodes, scenario.schedule().invocations(), faults).build());
   }
 

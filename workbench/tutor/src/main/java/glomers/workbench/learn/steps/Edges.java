@@ -38,14 +38,14 @@ final class Edges {
       targets-3e      | 25 | all         | 50   | 0..24           | parity 3000       | 25 nodes and a partition between odd and even nodes
       received        | 2  | n1          | 30   | 1 7 17          | partition 50, n0 2000   | a partition that delays values 1 and 7 but not 17, followed by a crash of n0
       resend          | 3  | n1          | 0    | 0               | partition 4000, n1 2000 | a single crash, on the node that got the value from a client
-      challenge-crash | 2  | n1 n1 n0    | 200  | 1 7 17          | partition 1000, n0 8000 | a crash of n0, which got value 17 before values 1 and 7
-      challenge-crash | 2  | n1          | 10   | 0..139          | partition 20000, blackout 2000, blackout 4000 | 140 values and two blackouts during a partition of 20 s
+      challenge-crash | 2  | n1 n1 n0    | 200  | 1 7 17          | partition 1000, n0 8000 | values that reach n0 out of order (17, then 1 and 7) before n0 crashes
+      challenge-crash | 2  | n1          | 10   | 0..139          | partition 20000, blackout 2000, blackout 4000 | 140 values and a 20 s partition, during which all nodes crash twice
       beyond 3a       | 2  | n0          | 1000 | 1000 130 30 7 0 |                   | values in descending order
       beyond 3a       | 2  | n0          | 1000 | 7 5000000000    |                   | a value that needs more than 32 bits
       beyond 3a       | 2  | n0          | 20   | 0..1099         |                   | 1,100 values at 50 per second
       beyond 3b       | 25 | n0 n11 n24  | 50   | 0..11           |                   | 25 nodes
       beyond 3c       | 2  | n0 n1       | 1000 | 0 1             | partition 600000  | a partition of ten minutes
-      beyond 3c       | 2  | n0          | 140  | 0..139          | partition 20000   | 140 values during a partition of 20 s
+      beyond 3c       | 2  | n0          | 140  | 0..139          | partition 20000   | 140 values sent during a 20 s partition
       beyond 3c       | 25 | n0 n11 n24  | 50   | 0..11           | partition 1000    | 25 nodes and a partition
       """;
 

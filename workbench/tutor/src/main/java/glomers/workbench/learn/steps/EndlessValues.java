@@ -65,10 +65,10 @@ final class EndlessValues implements HabitCheck.Detector {
     String text =
         String.format(
             Locale.ROOT,
-            "%.0f s after every node had every value, nodes were still sending each other values"
-                + " (%.1f messages per second), for example: %s\n"
-                + "That is fine if your nodes gossip on purpose. But if these messages are retries,"
-                + " acknowledgements are not stopping them.",
+            "nodes were still exchanging values %.0f s after every node had them all (%.1f messages"
+                + " per second), for example: %s\n"
+                + "That is fine if your nodes gossip on purpose. If these messages are retries,"
+                + " they should stop once acknowledged.",
             seconds,
             count / seconds,
             last.packet().text());

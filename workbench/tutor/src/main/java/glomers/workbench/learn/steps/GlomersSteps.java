@@ -43,7 +43,7 @@ final class GlomersSteps {
               Challenge.C3A,
               "acknowledges topology",
               new Guide(
-                      "Then a client sends topology, which suggests neighbours for each node."
+                      "Next, a topology message suggests neighbours for each node."
                           + " Answer it with topology_ok. You can ignore the suggestion.",
                       List.of(
                           "The request reaches your program. Which line of your code sends the"
@@ -60,8 +60,7 @@ final class GlomersSteps {
                       "A broadcast carries a value: store it, and answer with broadcast_ok. A read"
                           + " asks for all values: answer with read_ok and the list.",
                       List.of(
-                          "Follow one value by hand: which line stores it, and which line shows"
-                              + " it?",
+                          "Follow one value by hand: which line stores it, and which returns it?",
                           "Don't acknowledge a broadcast until its value can be read.",
                           "Compare the fields of each reply with those on the challenge's page."))
                   .withJavaHint(
@@ -132,8 +131,8 @@ final class GlomersSteps {
                   Challenge.C3B,
                   "reads a long line that arrives in pieces",
                   new Guide(
-                      "A message with many values is a long line, and one read of STDIN may return"
-                          + " only part of it. Keep reading until a newline arrives.",
+                      "A message can be very long, and one read of STDIN may return only part of"
+                          + " the line. Keep reading until a newline arrives.",
                       List.of(
                           "What does one read of STDIN give you: a line, or a number of bytes?",
                           "If a read ends in the middle of a line, where could your program keep"
@@ -174,11 +173,11 @@ final class GlomersSteps {
                   Challenge.C3B,
                   "avoids message storms",
                   new Guide(
-                          "A message to a node can cause more messages. For each value, your nodes"
-                              + " must stop sending at some point.",
+                          "One message can trigger more messages. Your nodes must eventually stop"
+                              + " passing each value on.",
                           List.of(
-                              "Draw three nodes, and follow one value from node to node. When does"
-                                  + " it stop?",
+                              "Draw three nodes, and follow one value. When do they stop passing it"
+                                  + " on?",
                               "How does a node know that it has already passed a value on?",
                               "If a node repeats a message until it is acknowledged, how long does"
                                   + " it wait between attempts?"))
@@ -209,8 +208,8 @@ final class GlomersSteps {
                           + " nodes. When that is over, every value must still reach every node.",
                       List.of(
                           "How can a sender find out that a message has arrived?",
-                          "Until it knows that a value has arrived, what must the sender remember"
-                              + " about that value and each peer?"))
+                          "What must the sender remember until every peer has acknowledged a"
+                              + " value?"))
                   .withJavaHint(
                       "The CompletionStage that node.rpc returns tells you whether a reply arrived."
                           + " node.runLater runs a task after a delay."),
@@ -223,13 +222,13 @@ final class GlomersSteps {
                   Challenge.C3C,
                   "stops retrying when nothing is new",
                   new Guide(
-                          "When every node has every value, there is nothing left to send. Your"
-                              + " nodes must then stop, even if replies take over a second.",
+                          "When every node has every value, there is nothing left to send. Retries"
+                              + " must then stop, even if replies take over a second.",
                           List.of(
                               "When all nodes have all values, what do your nodes still send, and"
                                   + " why?",
                               "How could a node know that it can stop sending a value?",
-                              "If a reply arrives later than you expect, does it still count?"))
+                              "Does your node still accept a reply that arrives late?"))
                       .withJavaHint(
                           "What timeout do you pass to node.rpc, and what does your callback do?"),
                   Check.All.of(
@@ -243,15 +242,15 @@ final class GlomersSteps {
                   Challenge.C3C,
                   "survives loss, duplication, one-way cuts and pauses",
                   new Guide(
-                      "The network loses, duplicates and reorders messages. It may also work in"
-                          + " only one direction, and nodes may pause. Every value must still reach"
+                      "The network loses, duplicates and reorders messages. A link may work in only"
+                          + " one direction, and nodes may pause. Every value must still reach"
                           + " every node.",
                       List.of(
-                          "A reply can get lost, too. It can also arrive twice, or after a later"
-                              + " one.",
+                          "A reply can get lost, too. Replies can also arrive twice or out of"
+                              + " order.",
                           "A node may receive messages from a peer that it can't reach.",
-                          "A paused node does not notice the pause. When it resumes, what does it"
-                              + " believe that is no longer true?")),
+                          "A paused node does not notice the pause. When the node resumes, which of"
+                              + " its assumptions are out of date?")),
                   check(40, Scenarios::faults, Scenarios.faultsShortly(), Scenarios.slowPeer()))
               .beyond(
                   new Step.Extra(

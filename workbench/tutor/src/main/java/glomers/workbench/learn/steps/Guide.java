@@ -24,13 +24,13 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
           List.of(
               "Follow the lost value by hand: which line should have sent it, and why did that line"
                   + " not run?",
-              "Your node may send more values before a reply arrives. Which ones does the reply"
+              "Your node may send more values before a reply arrives. Which values does that reply"
                   + " acknowledge?"));
 
   /** The guide for failures unrelated to the step's topic. Lost values use {@link #LOST}. */
   static final Guide OTHER =
       new Guide(
-          "This step found a bug that is unrelated to its task.",
+          "This step failed because of an unrelated bug.",
           List.of(
               "Compare \"expected\" with \"got\". Which line of your code causes the difference?"));
 

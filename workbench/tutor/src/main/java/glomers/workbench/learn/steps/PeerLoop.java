@@ -36,8 +36,8 @@ final class PeerLoop implements Journal {
     if (sent.count() > 1 && now - sent.first() <= BURST_NANOS) {
       bursts.put(
           sent,
-          "%s sent %s %d times at once to %s, and never to another node. Perhaps a closure captures the variable of a loop over the peers, and so sees only the last peer"
-              .formatted(packet.src(), packet.bodyText(), sent.count(), packet.dest()));
+          "%s sent %d copies of %s to %s at once, and none to any other node. Perhaps a closure captures a loop variable, and so sees only the last peer"
+              .formatted(packet.src(), sent.count(), packet.bodyText(), packet.dest()));
     }
   }
 

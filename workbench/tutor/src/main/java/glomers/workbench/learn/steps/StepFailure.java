@@ -111,7 +111,7 @@ public record StepFailure(
     if (!isLoss() || !cause.hints().isEmpty()) {
       return this;
     }
-    String late = got + "\nEvery value would reach every node, but too late for the test.";
+    String late = got + "\nEvery value would reach every node if the test ran longer.";
     FindingKind why = FindingKind.LATE_VALUE;
     return new StepFailure(
         kind, why, followsCopy, expected, late, lines, seed, command, page, simulated);

@@ -78,7 +78,7 @@ public final class ThreadFindings {
 
   /** Returns a warning if any of the searches requested so far could not be completed. */
   public Optional<String> remark() {
-    return problem.map("the concurrency checks are incomplete. While they ran, "::concat);
+    return problem.map("the concurrency checks are incomplete because "::concat);
   }
 
   private synchronized Search startSearch(Sharing sharing) {

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record Afterwards(
     Challenge solved, List<String> learnArgs, Optional<Path> project, List<String> args) {
-  private static final String CRASH_COMMENT = "  # nodes that crash";
+  private static final String CRASH_COMMENT = "  # survive crashes";
 
   public Afterwards {
     learnArgs = List.copyOf(learnArgs);

@@ -37,7 +37,7 @@ record Costs(List<Program> programs, Optional<String> problem) {
           .formatted(LATENCY_MILLIS);
 
   private static final String NOT_KNOWN =
-      "The program's costs can't be measured because it fails with %d ms latency: "
+      "Costs can't be measured because the program fails with %d ms latency: "
           .formatted(LATENCY_MILLIS);
 
   private static final List<String> HEADER =

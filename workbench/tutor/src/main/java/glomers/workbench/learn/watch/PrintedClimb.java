@@ -207,7 +207,7 @@ public final class PrintedClimb implements Climb.Listener {
     List<String> lines = new ArrayList<>();
     lines.add(
         "All %s pass. Attempts so far: %d."
-            .formatted(isSkipping ? "other steps" : "steps", progress.saves()));
+            .formatted(isSkipping ? "steps that ran" : "steps", progress.saves()));
     source.raceAdvice().map(Lines::wrapped).ifPresent(lines::add);
     if (ladder.missesSyncs()) {
       lines.add(

@@ -17,7 +17,8 @@ class PeerLoopTest {
     assertThat(loop.description())
         .get()
         .asString()
-        .startsWith("n0 sent {\"type\":\"gossip\",\"msg_id\":2,\"value\":7} 2 times at once to n3");
+        .startsWith(
+            "n0 sent 2 copies of {\"type\":\"gossip\",\"msg_id\":2,\"value\":7} to n3 at once");
   }
 
   @Test

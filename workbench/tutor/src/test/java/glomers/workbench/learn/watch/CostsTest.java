@@ -15,7 +15,7 @@ class CostsTest {
     assertThat(costs("sends on for ever, but not back").lines())
         .singleElement()
         .asString()
-        .startsWith("The program's costs can't be measured because it fails with 100 ms latency: ")
+        .startsWith("Costs can't be measured because the program fails with 100 ms latency: ")
         .contains("the same message again and again");
   }
 
@@ -24,7 +24,7 @@ class CostsTest {
     assertThat(costs("never stores").lines())
         .singleElement()
         .asString()
-        .startsWith("The program's costs can't be measured ");
+        .startsWith("Costs can't be measured ");
   }
 
   @Test

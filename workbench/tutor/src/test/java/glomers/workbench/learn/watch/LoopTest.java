@@ -262,7 +262,7 @@ class LoopTest {
             "fails   shows each value once",
             "          If the other steps pass, Maelstrom would pass this program in challenge 3b,"
                 + " because it never duplicates messages",
-            "to skip it: press s, or use --skip duplicates\n",
+            "to skip this step: press s, or use --skip duplicates\n",
             ", s skip this step, ");
     keys.add('s');
     assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.SKIP);
@@ -272,7 +272,9 @@ class LoopTest {
     CompletableFuture<Loop.End> nextEnd = run(next);
     assertThat(screen.until(KEYS))
         .contains(
-            "skips   shows each value once\n", "8 of 9 steps, 1 skipped, ", "All other steps pass.")
+            "skips   shows each value once\n",
+            "8 of 9 steps, 1 skipped, ",
+            "All steps that ran pass.")
         .doesNotContain("s skip this step");
     save("never stores");
     assertThat(screen.until(KEYS)).contains("An earlier attempt passed 8 steps.");
