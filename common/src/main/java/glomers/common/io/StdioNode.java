@@ -130,7 +130,7 @@ public final class StdioNode {
       int shown = Math.min(line.length, SHOWN_BYTES);
       String start = new String(line, 0, shown, StandardCharsets.UTF_8).replaceAll("\\p{C}", "?");
       log.println(
-          "line " + number + " of STDIN is not a message: " + e.getMessage() + ": " + start);
+          "line " + number + " of STDIN is not a message (" + e.getMessage() + "): " + start);
     }
   }
 

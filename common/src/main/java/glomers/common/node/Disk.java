@@ -20,7 +20,7 @@ public final class Disk {
   /** Appends a record. A crash loses the record unless a later {@link #sync} has returned. */
   public synchronized void append(String record) {
     if (record.contains("\n") || record.contains("\r")) {
-      throw new IllegalArgumentException("a record must be one line, but is " + record);
+      throw new IllegalArgumentException("a disk record can't contain a line break");
     }
     environment.store(record);
   }

@@ -76,7 +76,7 @@ public final class NodeRuntime {
   <B extends Body> void on(Class<B> type, Handler<B> handler) {
     String name = MessageCodec.typeOf(type);
     if (type == Init.class) {
-      throw new IllegalArgumentException("Init is handled by the runtime");
+      throw new IllegalArgumentException("Init can't have a handler: the library answers it");
     }
     if (!Predefined.class.isAssignableFrom(type)) {
       RecordMapper.prepare(type);
@@ -86,7 +86,7 @@ public final class NodeRuntime {
       throw new IllegalArgumentException(
           existing.type == type
               ? type.getSimpleName() + " already has a handler"
-              : "message type " + name + " already has a handler for a different record");
+              : "two different records can't share the message type '" + name + "'");
     }
   }
 

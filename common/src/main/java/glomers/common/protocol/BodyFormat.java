@@ -105,11 +105,11 @@ final class BodyFormat {
                 .anyMatch(component -> component.getName().equals(OF_STORES.get(type)))
             || Arrays.stream(Predefined.class.getPermittedSubclasses())
                 .noneMatch(known -> known.getSimpleName().equals(name)),
-        name + " must be renamed: Maelstrom already defines the message type " + type);
+        name + " must be renamed: Maelstrom already defines the message type '" + type + "'");
     for (RecordComponent component : body.getRecordComponents()) {
       require(
           !RESERVED.contains(snakeCase(component.getName())),
-          name + " can't have a component named " + component.getName() + ": the name is reserved");
+          name + " can't use the reserved name '" + component.getName() + "' for a component");
     }
     return type;
   }

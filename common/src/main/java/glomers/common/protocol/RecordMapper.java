@@ -34,7 +34,7 @@ public final class RecordMapper {
   private static final JsonMapper JSON = mapper();
 
   private static final String KEYS = ": a map's keys must be strings, numbers or enums";
-  private static final String OPAQUE = " would lose its contents; use a list, a map or a record";
+  private static final String OPAQUE = " is not supported. Use a list, a map or a record";
 
   private RecordMapper() {}
 

@@ -102,7 +102,7 @@ class StdioNodeTest {
     assertThat(status).isZero();
     assertThat(answers()).hasSize(2);
     assertThat(log.toString(UTF_8))
-        .startsWith("line 2 of STDIN is not a message: not a JSON object: ")
+        .startsWith("line 2 of STDIN is not a message (not a JSON object): ")
         .endsWith(": oo?ps\n")
         .hasLineCount(1);
   }
@@ -112,7 +112,7 @@ class StdioNodeTest {
     run(StdioNodeTest::collector, "y".repeat(MessageCodec.MAX_LINE_BYTES + 10) + "\n");
     assertThat(log.toString(UTF_8))
         .isEqualTo(
-            "line 1 of STDIN is not a message: longer than 8388608 bytes: "
+            "line 1 of STDIN is not a message (longer than 8388608 bytes): "
                 + "y".repeat(120)
                 + "\n");
   }

@@ -72,7 +72,7 @@ class DiskTest {
   void a_record_is_one_line(String record) {
     assertThatThrownBy(() -> node.disk().append(record))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("a record must be one line");
+        .hasMessageStartingWith("a disk record can't contain a line break");
   }
 
   @Test

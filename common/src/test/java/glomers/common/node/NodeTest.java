@@ -220,7 +220,7 @@ class NodeTest {
         .withMessage("Read already has a handler");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Init.class, request -> {}))
-        .withMessage("Init is handled by the runtime");
+        .withMessage("Init can't have a handler: the library answers it");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Unreadable.class, request -> {}))
         .withMessage("Unreadable is internal and can't be a message type");

@@ -176,7 +176,7 @@ class OwnMessageNodeTest {
         .withMessage("Gossip already has a handler");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Other.Gossip.class, request -> {}))
-        .withMessage("message type gossip already has a handler for a different record");
+        .withMessage("two different records can't share the message type 'gossip'");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Twice.class, request -> {}))
         .withMessage("Twice can't be read from JSON");

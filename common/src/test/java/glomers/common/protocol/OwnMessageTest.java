@@ -235,10 +235,9 @@ class OwnMessageTest {
   @Test
   void a_class_that_can_not_be_a_message_is_refused_by_name() {
     assertRefused(
-        Read.class, "Read must be renamed: Maelstrom already defines the message type read");
-    assertRefused(Typed.class, "Typed can't have a component named type: the name is reserved");
-    assertRefused(
-        Numbered.class, "Numbered can't have a component named msgId: the name is reserved");
+        Read.class, "Read must be renamed: Maelstrom already defines the message type 'read'");
+    assertRefused(Typed.class, "Typed can't use the reserved name 'type' for a component");
+    assertRefused(Numbered.class, "Numbered can't use the reserved name 'msgId' for a component");
     assertRefused(NoRecord.class, "NoRecord must be a record to be used as a message");
     assertRefused(Body.class, "Body must be a record to be used as a message");
     assertRefused(Unbound.class, "Unbound is internal and can't be a message type");

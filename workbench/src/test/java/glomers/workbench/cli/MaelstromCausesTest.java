@@ -43,7 +43,7 @@ class MaelstromCausesTest {
           java-exception    | 1 | exception      | n0's RPC callback threw NullPointerException at BroadcastNode.java:85
           task-dies         | 1 | exception      | n0's task threw TimeoutError at task-dies.py:13
           go-hello-race     | 1 | invalid-dest   | n16, which Maelstrom had not started yet: n1 -> n16 {"type":"hello"}. Wait for the topology message before sending to other nodes
-          body-as-text      | 1 | malformed-line | n0's STDOUT has a JSON string where the message or its body should be an object
+          body-as-text      | 1 | malformed-line | n0's STDOUT encodes the message or its body as a JSON string instead of an object
           go-crash          | 1 | node-died      | fatal error: concurrent map writes
           logging-json      | 1 | unfinished     | a node did not answer topology within 5 s
           availability      | 1 | unavailable    | 68 of 69 operations succeeded, but --availability asks for all of them
@@ -151,7 +151,7 @@ class MaelstromCausesTest {
           Assert failed: Invalid dest for message {:id 3, :src "n1", :dest "kv", :body {:a b c}} | invalid-dest | n1 sent a message to kv
           No such node in network: "c12" | silenced | n1 sent a message to c12, which had already disconnected
           Node n1 printed a line to STDOUT which was not well-formed JSON:~No such node in network: "c1"~Did you mean | malformed-line | column 1): No such node
-          nth not supported on this type: Character | malformed-line | has a JSON string where the message or its body should be an object
+          nth not supported on this type: Character | malformed-line | encodes the message or its body as a JSON string instead of an object
           nobody expected this | malformed-line | this error: a.Error: nobody expected this
           """)
   void each_error_gets_its_finding_in_a_log_of_text_and_of_json(

@@ -74,10 +74,10 @@ class QuotedLogsTest {
     unpack("go-no-handler");
     assertThat(analyze().out())
         .containsOnlyOnce("No handler for")
-        .contains(
-            "time out\n                Other logs that end with the same error as n1's: n0, n2\n");
+        .contains("time out\n                The error in n1's log was also logged by n0, n2\n");
     Files.delete(run().resolve("net-journal/0.fressian"));
-    assertThat(analyze().out()).contains("no-messages", "the same error as n1's: n0, n2\n");
+    assertThat(analyze().out())
+        .contains("no-messages", "error in n1's log was also logged by n0, n2\n");
   }
 
   @Test
@@ -107,7 +107,7 @@ class QuotedLogsTest {
     Files.writeString(logs.resolve("n2.log"), wrapped.formatted("ArithmeticException"));
     assertThat(analyze().out())
         .containsSubsequence("n0", "ArithmeticException", "n1", "NullPointerException")
-        .contains("same error as n0's: n2\n");
+        .contains("error in n0's log was also logged by n2\n");
   }
 
   @Test

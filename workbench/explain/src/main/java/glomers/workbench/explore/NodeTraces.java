@@ -146,8 +146,7 @@ final class NodeTraces {
     long acknowledged =
         recorded.parent.map(before -> before.acknowledged).orElse(0L) | again.acknowledged;
     if (!Arrays.equals(again.sent, recorded.sent)) {
-      throw notDeterministic(
-          "it " + sent(again.sent) + ", but the first time it " + sent(recorded.sent));
+      throw notDeterministic("it " + sent(again.sent) + ". Originally, it " + sent(recorded.sent));
     }
     if (acknowledged != recorded.acknowledged) {
       throw notDeterministic("it acknowledged different values");

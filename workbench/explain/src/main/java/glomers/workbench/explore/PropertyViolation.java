@@ -25,7 +25,7 @@ sealed interface PropertyViolation {
   record Unread(int node) implements PropertyViolation {
     @Override
     public String toString() {
-      return "n" + node + " doesn't answer the final read with an immediate read_ok";
+      return "n" + node + " doesn't immediately answer the final read with read_ok";
     }
   }
 
@@ -35,7 +35,7 @@ sealed interface PropertyViolation {
     public String toString() {
       return "the nodes are still sending messages or running timers after "
           + steps
-          + " steps without faults or client requests";
+          + " steps, even without faults or client requests";
     }
   }
 }

@@ -58,7 +58,7 @@ final class StateSearch {
         return result(failure, "");
       }
       if (depth == MAX_STEPS) {
-        return result(failure, "some schedules have more than " + MAX_STEPS + " steps");
+        return result(failure, "some runs exceed the limit of " + MAX_STEPS + " steps");
       }
       Frontier next = new Frontier(merging);
       if (!expand(frontier, next)) {

@@ -91,7 +91,7 @@ final class InterleavingJudge {
   private void judge(Message request, Message reply, Set<Long> sent) {
     String description = Clients.describe(request.body());
     if (reply.body() instanceof Body.Error error && error.code() == ErrorCode.CRASH.code()) {
-      String text = "the handler for " + description + " fails" + exceptionLocation(request) + ": ";
+      String text = "handling `" + description + "` fails" + exceptionLocation(request) + ": ";
       add(FindingKind.PROGRAM_FAILED, text + withoutInstrumentation(error.text()));
     } else if (reply.body() instanceof Body.ReadOk read) {
       boolean isLast = request.src().equals(FINAL_READER);

@@ -25,8 +25,7 @@ record InterleavingTable(
   /** Non-conflicting accesses may also be shown if a run has at most this many distinct lines. */
   private static final int FEW_LINES = 14;
 
-  private static final Pattern FAILURE =
-      Pattern.compile("the handler for (.+) fails at (\\S+:\\d+):");
+  private static final Pattern FAILURE = Pattern.compile("handling `(.+)` fails at (\\S+:\\d+):");
 
   List<String> lines() {
     List<List<String>> rows = new ArrayList<>();

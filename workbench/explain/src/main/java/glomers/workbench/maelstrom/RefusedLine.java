@@ -26,7 +26,7 @@ record RefusedLine(String node, List<String> nodes, String error) {
   private static final int MAX_CHARS = 300;
 
   private static final String CLIENT_GONE_HINT =
-      ". A client disconnects once it gets the reply to init, or when its broadcast times out."
+      ". A client disconnects when its init is answered or its broadcast times out."
           + " Answer each request right away, and only once.";
 
   private static final String TOO_EARLY =
@@ -101,7 +101,7 @@ record RefusedLine(String node, List<String> nodes, String error) {
   private Finding findingFromErrorText() {
     // Maelstrom logs this error when it gets a string instead of an object.
     if (error.contains("nth not supported on this type: Character")) {
-      return malformed(" has a JSON string where the message or its body should be an object.");
+      return malformed(" encodes the message or its body as a JSON string instead of an object.");
     }
     return malformed(
         error.contains("Don't know how to create ISeq")

@@ -72,7 +72,7 @@ final class DecisiveLineFinder {
         effect ->
             lost.nodes().contains(effect.node())
                 && effect.event().packet().filter(lost::isIn).isPresent(),
-        "When value %d arrived, this line threw an exception that your code or a CompletionStage caught."
+        "This line threw an exception when value %d arrived. Your code or a CompletionStage caught it."
             .formatted(lost.value()));
   }
 

@@ -96,7 +96,7 @@ final class Descriptions {
   private String describeTimer(Snapshot timer) {
     Effect set = timers.get(timer);
     long due = set.event().time() + ((Action.SetTimer) set.action()).delayNanos();
-    return timerNames.getOrDefault(timer, "timer") + " due at " + seconds(due) + " s";
+    return timerNames.getOrDefault(timer, "timer") + " (due at " + seconds(due) + " s)";
   }
 
   /** Whether the effect sets a timer with the same delay as the timer that is currently firing. */
@@ -162,7 +162,7 @@ final class Descriptions {
             changed.action() instanceof Action.Condition
                 ? "condition is reversed"
                 : "line is skipped",
-            isPermanent ? "here and in every later " + kind + " event" : "just this once",
+            isPermanent ? "now and on every later " + kind : "just this once",
             others + loss.nodes().get(last),
             last == 0 ? "gets" : "get",
             loss.value());

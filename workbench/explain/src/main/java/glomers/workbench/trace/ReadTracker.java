@@ -141,7 +141,7 @@ final class ReadTracker {
   /** Formats both sides of a comparison; empty unless both are simple, non-null values. */
   static String sides(Object left, Object right) {
     return left != null && right != null && isSimpleValue(left) && isSimpleValue(right)
-        ? " (" + text(left) + " and " + text(right) + ")"
+        ? " (" + text(left) + " vs " + text(right) + ")"
         : "";
   }
 

@@ -89,8 +89,8 @@ public record Trace(
           ? ""
           : callers.stream()
               .limit(2)
-              .map(caller -> caller.label(file))
-              .collect(Collectors.joining(", from ", " (called at ", ")"));
+              .map(caller -> caller.label(file).replaceFirst("^\\d+$", "line $0"))
+              .collect(Collectors.joining(" and ", " (via ", ")"));
     }
   }
 

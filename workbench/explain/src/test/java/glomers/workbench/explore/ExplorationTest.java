@@ -281,8 +281,8 @@ class ExplorationTest {
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(explored.counterexample().orElseThrow().problem())
         .isEqualTo(
-            "the nodes are still sending messages or running timers after 2000 steps without faults"
-                + " or client requests");
+            "the nodes are still sending messages or running timers after 2000 steps, even without"
+                + " faults or client requests");
   }
 
   @Test

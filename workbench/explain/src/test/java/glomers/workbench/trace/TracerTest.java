@@ -194,7 +194,7 @@ class TracerTest {
             0.300 s  n0: timer tick
                         85  true: !isClosed
                         87  sends broadcast 100 to n1 (lost)
-                > Outbox:5  outbox.values: [100] -> [] (called at 90)
+                > Outbox:5  outbox.values: [100] -> [] (via line 90)
             0.600 s  n0: timer tick (33 times); does not send 100 to n1
                         85  true: !isClosed
                         86  the loop has nothing to iterate over
@@ -208,21 +208,21 @@ class TracerTest {
   void tests_read_as_they_were_written_with_their_outcomes() throws Exception {
     assertThat(rows(trace("tests", "cut 0.4").orElseThrow()))
         .contains(
-            "true: !(2 * value < 100) (200 and 100)",
-            "true: recent.size() > 1 (2 and 1)",
+            "true: !(2 * value < 100) (200 vs 100)",
+            "true: recent.size() > 1 (2 vs 1)",
             "true: value / 3.0 < 50",
-            "false: key.length() == (isClosed ? 7 : 8) (1 and 8)");
+            "false: key.length() == (isClosed ? 7 : 8) (1 vs 8)");
   }
 
   @Test
   void a_timer_that_never_fires_has_only_its_time() throws Exception {
-    assertThat(text("cancels")).contains("cancels timer due at 0.300 s").doesNotContain("#");
+    assertThat(text("cancels")).contains("cancels timer (due at 0.300 s)").doesNotContain("#");
   }
 
   @Test
   void a_timer_in_a_field_has_the_name_of_the_method_that_it_ran() throws Exception {
     assertThat(rows(trace("clears", "cut 0.4").orElseThrow()))
-        .contains("timer: timer tick due at 0.300 s -> timer tick due at 0.600 s");
+        .contains("timer: timer tick (due at 0.300 s) -> timer tick (due at 0.600 s)");
   }
 
   @Test
@@ -233,7 +233,7 @@ class TracerTest {
         mistake = "timer#99";\
         """;
     assertThat(rows(instead(other, code)))
-        .contains("sets timer due at 0.100 s", "mistake: none -> timer#99");
+        .contains("sets timer (due at 0.100 s)", "mistake: none -> timer#99");
   }
 
   @Tag("slow")
@@ -263,7 +263,7 @@ class TracerTest {
         for (int i : List.of(1, 2, 3)) if (i > 1) node.peers();\
         """;
     assertThat(rows(instead(other, code)))
-        .contains("false: value == 3 (100 and 3)", "true: i > 1 (3 and 1), 2 of 3 times");
+        .contains("false: value == 3 (100 vs 3)", "true: i > 1 (3 vs 1), 2 of 3 times");
   }
 
   @Test
@@ -331,7 +331,7 @@ class TracerTest {
     Trace trace = trace(compiled(other, forgets), "none", "cut 0.4").orElseThrow();
     assertThat(trace.mark()).isEmpty();
     assertThat(trace.lines(80))
-        .anyMatch(line -> line.endsWith("false: value < 0 (100 and 0) (called at 41)"));
+        .anyMatch(line -> line.endsWith("false: value < 0 (100 vs 0) (via line 41)"));
   }
 
   @Test
@@ -421,7 +421,7 @@ class TracerTest {
     assertThat(trace.mark()).isEmpty();
     assertThat(String.join("\n", trace.lines(80)))
         .containsSubsequence("\"first\"", "\"second\"", "\"INFO: third\"", "\"fourth\"")
-        .doesNotContain("other log lines");
+        .doesNotContain("all log lines");
   }
 
   @Test
