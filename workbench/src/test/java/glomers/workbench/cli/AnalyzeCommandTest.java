@@ -105,7 +105,7 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(GOOD + silent.formatted(0) + silent.formatted(1));
     assertThat(run.out())
         .contains(
-            "  no-answer     nodes last replied in time at 0.000 s, and then let 2 operations time"
+            "  no-answer     nodes stopped replying in time after 0.000 s: 2 operations timed"
                 + " out\n");
     assertThat(run.status()).isZero();
     assertThat(analyze(GOOD + silent.formatted(0) + GOOD).out()).doesNotContain("no-answer");
@@ -266,7 +266,8 @@ class AnalyzeCommandTest {
     assertThat(run.out()).contains("never read    value 3\n").contains("no anomalies found");
     assertThat(run.out())
         .contains(
-            "nothing-stable one value was broadcast, but no successful read began after value 3");
+            "nothing-stable the test can't tell whether a value was lost. No successful read began"
+                + " after value 3");
     assertThat(run.status()).isEqualTo(2);
   }
 

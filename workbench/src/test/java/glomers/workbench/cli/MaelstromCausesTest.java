@@ -35,7 +35,7 @@ class MaelstromCausesTest {
           prints-a-number   | 0 | malformed-line | n2's STDOUT is valid JSON, but the message or its body is not an object. Maelstrom did not log the line
           greeting          | 1 | malformed-line | : starting up
           null-id           | 0 | malformed-line | (id must be a whole number if it is present)
-          unknown-dest      | 0 | invalid-dest   | n1 sent a message to n3, which doesn't exist: n1 -> n3 {
+          unknown-dest      | 0 | invalid-dest   | n1 sent a message to "n3", which doesn't exist: n1 -> n3 {
           late-reply        | 0 | silenced       | n1 sent a message to c7, which had already disconnected: n1 -> c7 {
           silenced-one-node | 0 | silenced       | n1 sent a message to c16, which had already disconnected
           no-in-reply-to    | 1 | reply-without-in-reply-to | n0 -> c6 {"type":"broadcast_ok"}
@@ -73,10 +73,9 @@ class MaelstromCausesTest {
   @Test
   void only_the_nodes_that_stopped_replying_are_named() throws Exception {
     unpack("silenced-one-node");
-    assertThat(analyze().out().lines().filter(line -> line.contains("replied")))
+    assertThat(analyze().out().lines().filter(line -> line.matches(".*(replied|replying).*")))
         .containsExactly(
-            "  no-answer     n1 last replied in time at 2.505 s, and then let 7 operations time"
-                + " out");
+            "  no-answer     n1 stopped replying in time after 2.505 s: 7 operations timed out");
   }
 
   @Test
@@ -147,8 +146,8 @@ class MaelstromCausesTest {
           Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:dest "c1", :body {}}~~This is malformed because: | malformed-line | it has no src
           Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:body {}}~~This is malformed because: | malformed-line | n1's STDOUT is empty
           Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:a b c}~~This is malformed | malformed-line | {:a b c}
-          Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 3, :src "", :dest "c1", :body {}} | wrong-src | with src set to , which doesn't exist
-          Assert failed: Invalid dest for message {:id 3, :src "n1", :dest "kv", :body {:a b c}} | invalid-dest | n1 sent a message to kv
+          Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 3, :src "", :dest "c1", :body {}} | wrong-src | with src set to "", which doesn't exist
+          Assert failed: Invalid dest for message {:id 3, :src "n1", :dest "kv", :body {:a b c}} | invalid-dest | n1 sent a message to "kv"
           No such node in network: "c12" | silenced | n1 sent a message to c12, which had already disconnected
           Node n1 printed a line to STDOUT which was not well-formed JSON:~No such node in network: "c1"~Did you mean | malformed-line | column 1): No such node
           nth not supported on this type: Character | malformed-line | encodes the message or its body as a JSON string instead of an object

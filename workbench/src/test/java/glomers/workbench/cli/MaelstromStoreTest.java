@@ -109,7 +109,7 @@ class MaelstromStoreTest {
           """
           malformed-reply | n0 answered topology with a topology_ok that Maelstrom rejects because it has the unexpected key "note". The reply was {:type "topology_ok", :in_reply_to 1, :note "hello"}, and Maelstrom reported {:note disallowed-key}
           dead-node       | n1 crashed with exit status 1: cannot handle this message
-          error-text      | the error crash (once). The first error message was "cannot cast Integer to Long"
+          error-text      | the error "crash" (once). The first error message was "cannot cast Integer to Long"
           """)
   void a_run_that_crashed_is_invalid_and_says_why(String store, String why) throws Exception {
     CommandLineRun run = analyze(store);

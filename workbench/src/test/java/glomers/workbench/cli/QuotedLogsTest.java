@@ -74,7 +74,7 @@ class QuotedLogsTest {
     unpack("go-no-handler");
     assertThat(analyze().out())
         .containsOnlyOnce("No handler for")
-        .contains("time out\n                The error in n1's log was also logged by n0, n2\n");
+        .contains("timed out\n                The error in n1's log was also logged by n0, n2\n");
     Files.delete(run().resolve("net-journal/0.fressian"));
     assertThat(analyze().out())
         .contains("no-messages", "error in n1's log was also logged by n0, n2\n");

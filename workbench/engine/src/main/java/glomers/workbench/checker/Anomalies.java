@@ -165,7 +165,7 @@ public final class Anomalies {
     String others =
         missing.more() == 0
             ? ""
-            : ", which also lacked " + Phrases.count(missing.more(), "other earlier value");
+            : ". " + Phrases.count(missing.more(), "other value") + " also disappeared";
     listener.add(
         node,
         FindingKind.FORGOTTEN_VALUE,

@@ -118,10 +118,9 @@ public final class Reasons {
         (node, count) -> {
           String last =
               lastReply.containsKey(node)
-                  ? "last replied in time at " + lastReply.get(node).seconds() + " s, and then"
-                  : "never replied in time, and";
-          nodes.add(
-              "%s %s let %s time out".formatted(node, last, Phrases.count(count, "operation")));
+                  ? "stopped replying in time after " + lastReply.get(node).seconds() + " s"
+                  : "never replied in time";
+          nodes.add("%s %s: %s timed out".formatted(node, last, Phrases.count(count, "operation")));
         });
     boolean isMany = unanswered.values().stream().mapToInt(Integer::intValue).sum() > 1;
     Optional<String> text = isMany ? Optional.of(String.join("\n", nodes)) : Optional.empty();
@@ -205,38 +204,27 @@ public final class Reasons {
                     .formatted(
                         entry.getKey(),
                         entry.getValue() == 1 ? "once" : entry.getValue() + " times"))
-        .collect(Collectors.joining(", "));
+        .collect(Collectors.joining(" and "));
   }
 
   private void nothingStable(SetFull.Result workload) {
-    int attempts = workload.attempts();
     String why =
-        attempts == 0
+        workload.attempts() == 0
             ? "no client broadcast a value, so there is nothing to check. Run the test for longer,"
                 + " or at a higher rate"
-            : attempts == 1
-                ? "one value was broadcast, but " + unjudged(workload.neverRead())
-                : "%d values were broadcast, but %s"
-                    .formatted(attempts, unjudged(workload.neverRead()));
-    String so = attempts == 0 ? "" : ". As a result, the test can't tell whether a value was lost";
-    reasons.add(new Finding(FindingKind.NOTHING_STABLE, why + so));
+            : "the test can't tell whether a value was lost. " + unjudged(workload.neverRead());
+    reasons.add(new Finding(FindingKind.NOTHING_STABLE, why));
   }
 
   /** Describes why these values can't be judged. */
   private String unjudged(List<Long> values) {
-    // The first node that got the broadcast, by value.
-    Map<Long, String> nodeOfBroadcast = new LinkedHashMap<>();
     Set<Long> known = new LinkedHashSet<>();
     history.stream()
         .filter(Operation::byClient)
         .forEach(
             operation -> {
-              if (operation.isBroadcast()) {
-                long value = operation.broadcastValue();
-                nodeOfBroadcast.putIfAbsent(value, nodeOf(operation));
-                if (operation.type() == Type.OK) {
-                  known.add(value);
-                }
+              if (operation.isBroadcast() && operation.type() == Type.OK) {
+                known.add(operation.broadcastValue());
               } else if (operation.isOkRead()) {
                 known.addAll(operation.reading().values());
               }
@@ -245,28 +233,16 @@ public final class Reasons {
     List<Long> early = values.stream().filter(known::contains).toList();
     List<String> parts = new ArrayList<>();
     if (!unknown.isEmpty()) {
-      Map<String, List<Long>> byNode =
-          unknown.stream()
-              .collect(
-                  Collectors.groupingBy(
-                      nodeOfBroadcast::get, () -> new TreeMap<>(BY_NUMBER), Collectors.toList()));
-      parts.add(
-          byNode.entrySet().stream()
-                  .limit(MAX_NODES)
-                  .map(entry -> entry.getKey() + " did not acknowledge " + some(entry.getValue()))
-                  .collect(Collectors.joining(", "))
-              + (byNode.size() > MAX_NODES ? " and so on" : "")
-              + ", and no read showed "
-              + (unknown.size() == 1 ? "it" : "them"));
+      parts.add("No node acknowledged or showed " + some(unknown));
     }
     if (!early.isEmpty()) {
       parts.add(
-          "no successful read began after "
+          "No successful read began after "
               + some(early)
               + (early.size() == 1 ? " was" : " were")
-              + " acknowledged or first read");
+              + " first acknowledged or read");
     }
-    return String.join("; ", parts);
+    return String.join(". ", parts);
   }
 
   private String nodeOf(Operation operation) {

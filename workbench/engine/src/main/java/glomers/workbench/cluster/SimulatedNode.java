@@ -167,10 +167,10 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
       if (printed.isEmpty()) {
         printed =
             id
-                + " printed to System.out: "
+                + " printed "
                 + (line.isBlank() ? "an empty line" : "'" + RecentLog.quoted(line) + "'")
-                + ". A node's STDOUT is only for messages, so the line went to the node's log. Use"
-                + " node.log(text) instead";
+                + " to System.out. A node's STDOUT is only for messages, so the line went to the"
+                + " node's log. Use node.log(text) instead";
       }
       listener.add(id, FindingKind.PRINTS_TO_STDOUT, printed);
     }

@@ -31,7 +31,7 @@ final class HeldBack {
     String replies = Phrases.count(observation.replies().size(), "reply");
     String text =
         Phrases.sentences(
-            "%s wrote %s only after its STDIN was closed, starting with %s."
+            "%s held back %s until its STDIN was closed. Then it wrote %s."
                 .formatted(observation.node(), replies, observation.replies().get(0).text()),
             neverFlushes ? "Until then its output sat in a buffer." : "",
             includeAdvice ? advice(observation.language(), neverFlushes) : "");
@@ -47,11 +47,11 @@ final class HeldBack {
             ? language.get().get(Buffer.class).map(buffer -> FLUSH + ": " + buffer.flush() + ".")
             : Optional.of(FLUSH + "." + allLanguages);
     String either =
-        "If the program already flushes STDOUT, it %s If the program does not flush, its replies"
-            + " were stuck in an output buffer. %s";
+        "If the program already flushes STDOUT, it must have %s If the program does not flush, its"
+            + " replies were stuck in an output buffer. %s";
     return flushAdvice
         .map(text -> neverFlushes ? text : either.formatted(WAITED, text))
-        .orElse("It " + WAITED);
+        .orElse("The program " + WAITED);
   }
 
   private static String row(Language language) {

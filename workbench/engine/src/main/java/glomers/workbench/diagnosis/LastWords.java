@@ -66,8 +66,8 @@ public final class LastWords {
     if (!inShell && stderr.first(Line.RELATIVE_PATH_NOT_FOUND).isEmpty()) {
       return "";
     }
-    return "Nodes start in the temporary directory, as in Maelstrom, so a relative path does not"
-        + " lead to the program's own files. "
+    return "Nodes start in the temporary directory, as in Maelstrom, so the program can't find its"
+        + " own files by relative paths. "
         + language
             .filter(known -> !inShell)
             .flatMap(known -> known.advice(Topic.OWN_DIRECTORY))
@@ -84,8 +84,8 @@ public final class LastWords {
             + " process.";
       }
       return packet.inReplyTo().orElse(0) == 0 && type.endsWith("_ok")
-          ? "It got an unexpected " + type + ". Don't reply to a message that has no msg_id."
-          : "It has no handler for " + type + ", so its Maelstrom library stopped the process.";
+          ? "It got an unexpected \"" + type + "\". Don't reply to a message that has no msg_id."
+          : "It has no handler for \"" + type + "\", so its Maelstrom library stopped the process.";
     } catch (MalformedMessageException e) {
       return ""; // the logged message can't be parsed, perhaps because it was truncated
     }

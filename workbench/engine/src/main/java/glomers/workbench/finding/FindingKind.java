@@ -62,7 +62,7 @@ public enum FindingKind {
           "Does the client need to wait until other nodes have the value?")),
   SILENCED(
       "silenced",
-      "exactly one prompt reply to each request",
+      "exactly one reply to each request, sent in time",
       List.of(
           "Did the client disconnect because it already had a reply, or because 5 s had passed?",
           "What does the program wait for before it replies? Does the client need to wait for that,"
@@ -92,8 +92,8 @@ public enum FindingKind {
   REPLY_WITHOUT_IN_REPLY_TO(
       "reply-without-in-reply-to", "in_reply_to set to the request's msg_id", HABIT),
   ROUNDED_ID("rounded-id", REPLY_TO_NO_REQUEST.due),
-  WRONG_REPLY_TYPE("wrong-reply-type", "a reply whose type is the request's type followed by _ok"),
-  MALFORMED_REPLY("malformed-reply", "a reply with the fields for its type, and no others"),
+  WRONG_REPLY_TYPE("wrong-reply-type", "the matching reply type, such as read_ok for read"),
+  MALFORMED_REPLY("malformed-reply", "a reply with exactly the fields that the protocol specifies"),
   MALFORMED_ERROR("malformed-error", "an error whose code is a whole number"),
   READ_WITHOUT_MESSAGES("read-without-messages", "a messages field with a list of whole numbers"),
   MESSAGES_LEFT_OUT("messages-left-out", "a messages list in every read_ok, even if empty", HABIT),
@@ -105,7 +105,7 @@ public enum FindingKind {
   // Values.
   UNEXPECTED_VALUE(
       "unexpected-value",
-      "reads that show only values that a client broadcast",
+      "no values in a read except those that clients broadcast",
       List.of("Which lines of your program store values, and where do those values come from?")),
   DUPLICATE_IN_READ("duplicate-in-read", "no duplicate values in a read"),
   FORGOTTEN_VALUE(
@@ -114,7 +114,7 @@ public enum FindingKind {
       List.of(
           "A read showed the value, but a later read did not. Which lines remove values or reset"
               + " the collection?",
-          "Does the node share its own collection with other code, or pass a copy?")),
+          "Does the node hand its collection of values to other code without copying it?")),
   NOT_EVERYWHERE(
       "not-everywhere",
       "every value in the final read of every node",
@@ -138,7 +138,7 @@ public enum FindingKind {
           "How many new timers does one run of the task start?"),
       ENDS),
   NOT_QUIET(
-      "not-quiet", "silence or steady gossip once every node has every value", DEPENDS_ON_TIME),
+      "not-quiet", "nodes that stop retrying once every node has every value", DEPENDS_ON_TIME),
   // The program and its processes.
   NOT_STARTABLE("not-startable", "a program that starts", ENDS),
   PROGRAM_FAILED(
@@ -152,8 +152,8 @@ public enum FindingKind {
       "out-of-memory",
       "a program that fits in memory",
       List.of(
-          "What does the program keep in memory, and when does it remove it?",
-          "Which loop adds to a collection, and what would end it?"),
+          "What data does the program keep in memory, and when is that data removed?",
+          "Does a loop keep adding to a collection? What would end that loop?"),
       LESSER),
   NODE_DIED(
       "node-died", "a node that runs until the test ends", PROGRAM_FAILED.hints, ENDS, SIGNAL),
@@ -212,7 +212,7 @@ public enum FindingKind {
               + " What is the longest time that your node waits before it sends or resends a"
               + " value?",
           "Does the delay grow with each retry? How large can it get during a long partition?",
-          "Delays add up: each hop can cost a timeout plus the wait before the retry."),
+          "Delays add up: at each hop, a value may wait for a timeout and then for a retry."),
       STEP_ONLY),
   /** Like {@link #LOST}, for a value that appeared in a read but was never acknowledged. */
   LOST_AFTER_READ(
@@ -225,7 +225,7 @@ public enum FindingKind {
           "If the handler exists, read the error, and then the first line of your code below it."),
       STEP_ONLY,
       ENDS),
-  ECHO("echo", "a value sent to other nodes, but not back to its sender", STEP_ONLY, HABIT),
+  ECHO("echo", "no value sent back to the node that it came from", STEP_ONLY, HABIT),
   ENDLESS_VALUES("endless-values", "no resending of values that every node has", STEP_ONLY, HABIT),
   TARGETS_MISSED("targets-missed", "the targets of the challenge", STEP_ONLY),
   RACE("race", DATA_RACE.due, DATA_RACE.hints, STEP_ONLY),
@@ -233,8 +233,8 @@ public enum FindingKind {
       "unlocked",
       "every acknowledged value intact in the final read",
       List.of(
-          "Two handlers run at the same time. What can the second one do between two lines of the"
-              + " first?",
+          "Two handlers run at the same time. What can one of them change while the other is"
+              + " halfway through?",
           "Checking the state and changing it are two steps. How can you make them atomic?"),
       STEP_ONLY),
   ADDED_BY_TWO_HANDLERS("added-by-two-handlers", DUPLICATE_IN_READ.due, UNLOCKED.hints, STEP_ONLY);

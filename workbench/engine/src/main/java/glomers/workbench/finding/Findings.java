@@ -31,8 +31,8 @@ public final class Findings {
     List<Finding> list = new ArrayList<>();
     first.forEach(
         (key, finding) -> {
-          int more = counts.get(key) - 1;
-          String times = more == 0 ? "" : " (and " + Phrases.count(more, "more time") + ")";
+          int count = counts.get(key);
+          String times = count == 1 ? "" : " (" + count + " occurrences)";
           list.add(
               new Finding(
                   finding.what(),

@@ -261,7 +261,7 @@ public final class ProgramGuard {
     Thread user = Thread.currentThread();
     if (thread != null && user != thread && CURRENT.get() != this) {
       String text =
-          "the program used a node from its own thread, '"
+          "the program used its Node object from another thread, '"
               + user.getName()
               + "'. In a simulation, code may run only in handlers, timers and callbacks";
       refused = text;

@@ -48,7 +48,7 @@ public record Analysis(Scenario scenario, Findings findings) {
     Packet packet = repeated.get(0);
     return repeated.stream().anyMatch(one -> one.msgId().isPresent() || one.hasOddMsgId())
         ? "This traffic grows with every value. Once a value is acknowledged, stop sending it"
-        : "These messages have no msg_id, so %s does not have to reply. Perhaps %s never learns that they arrived, or passes on values that it already had"
+        : "These messages have no msg_id, so %s does not have to reply. Perhaps %s never learns that they arrived, or perhaps it passes on values that it already had"
             .formatted(packet.dest(), packet.src());
   }
 
@@ -56,8 +56,8 @@ public record Analysis(Scenario scenario, Findings findings) {
     Packet packet = late.request();
     return String.format(
         Locale.ROOT,
-        "%s replied to %s's %s (msg_id %d) after %.2f s, but %s keeps resending it. Check whether"
-            + " your code ignores replies that arrive this late",
+        "%s replied to %s's %s (msg_id %d) after %.2f s, but %s keeps resending that message. Check"
+            + " whether your code ignores replies that arrive this late",
         packet.dest(),
         packet.src(),
         nameOf(packet),
@@ -73,7 +73,7 @@ public record Analysis(Scenario scenario, Findings findings) {
   }
 
   private static String nameOf(Packet packet) {
-    return packet.type().isBlank() ? "message" : packet.type();
+    return packet.type().isBlank() ? "message" : "\"" + packet.type() + "\" message";
   }
 
   private void reportRetransmissions(double rate, Retransmissions.Pair pair) {

@@ -83,6 +83,6 @@ public record SeedResult(
   /** The summary and the command that repeats the run, for the message of a failing unit test. */
   @Override
   public String toString() {
-    return "seed " + seed + " is " + summary() + "; to repeat it: " + command;
+    return "seed " + seed + " is " + summary() + ". To repeat it: " + command;
   }
 }

@@ -28,10 +28,11 @@ public final class AnswerCheck {
   public static Optional<Violation> check(String request, Packet answer) {
     String expected = request + "_ok";
     if (!answer.type().equals(expected)) {
-      String type = answer.type().isEmpty() ? "without a type" : "of type " + answer.type();
+      String type =
+          answer.type().isEmpty() ? "without a type" : "of type \"" + answer.type() + "\"";
       return violation(
           FindingKind.WRONG_REPLY_TYPE,
-          "answered %s with a message %s (expected %s): %s",
+          "answered %s with a message %s (expected \"%s\"): %s",
           request,
           type,
           expected,

@@ -37,7 +37,7 @@ class AnomaliesTest {
             "forgotten-value: n0 showed value 2 in the read at 3.000 s, but not in the read at"
                 + " 5.000 s",
             "forgotten-value: n0 showed value 1 in the read at 3.000 s, but not in the read at"
-                + " 7.000 s, which also lacked 1 other earlier value");
+                + " 7.000 s. 1 other value also disappeared");
   }
 
   @Test
@@ -152,7 +152,7 @@ class AnomaliesTest {
       read(i % 2 == 0 ? even : odd);
     }
     assertThat(find()).hasSize(999).allMatch(text -> text.startsWith("forgotten-value: n0 "));
-    assertThat(listener.get(0)).contains(", which also lacked 4999 other earlier values");
+    assertThat(listener.get(0)).contains(". 4999 other values also disappeared");
   }
 
   @Test

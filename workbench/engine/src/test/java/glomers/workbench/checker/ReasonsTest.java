@@ -41,10 +41,10 @@ class ReasonsTest {
         .isEqualTo(
             new Finding(
                 FindingKind.NEVER_OK_BROADCAST,
-                "no broadcast succeeded (6 tried): n0 replied with error 1001 (once), replied with"
-                    + " the error \"temporarily-unavailable\" (once); n1 did not reply in time (2"
-                    + " times), sent a reply that is not a valid broadcast_ok (once); n2 did not"
-                    + " reply in time (once). The first error message was \"busy\""));
+                "no broadcast succeeded (6 tried): n0 replied with error 1001 (once) and replied"
+                    + " with the error \"temporarily-unavailable\" (once); n1 did not reply in time"
+                    + " (2 times) and sent a reply that is not a valid broadcast_ok (once); n2 did"
+                    + " not reply in time (once). The first error message was \"busy\""));
   }
 
   @Test
@@ -78,10 +78,9 @@ class ReasonsTest {
         .containsExactly(
             new Finding(
                 FindingKind.NOTHING_STABLE,
-                "4 values were broadcast, but n2 did not acknowledge value 8, n3 did not"
-                    + " acknowledge value 9, n4 did not acknowledge value 10, and no read showed"
-                    + " them; no successful read began after value 7 was acknowledged or first"
-                    + " read. As a result, the test can't tell whether a value was lost"));
+                "the test can't tell whether a value was lost. No node acknowledged or showed"
+                    + " values 8, 9, 10. No successful read began after value 7 was first"
+                    + " acknowledged or read"));
   }
 
   @Test

@@ -107,7 +107,7 @@ class CauseTest {
           """
           node.py NEVER_FLUSHES | NOT_FLUSHED | Until then its output sat in a buffer. Flush STDOUT after each message: print(..., flush=True).
           node.rb               | HELD_BACK   | If the program does not flush, its replies were stuck in an output buffer. Flush STDOUT after each message: $stdout.sync = true.
-          node.js               | HELD_BACK   | }. It read the requests but then slept or waited
+          node.js               | HELD_BACK   | }. The program read the requests but then slept or waited
           STARTED               | HELD_BACK   | Go          Flush() on a bufio.Writer
           """)
   void the_advice_about_a_buffer_fits_the_language_and_the_source(
@@ -116,7 +116,7 @@ class CauseTest {
     Finding finding = HeldBack.of(seen, Cause.of(seen), true);
     assertThat(finding.what()).isEqualTo(kind);
     assertThat(finding.message())
-        .startsWith("n0 wrote 1 reply only after its STDIN was closed, starting with n0 -> c0 {")
+        .startsWith("n0 held back 1 reply until its STDIN was closed. Then it wrote n0 -> c0 {")
         .contains(advice);
   }
 

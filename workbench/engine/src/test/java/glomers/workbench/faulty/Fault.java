@@ -14,7 +14,7 @@ public record Fault(String name, String kind, String words, String step) {
   private static final String TABLE =
       """
       silent-at-init         | no-init-ok                | did not answer init within | init
-      init-echoed            | no-init-ok                | n0 answered init with a message of type init (expected init_ok): {"type":"init","in_reply_to":1} | init
+      init-echoed            | no-init-ok                | n0 answered init with a message of type "init" (expected "init_ok"): {"type":"init","in_reply_to":1} | init
       init-answers-nothing   | no-init-ok                | matches no request | init
       init-refused           | no-init-ok                | n0 answered init with error 13: not today | init
       answers-init-twice     | silenced                  | n0 sent a message to c0, which had already disconnected | -
@@ -26,10 +26,10 @@ public record Fault(String name, String kind, String words, String step) {
       waits-for-answers      | no-answer                 | waits for n | -
       one-answer-late        | late-answer               | n0 took 2.5 s to answer {"type":"broadcast", | -
       answers-twice          | answered-again            | that had already been answered | -
-      wrong-in-reply-to      | reply-to-no-request       | }. Set dest to the src of the request | stores
+      wrong-in-reply-to      | reply-to-no-request       | }. Copy the request's src into dest | stores
       text-in-reply-to       | reply-to-no-request       | in_reply_to is a string | stores
       no-in-reply-to         | reply-without-in-reply-to | without in_reply_to | stores
-      wrong-reply-type       | wrong-reply-type          | a message of type broadcast_ok (expected read_ok) | stores
+      wrong-reply-type       | wrong-reply-type          | a message of type "broadcast_ok" (expected "read_ok") | stores
       error-without-code     | malformed-error           | body.code must be a whole number | stores
       reply-with-more        | malformed-reply           | has the extra key "message", which Maelstrom rejects | stores
       reply-with-messages    | malformed-reply           | has the extra key "messages", which Maelstrom rejects | -
@@ -49,9 +49,9 @@ public record Fault(String name, String kind, String words, String step) {
       pretty-json            | malformed-line            | a message must be on one line | stores
       python-dict            | malformed-line            | got a single quote | stores
       nan                    | malformed-line            | NaN | stores
-      unknown-dest           | invalid-dest              | n99, which doesn't exist | stores
+      unknown-dest           | invalid-dest              | "n99", which doesn't exist | stores
       asks-lin-tso           | unknown-request           | sent lin-tso an unsupported request, which the service will never answer: n | -
-      wrong-src              | wrong-src                 | with src set to n7, which doesn't exist | peers
+      wrong-src              | wrong-src                 | with src set to "n7", which doesn't exist | peers
       sends-to-itself        | sends-to-itself           | sent itself a message | -
       sends-as-another       | sends-as-another          | and partitions, and is not counted as a message between nodes. The message was c | -
       storm                  | message-storm             | -> n | storm

@@ -17,7 +17,7 @@ class FindingsTest {
     findings.add("n0", FindingKind.ODD_LINE, "fourth");
     assertThat(findings.list())
         .extracting(Finding::message)
-        .containsExactly("first (and 2 more times)", "third");
+        .containsExactly("first (3 occurrences)", "third");
   }
 
   @Test

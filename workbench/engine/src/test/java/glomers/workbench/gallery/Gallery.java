@@ -32,7 +32,7 @@ public final class Gallery {
         Exhibit.of(EchoesToSender::new, "storm", "the same message again and again. The link n")
             .fails(slow(5), "2 nodes: 0 s n0 100, 0 s n1 101; latency 50 ms", "not-quiet")
             .fails(healthy(5), "2 nodes: 0 s n0 100", "message-storm"),
-        Exhibit.of(ForwardsToItself::new, "storm", "the link n0 -> n0 carried it")
+        Exhibit.of(ForwardsToItself::new, "storm", "The link n0 -> n0 carried it")
             .fails(
                 slow(6),
                 "1 node: 0 s n0 100, 0 s n0 101; latency 50 ms",

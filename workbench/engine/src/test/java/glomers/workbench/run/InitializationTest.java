@@ -89,7 +89,8 @@ class InitializationTest {
     Outcome outcome = run(2, SLOW, request -> Optional.of(new Body.TopologyOk()));
     assertThat(outcome.findings()).hasSize(1).noneMatch(outcome::isInDoubt);
     assertThat(message(outcome))
-        .startsWith("n0 answered init with a message of type topology_ok (expected init_ok): {");
+        .startsWith(
+            "n0 answered init with a message of type \"topology_ok\" (expected \"init_ok\"): {");
   }
 
   @Test

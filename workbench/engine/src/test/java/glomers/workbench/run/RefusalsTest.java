@@ -27,7 +27,7 @@ class RefusalsTest {
         run(loop, "{\"type\":\"error\",\"code\":10,\"text\":\"no\",\"in_reply_to\":%s}");
     assertThat(outcome.findings())
         .singleElement()
-        .matches(finding -> finding.message().contains("with the error not-supported: no"));
+        .matches(finding -> finding.message().contains("with the error \"not-supported\": no"));
     assertThat(loop.now()).isLessThan(Scenario.seconds(1));
     assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
   }

@@ -214,8 +214,8 @@ class GuardedProgramTest {
         .contains("got 0", "x", "got 1", "java.lang.Exception: trace")
         .anyMatch(line -> line.startsWith("\tat Mine.broadcast("));
     assertThat(text(outcome, "prints-to-stdout"))
-        .startsWith("n0 printed to System.out: 'got 0'. A node's STDOUT is only for messages")
-        .endsWith("(and 3 more times)");
+        .startsWith("n0 printed 'got 0' to System.out. A node's STDOUT is only for messages")
+        .endsWith("(4 occurrences)");
     assertThat(outcome.verdict()).isNotEqualTo(Verdict.UNKNOWN);
   }
 
@@ -258,7 +258,8 @@ class GuardedProgramTest {
                 + " try { t.join(); } catch (InterruptedException e) { }",
             "");
     assertThat(text(outcome, "program-failed"))
-        .startsWith("the program used a node from its own thread, 'mine'. In a simulation, code");
+        .startsWith(
+            "the program used its Node object from another thread, 'mine'. In a simulation, code");
     assertThat(log).doesNotContain("hello");
   }
 

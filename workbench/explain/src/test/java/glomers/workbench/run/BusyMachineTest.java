@@ -64,8 +64,8 @@ class BusyMachineTest {
               assertThat(finding.kind()).isEqualTo("rate-not-reached");
               assertThat(finding.message())
                   .matches(
-                      "clients started only [0-9]+ of the 100 operations that --rate asks for,"
-                          + " because for 0\\.[0-9] s all 2 clients were waiting for replies\\. An"
+                      "the test started only [0-9]+ of the 100 operations that --rate asks for,"
+                          + " because the 2 clients spent 0\\.[0-9] s waiting for replies\\. An"
                           + " operation took 200 ms on average\\..*");
             });
   }

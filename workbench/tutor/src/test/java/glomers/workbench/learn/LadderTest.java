@@ -247,7 +247,7 @@ class LadderTest {
     Ladder ladder = Ladder.to(Challenge.C3C);
     Finding against = ladder.judge(step(ladder, "quiet")).against(outcome).orElseThrow();
     assertThat(against.kind()).isEqualTo("not-quiet");
-    assertThat(against.message()).containsPattern("replied to .* keeps resending it");
+    assertThat(against.message()).containsPattern("replied to .* keeps resending that message");
     assertThat(outcome.isInDoubt(against)).as("the slow network is not a delay").isFalse();
   }
 

@@ -66,7 +66,7 @@ class MistakesTest {
           throws when it starts                   | init         | not ready
           registers a handler twice               | init         | Read already has a handler
           has no handler for topology             | topology     | no handler for topology
-          answers topology with broadcast_ok      | topology     | a message of type broadcast_ok (expected topology_ok)
+          answers topology with broadcast_ok      | topology     | a message of type "broadcast_ok" (expected "topology_ok")
           never stores                            | stores       | value 100 is lost
           keeps only the last value               | stores       | but not in the read
           crashes on the second value             | stores       | Index 1 out of bounds
@@ -87,7 +87,7 @@ class MistakesTest {
           tells of fifteen values                 | challenge-3b | is lost
           sends every two seconds until the end of time  | quiet | kept repeating the same messages
           sends every four seconds until the end of time | quiet | kept repeating the same messages
-          acknowledges only what is new           | quiet        | n2 did not answer n1's broadcast (msg_id 26), which n1 keeps resending
+          acknowledges only what is new           | quiet        | n2 did not answer n1's "broadcast" message (msg_id 26), which n1 keeps resending
           waits too little for an acknowledgement | quiet        | kept repeating the same messages
           waits a second for an acknowledgement   | quiet        | The RPC's timeout is too short: the sender waits 1000 ms, and ignores any reply that arrives later.
           counts acknowledgements                 | faults       | lacked values that other nodes had at the end

@@ -127,7 +127,7 @@ class SideBySideTest {
     StepReport last = reports.get(reports.size() - 1);
     assertThat(last.step().id()).isEqualTo("stores");
     assertThat(((StepResult.Failed) last.result()).failure().got())
-        .isEqualTo("n0 answered a read with the error not-supported: no read here");
+        .isEqualTo("n0 answered a read with the error \"not-supported\": no read here");
     assertThat(directory.resolve("runs")).doesNotExist();
     assertThat(directory.resolve("counterexample.json")).exists();
   }

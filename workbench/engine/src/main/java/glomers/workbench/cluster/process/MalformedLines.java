@@ -59,7 +59,7 @@ public final class MalformedLines {
 
   /** Describes an empty line together with the line after it, if there was one. */
   Optional<String> emptyLineBefore(byte[] next) {
-    return empty.map(text -> text + ", followed by: " + quoted(next) + hint());
+    return empty.map(text -> text + ". The output continues with: " + quoted(next) + hint());
   }
 
   /** Whether a line is empty. For Maelstrom, a carriage return ends a line, too. */

@@ -153,7 +153,7 @@ public final class AnswerMonitor implements Answers, Watcher {
       findings.add(
           answer.src(),
           FindingKind.ODD_REPLY,
-          "%s answered topology again, which is harmless: %s"
+          "%s answered the topology request again, which is harmless: %s"
               .formatted(answer.src(), answer.text()));
     } else if (!requestsAreForwarded
         && !disruptedSince.test(

@@ -81,7 +81,7 @@ public final class NodeAnswers {
         inTime,
         inTime + late + missing.size(),
         timeoutSeconds,
-        wasDisrupted ? ", not counting requests during a fault or a long delay" : "",
+        wasDisrupted ? ", not counting requests sent during a fault or high latency" : "",
         first.request.bodyText(),
         Operation.seconds(first.sent - historyStart));
   }
@@ -95,6 +95,6 @@ public final class NodeAnswers {
     return reply
         .oddInReplyTo()
         .map(what -> "Its in_reply_to is " + what + ". Set it to the request's numeric msg_id")
-        .orElse("Set dest to the src of " + request + ", and in_reply_to to its msg_id");
+        .orElse("Copy " + request + "'s src into dest, and its msg_id into in_reply_to");
   }
 }

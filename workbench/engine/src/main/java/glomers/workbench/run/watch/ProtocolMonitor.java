@@ -53,17 +53,15 @@ public final class ProtocolMonitor implements Watcher {
 
   /** Describes a message to an address that nobody has. */
   public static String ofUnknown(String node, String dest, String message) {
-    return "%s sent a message to %s, which doesn't exist: %s".formatted(node, dest, message);
+    return "%s sent a message to \"%s\", which doesn't exist: %s".formatted(node, dest, message);
   }
 
   private void sentAsAnother(String node, Packet packet) {
     String src = packet.src();
-    String inTheNameOf = node + " sent a message with src set to ";
+    String inTheNameOf = node + " sent a message with src set to \"" + src + "\"";
     if (!exists.test(src)) {
       listener.add(
-          node,
-          FindingKind.WRONG_SRC,
-          inTheNameOf + src + ", which doesn't exist: " + packet.text());
+          node, FindingKind.WRONG_SRC, inTheNameOf + ", which doesn't exist: " + packet.text());
       return;
     }
     String cost =
@@ -75,8 +73,7 @@ public final class ProtocolMonitor implements Watcher {
         node,
         FindingKind.SENDS_AS_ANOTHER,
         inTheNameOf
-            + src
-            + ", so any reply goes there."
+            + ", so any reply goes to that address."
             + cost
             + " The message was "
             + packet.text());

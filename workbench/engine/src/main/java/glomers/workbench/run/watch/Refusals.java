@@ -37,7 +37,7 @@ public final class Refusals implements Watcher {
 
   /** Describes an error reply for the user. */
   public static String text(String node, String operation, Object name, Object text) {
-    return "%s answered a %s with the error %s: %s".formatted(node, operation, name, text);
+    return "%s answered a %s with the error \"%s\": %s".formatted(node, operation, name, text);
   }
 
   @Override

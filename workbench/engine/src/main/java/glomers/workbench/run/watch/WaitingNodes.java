@@ -56,9 +56,9 @@ public final class WaitingNodes implements Watcher {
     String who =
         waiting.entrySet().stream()
             .map(entry -> text(entry.getKey(), entry.getValue()))
-            .collect(Collectors.joining(", and "));
+            .collect(Collectors.joining(". "));
     return who
-        + ". None of them has sent anything else since. Perhaps each node stops handling messages"
+        + ". No waiting node has sent anything since. Perhaps a node stops handling messages"
         + " while it waits, or holds a lock that its other handlers need.";
   }
 

@@ -66,7 +66,7 @@ class ProcessNodeTest {
   @CsvSource(
       textBlock =
           """
-          printf '\\n\\n12:00 [info] Starting\\n'; sleep 600, '1 of n0''s STDOUT is empty, followed by: 12:00 [info] Starting'
+          printf '\\n\\n12:00 [info] Starting\\n'; sleep 600, '1 of n0''s STDOUT is empty. The output continues with: 12:00 [info] Starting'
           echo; sleep 600, 1 of n0's STDOUT is empty.
           printf '\\n', 1 of n0's STDOUT is empty.
           """)
@@ -86,7 +86,8 @@ class ProcessNodeTest {
     run("printf '%s\\n\\r' '" + MESSAGE + "' '" + MESSAGE + "'; sleep 600", 1);
     assertThat(failures.get(0))
         .startsWith(
-            "malformed-line: line 2 of n0's STDOUT begins with a carriage return, followed by");
+            "malformed-line: line 2 of n0's STDOUT begins with a carriage return. The output"
+                + " continues with");
   }
 
   @ParameterizedTest

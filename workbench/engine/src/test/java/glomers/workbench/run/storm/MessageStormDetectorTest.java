@@ -60,7 +60,7 @@ class MessageStormDetectorTest {
       send("n1", "n0", 3);
     }
     assertThat(storm.orElseThrow())
-        .containsPattern("the link n0 -> n1 carried it at least \\d+ times in 0\\.1 s: ")
+        .containsPattern("The link n0 -> n1 carried it at least \\d+ times in 0\\.1 s: ")
         .contains("{\"type\":\"broadcast\",\"message\":3}");
   }
 
@@ -75,7 +75,7 @@ class MessageStormDetectorTest {
       sent(packet);
       watch.delivering(packet, now);
     }
-    assertThat(storm.orElseThrow()).contains("the link n0 -> n1 carried it");
+    assertThat(storm.orElseThrow()).contains("The link n0 -> n1 carried it");
     assertThat(storm.orElseThrow().contains("The usual cause")).isEqualTo(isSaid);
   }
 
@@ -96,7 +96,7 @@ class MessageStormDetectorTest {
     for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
       send("n2", "n2", 3);
     }
-    assertThat(storm.orElseThrow()).contains("the link n2 -> n2 carried");
+    assertThat(storm.orElseThrow()).contains("The link n2 -> n2 carried");
   }
 
   @Test

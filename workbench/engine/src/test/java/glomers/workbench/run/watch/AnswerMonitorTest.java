@@ -172,7 +172,7 @@ class AnswerMonitorTest {
     assertThat(texts())
         .singleElement()
         .asString()
-        .contains("0 of 1 requests within 5 s, not counting requests during a fault");
+        .contains("0 of 1 requests within 5 s, not counting requests sent during a fault");
   }
 
   /** The finding about a node that replied only to the first of two broadcasts. */

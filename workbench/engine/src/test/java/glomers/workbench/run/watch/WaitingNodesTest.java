@@ -17,8 +17,7 @@ class WaitingNodesTest {
     ask("n2", "n0");
     assertThat(waiting.words("n0"))
         .startsWith("n0 is waiting for n1's reply to {\"type\":\"read\",\"msg_id\":1}")
-        .contains(
-            ", and n1 is waiting for n2's reply to ", ", and n2 is waiting for n0's reply to ");
+        .contains(". n1 is waiting for n2's reply to ", ". n2 is waiting for n0's reply to ");
   }
 
   @Test
