@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.compare.Comparison;
 import glomers.workbench.runner.ScenarioArguments;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.file.MalformedScenarioException;
@@ -58,7 +59,12 @@ final class ScenarioFileFlag {
 
   /** The name of the file, without its directories, for a table. */
   String name() {
-    return source.orElseThrow().file.map(Path::getFileName).map(Path::toString).orElse("given");
+    return source
+        .orElseThrow()
+        .file
+        .map(Path::getFileName)
+        .map(Path::toString)
+        .orElse(Comparison.INLINE);
   }
 
   /** Returns this flag and the scenario's other flags, as the user gave them. */

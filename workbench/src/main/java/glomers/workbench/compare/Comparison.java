@@ -53,6 +53,9 @@ public record Comparison(
   /** The name in JSON of a scenario that flags define. */
   public static final String CUSTOM = "as the flags say";
 
+  /** The name in JSON of a scenario whose text is on the command line. */
+  public static final String INLINE = "given";
+
   /**
    * The seeds for our parts' costs, because one seed's partitions may hide how the designs differ.
    */

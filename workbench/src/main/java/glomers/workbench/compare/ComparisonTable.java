@@ -107,7 +107,9 @@ public final class ComparisonTable {
   }
 
   static String displayName(String scenario) {
-    return scenario.equals(Comparison.CUSTOM) ? "Custom scenario" : scenario;
+    return scenario.equals(Comparison.CUSTOM) || scenario.equals(Comparison.INLINE)
+        ? "Custom scenario"
+        : scenario;
   }
 
   private static String line(Row row, int width) {

@@ -68,13 +68,13 @@ class ArgumentErrorsTest {
           test 3b --node-count 99999999999 | --node-count must be from 1 to 1000
           test 3b --latency 1.5     | invalid value '1.5' for --latency: expected a whole number of milliseconds, such as 100
           test 3b --seed 0x1        | invalid value '0x1' for --seed: expected a whole number, such as 5
-          test 3b --topology ring   | --topology takes one of [line, grid, tree, tree2, tree3, tree4, total], not 'ring'
-          test 3b --latency-dist x  | --latency-dist takes one of [constant, uniform, exponential], not 'x'
-          test 3b --nemesis rain    | --nemesis takes 'none' or comma-separated faults ({faults}), not 'rain'
-          test 3b --nemesis prtition | --nemesis takes 'none' or comma-separated faults ({faults}), not 'prtition'. Did you mean partition?
-          test 3b --nemesis none,loss | --nemesis takes 'none' or comma-separated faults ({faults}), not 'none,loss'
-          test 3b --challenge 4a    | --challenge takes one of [3a, 3b, 3c, 3d, 3e, crash], not '4a'
-          test 3b --availability x  | --availability takes 'total' or a fraction such as 0.9, not 'x'
+          test 3b --topology ring   | invalid value 'ring' for --topology: expected one of [line, grid, tree, tree2, tree3, tree4, total]
+          test 3b --latency-dist x  | invalid value 'x' for --latency-dist: expected one of [constant, uniform, exponential]
+          test 3b --nemesis rain    | invalid value 'rain' for --nemesis: expected 'none' or comma-separated faults ({faults})
+          test 3b --nemesis prtition | invalid value 'prtition' for --nemesis: expected 'none' or comma-separated faults ({faults}). Did you mean partition?
+          test 3b --nemesis none,loss | invalid value 'none,loss' for --nemesis: expected 'none' or comma-separated faults ({faults})
+          test 3b --challenge 4a    | invalid value '4a' for --challenge: expected one of [3a, 3b, 3c, 3d, 3e, crash]
+          test 3b --availability x  | invalid value 'x' for --availability: expected 'total' or a fraction such as 0.9
           test --bin ''             | invalid value '' for --bin: expected a file
           test 3b --store ''        | invalid value '' for --store: expected a directory
           simulate --scenario ''    | invalid value '' for --scenario: expected a file

@@ -16,8 +16,8 @@ import java.util.Optional;
  *     Excuse#NEVER} if no stall could
  * @param heldBack the finding that the node withheld its reply until its STDIN was closed; empty if
  *     that did not happen
- * @param where a phrase that says where the node is stuck, such as "waits in main.go:41"; empty if
- *     the location is unknown
+ * @param where a phrase that says where the node is stuck, such as "is waiting at main.go:41";
+ *     empty if the location is unknown
  */
 public record Silence(
     String cause,

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * @param waitedNanos how long the process waited for a processor meanwhile; 0 if unknown
  * @param samples the activity of the process's threads at each sample
  * @param replies the overdue replies that the process eventually wrote
- * @param where a phrase that says where the program is stuck, such as "waits in main.go:41"
+ * @param where a phrase that says where the program is stuck, such as "is waiting at main.go:41"
  * @param child the command line of a child process that is still running
  * @param peer a description of a reply that the process may be waiting for; empty if there is no
  *     such reply

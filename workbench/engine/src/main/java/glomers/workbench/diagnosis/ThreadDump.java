@@ -104,6 +104,9 @@ final class ThreadDump {
     boolean isBusy =
         thread.trace().lines().stream().limit(2).noneMatch(line -> line.contains("Native Method"));
     return new ThreadSummary(
-        isMain, isBusy, false, "is running at " + locations.get(0) + inside + callers);
+        isMain,
+        isBusy,
+        false,
+        (isBusy ? "is running at " : "is at ") + locations.get(0) + inside + callers);
   }
 }

@@ -329,9 +329,9 @@ class LastWordsTest {
       delimiter = '|',
       textBlock =
           """
-          ' #!/bin/bash~exit 1'           | #! must begin the file, with nothing before it.
-          '~#!/bin/bash~exit 1'           | #! must begin the file, with nothing before it.
-          '# My node~#!/bin/bash~exit 1'  | #! must begin the file, with nothing before it.
+          ' #!/bin/bash~exit 1'           | #! must be the first two characters of the file.
+          '~#!/bin/bash~exit 1'           | #! must be the first two characters of the file.
+          '# My node~#!/bin/bash~exit 1'  | #! must be the first two characters of the file.
           '# My node~#!!! retry~print(1)' | For Python, write #!/usr/bin/env python3.
           'print(1)'                      | For Python, write #!/usr/bin/env python3.
           'text = \"""~#!/bin/sh~\"""'    | For Python, write #!/usr/bin/env python3.

@@ -297,7 +297,7 @@ class StoredHistoryTest {
             "\"f\" is \"echo\"; expected \"broadcast\" or \"read\""),
         List.of("{:type :ok, :f :read, :value 7, :time 1, :process 0}", "is 7; expected a list"),
         List.of("{:type :ok, :f :broadcast, :time 1, :process 0}", "the value of a broadcast"),
-        List.of("{:type :ok, :f :read, :value [], :time 1, :process 0, :index 0}", "0 after 0"));
+        List.of("{:type :ok, :f :read, :value [], :time 1, :process 0, :index 0}", "0 follows 0"));
   }
 
   @ParameterizedTest

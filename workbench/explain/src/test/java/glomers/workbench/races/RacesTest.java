@@ -53,7 +53,8 @@ class RacesTest {
         .extracting(Race::text)
         .singleElement()
         .asString()
-        .endsWith(". Each thread takes a different lock at line 21");
+        .endsWith(
+            ". Each thread takes a different lock at line 21. The same problem occurs at line 23");
   }
 
   @Test

@@ -45,7 +45,7 @@ class EdgesTest {
           trusts the link n5 -> n17    | targets-3e      | 25 nodes and a partition.
           trusts its group of six      | targets-3d      | 25 nodes and a partition between odd and even nodes.
           trusts its group of six      | targets-3e      | 25 nodes and a partition between odd and even nodes.
-          searches its records         | received        | a partition that delays values 1 and 7
+          searches its records         | received        | a partition during which n1 gets values 1 and 7
           resends only what peers sent | resend          | a single crash, on the node that got
           searches its records         | challenge-crash | values that reach n0 out of order (17, then
           resends for ten seconds      | challenge-crash | 140 values and a 20 s partition, during which all nodes crash twice

@@ -171,8 +171,10 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
     }
     List<String> left = process.left();
     String text =
-        "%s was killed, but a process that it started%s still has the node's STDOUT or STDERR open. Maelstrom would wait for that process, perhaps forever. A launcher script should exec the program, and start any helper processes with >/dev/null 2>&1"
-            .formatted(id, left.isEmpty() ? "" : " (" + Phrases.some(left, MOST_NAMED) + ")");
+        "%s was killed, but a process that it started still has the node's STDOUT or STDERR open%s. Maelstrom would wait for that process, perhaps forever. A launcher script should exec the program, and start any helper processes with >/dev/null 2>&1"
+            .formatted(
+                id,
+                left.isEmpty() ? "" : " (still running: " + Phrases.some(left, MOST_NAMED) + ")");
     return Optional.of(new Finding(FindingKind.LEFT_RUNNING, Optional.of(id), text));
   }
 

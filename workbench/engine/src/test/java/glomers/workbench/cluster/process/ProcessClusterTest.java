@@ -72,10 +72,10 @@ class ProcessClusterTest {
       delimiter = '|',
       textBlock =
           """
-          sleep 301 &                 | exec cat           | sleep 301
-          sleep 302 2>/dev/null &     | exec cat           | sleep 302
-          sleep 303 >/dev/null &      | exec cat           | sleep 303
-          (sleep 4 &)                 | exec cat           | a process
+          sleep 301 &                 | exec cat           | sleep 301).
+          sleep 302 2>/dev/null &     | exec cat           | sleep 302).
+          sleep 303 >/dev/null &      | exec cat           | sleep 303).
+          (sleep 4 &)                 | exec cat           | STDERR open.
           sleep 305 >/dev/null 2>&1 & | exec cat           |
           :                           | cat; echo the end  |
           :                           | exec cat           |
@@ -88,7 +88,7 @@ class ProcessClusterTest {
         found ->
             assertThat(found.message())
                 .startsWith("n0 was killed, but a process that it started")
-                .contains(command + " still has the node's STDOUT or STDERR open"));
+                .contains(" still has the node's STDOUT or STDERR open", command));
   }
 
   @Test

@@ -34,7 +34,7 @@ class BuiltFileTest {
     assertThat(BuiltFile.remark(node)).isEmpty();
     project.file("Cargo.toml", 1, "");
     assertThat(BuiltFile.remark(node))
-        .hasValueSatisfying(text -> assertThat(text).startsWith("node is older than src/main.rs:"));
+        .hasValueSatisfying(text -> assertThat(text).startsWith("node is older than src/main.rs,"));
   }
 
   @Test

@@ -36,7 +36,7 @@ final class Edges {
       targets-3d      | 25 | all         | 50   | 0..24           | parity 3000       | 25 nodes and a partition between odd and even nodes
       targets-3e      | 25 | all         | 50   | 0..24           | partition 3000    | 25 nodes and a partition
       targets-3e      | 25 | all         | 50   | 0..24           | parity 3000       | 25 nodes and a partition between odd and even nodes
-      received        | 2  | n1          | 30   | 1 7 17          | partition 50, n0 2000   | a partition that delays values 1 and 7 but not 17, followed by a crash of n0
+      received        | 2  | n1          | 30   | 1 7 17          | partition 50, n0 2000   | a partition during which n1 gets values 1 and 7 but not 17, followed by a crash of n0
       resend          | 3  | n1          | 0    | 0               | partition 4000, n1 2000 | a single crash, on the node that got the value from a client
       challenge-crash | 2  | n1 n1 n0    | 200  | 1 7 17          | partition 1000, n0 8000 | values that reach n0 out of order (17, then 1 and 7) before n0 crashes
       challenge-crash | 2  | n1          | 10   | 0..139          | partition 20000, blackout 2000, blackout 4000 | 140 values and a 20 s partition, during which all nodes crash twice

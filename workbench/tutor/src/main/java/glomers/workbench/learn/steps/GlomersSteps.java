@@ -138,7 +138,7 @@ final class GlomersSteps {
                           "If a read ends in the middle of a line, where could your program keep"
                               + " that part until the rest arrives?")),
                   new ProcessCheck(List.of(RealRun.of(Scenarios.atOnce()).with(Trait.LONG_LINES))))
-              .beyond("its clients never send such long lines", failure -> true),
+              .beyond("lines get this long only if your own nodes write them", failure -> true),
           new Step(
                   "duplicates",
                   Challenge.C3B,
