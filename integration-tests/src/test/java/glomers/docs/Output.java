@@ -116,8 +116,10 @@ record Output(Fence fence, String command, String text, boolean isReal, int inde
         lines.append(same ? line : now.get(found)).append('\n');
         next = found + 1;
       } else {
-        reworded(line, now.subList(next, now.size()))
-            .ifPresent(it -> lines.append(it).append('\n'));
+        List<String> rest = now.subList(next, now.size());
+        Optional<String> similar = reworded(line, rest);
+        similar.ifPresent(it -> lines.append(it).append('\n'));
+        next += similar.map(rest::indexOf).orElse(-1) + 1;
       }
     }
     return lines.toString();
