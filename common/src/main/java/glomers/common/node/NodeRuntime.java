@@ -76,7 +76,8 @@ public final class NodeRuntime {
   <B extends Body> void on(Class<B> type, Handler<B> handler) {
     String name = MessageCodec.typeOf(type);
     if (type == Init.class) {
-      throw new IllegalArgumentException("Init can't have a handler: the library answers it");
+      throw new IllegalArgumentException(
+          "Init can't have a handler: the library replies to init itself");
     }
     if (!Predefined.class.isAssignableFrom(type)) {
       RecordMapper.prepare(type);

@@ -220,7 +220,7 @@ class NodeTest {
         .withMessage("Read already has a handler");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Init.class, request -> {}))
-        .withMessage("Init can't have a handler: the library answers it");
+        .withMessage("Init can't have a handler: the library replies to init itself");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.on(Unreadable.class, request -> {}))
         .withMessage("Unreadable is internal and can't be a message type");

@@ -105,7 +105,7 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(GOOD + silent.formatted(0) + silent.formatted(1));
     assertThat(run.out())
         .contains(
-            "  no-answer     nodes stopped replying in time after 0.000 s: 2 operations timed"
+            "  no-answer     nodes sent no timely replies after 0.000 s: 2 operations timed"
                 + " out\n");
     assertThat(run.status()).isZero();
     assertThat(analyze(GOOD + silent.formatted(0) + GOOD).out()).doesNotContain("no-answer");
@@ -140,7 +140,7 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(odd);
     assertThat(run.out())
         .contains("the node of client 0 showed value 3 more than once")
-        .contains("the node of client 0 showed 9, which nobody had broadcast");
+        .contains("the node of client 0 showed value 9, which nobody had broadcast");
     assertThat(run.status()).isZero();
     assertThat(analyze(odd, "--strict").status()).isEqualTo(1);
     assertThat(analyze(GOOD, "--strict").status()).isZero();
@@ -267,7 +267,7 @@ class AnalyzeCommandTest {
     assertThat(run.out())
         .contains(
             "nothing-stable the test can't tell whether a value was lost. No successful read began"
-                + " after value 3");
+                + " late enough to check value 3");
     assertThat(run.status()).isEqualTo(2);
   }
 

@@ -78,7 +78,7 @@ class CasesTest {
     CommandLineRun run = of(Case.BIG_VALUES);
     assertThat(run.status()).as(run.err()).isEqualTo(1);
     assertThat(run.out())
-        .contains("n0 showed 16777215, which nobody had broadcast")
+        .contains("n0 showed value 16777215, which nobody had broadcast")
         .contains("but not in the read");
   }
 

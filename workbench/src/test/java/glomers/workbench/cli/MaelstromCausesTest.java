@@ -46,7 +46,7 @@ class MaelstromCausesTest {
           body-as-text      | 1 | malformed-line | n0's STDOUT encodes the message or its body as a JSON string instead of an object
           go-crash          | 1 | node-died      | fatal error: concurrent map writes
           logging-json      | 1 | unfinished     | a node did not answer topology within 5 s
-          availability      | 1 | unavailable    | 68 of 69 operations succeeded, but --availability asks for all of them
+          availability      | 1 | unavailable    | 68 of 69 operations succeeded, but --availability requires all to succeed
           """)
   void the_cause_comes_first_and_the_verdict_is_maelstroms(
       String store, int status, String kind, String text) throws Exception {
@@ -75,7 +75,7 @@ class MaelstromCausesTest {
     unpack("silenced-one-node");
     assertThat(analyze().out().lines().filter(line -> line.matches(".*(replied|replying).*")))
         .containsExactly(
-            "  no-answer     n1 stopped replying in time after 2.505 s: 7 operations timed out");
+            "  no-answer     n1 sent no timely replies after 2.505 s: 7 operations timed out");
   }
 
   @Test
@@ -190,7 +190,7 @@ class MaelstromCausesTest {
       default -> Files.writeString(log, "{\"".repeat(1 << 20));
     }
     JsonNode results = results();
-    assertThat(results.at("/findings/0/message").asString()).contains("asks for more of them");
+    assertThat(results.at("/findings/0/message").asString()).contains("requires more to succeed");
     assertThat(results.at("/availability/valid?").asBoolean(true)).isFalse();
     assertThat(results.at("/net/all/send-count").asInt()).isEqualTo(290);
   }

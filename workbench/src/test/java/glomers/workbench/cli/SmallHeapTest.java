@@ -55,7 +55,8 @@ class SmallHeapTest {
             after_topology() { :; }
             """);
     assertThat(run.out())
-        .contains("  unexpected-value\n", " s, n0 showed 16777215, which nobody had broadcast")
+        .contains(
+            "  unexpected-value\n", " s, n0 showed value 16777215, which nobody had broadcast")
         .contains("forgotten-value");
     assertThat(run.status()).isEqualTo(1);
   }

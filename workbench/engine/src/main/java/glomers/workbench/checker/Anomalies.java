@@ -123,7 +123,7 @@ public final class Anomalies {
             FindingKind.UNEXPECTED_VALUE,
             zeros
                 .filter(text -> value == 0)
-                .orElse("showed " + value + ", which nobody had broadcast"),
+                .orElse("showed value " + value + ", which nobody had broadcast"),
             read);
       }
     }

@@ -118,7 +118,7 @@ public final class Reasons {
         (node, count) -> {
           String last =
               lastReply.containsKey(node)
-                  ? "stopped replying in time after " + lastReply.get(node).seconds() + " s"
+                  ? "sent no timely replies after " + lastReply.get(node).seconds() + " s"
                   : "never replied in time";
           nodes.add("%s %s: %s timed out".formatted(node, last, Phrases.count(count, "operation")));
         });
@@ -141,7 +141,7 @@ public final class Reasons {
             .orElse("more");
     return new Finding(
         FindingKind.UNAVAILABLE,
-        "%d of %d operations succeeded, but --availability asks for %s of them: %s"
+        "%d of %d operations succeeded, but --availability requires %s to succeed. Failures: %s"
             .formatted(
                 stats.all().ok(),
                 stats.invoked(),
@@ -236,11 +236,7 @@ public final class Reasons {
       parts.add("No node acknowledged or showed " + some(unknown));
     }
     if (!early.isEmpty()) {
-      parts.add(
-          "No successful read began after "
-              + some(early)
-              + (early.size() == 1 ? " was" : " were")
-              + " first acknowledged or read");
+      parts.add("No successful read began late enough to check " + some(early));
     }
     return String.join(". ", parts);
   }

@@ -181,7 +181,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
     listener.add(
         id,
         FindingKind.OUT_OF_MEMORY,
-        "all nodes share the workbench's memory. " + HeapWatch.advice());
+        "in a simulation, all nodes share one Java heap. " + HeapWatch.advice());
   }
 
   @Override

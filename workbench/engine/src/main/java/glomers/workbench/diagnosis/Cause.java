@@ -52,11 +52,10 @@ record Cause(Kind kind, String sentence, long delayNanos) {
       return new Cause(Kind.SPINNING, text, Excuse.NOTICEABLE);
     }
     if (!observation.wasIdle() && !observation.has(STARTED)) {
-      return slow("Perhaps it has only just started: it was not waiting for input yet.");
+      return slow("Perhaps it was still starting up.");
     }
     if (observation.wasDelayed()) {
-      return slow(
-          "Perhaps it is just slow: it was waiting for a processor or a disk, not for input.");
+      return slow("Perhaps it is just slow: it was waiting for CPU time or disk I/O.");
     }
     if (!observation.peer().isEmpty()) {
       return new Cause(Kind.AWAITS_PEER, describeLocation(observation), Excuse.NOTICEABLE);
@@ -93,7 +92,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
   }
 
   private static Cause idle(Observation observation) {
-    String text = "When its STDIN was closed, " + observation.node() + " ";
+    String text = "When the workbench closed its STDIN, " + observation.node() + " ";
     if (observation.has(ASKED_FIRST)) {
       text = "It is waiting for more input instead of replying.";
     } else if (observation.has(ENDED)) {

@@ -16,8 +16,8 @@ final class HeldBack {
   private static final String FLUSH = "Flush STDOUT after each message";
 
   private static final String WAITED =
-      "read the requests but then slept or waited for more input. Note that select() and poll() do"
-          + " not see lines that are already in the program's input buffer.";
+      "read the requests but then slept or waited for more input before replying. Note that"
+          + " select() and poll() do not see lines that are already in the program's input buffer.";
 
   private HeldBack() {}
 
@@ -31,7 +31,7 @@ final class HeldBack {
     String replies = Phrases.count(observation.replies().size(), "reply");
     String text =
         Phrases.sentences(
-            "%s held back %s until its STDIN was closed. Then it wrote %s."
+            "%s held back %s until its STDIN was closed. Then it sent this reply: %s."
                 .formatted(observation.node(), replies, observation.replies().get(0).text()),
             neverFlushes ? "Until then its output sat in a buffer." : "",
             includeAdvice ? advice(observation.language(), neverFlushes) : "");
@@ -47,8 +47,8 @@ final class HeldBack {
             ? language.get().get(Buffer.class).map(buffer -> FLUSH + ": " + buffer.flush() + ".")
             : Optional.of(FLUSH + "." + allLanguages);
     String either =
-        "If the program already flushes STDOUT, it must have %s If the program does not flush, its"
-            + " replies were stuck in an output buffer. %s";
+        "If the program already flushes STDOUT, it must have %s Without a flush, replies stay in an"
+            + " output buffer. %s";
     return flushAdvice
         .map(text -> neverFlushes ? text : either.formatted(WAITED, text))
         .orElse("The program " + WAITED);

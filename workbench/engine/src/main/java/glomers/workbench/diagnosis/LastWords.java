@@ -84,7 +84,10 @@ public final class LastWords {
             + " process.";
       }
       return packet.inReplyTo().orElse(0) == 0 && type.endsWith("_ok")
-          ? "It got an unexpected \"" + type + "\". Don't reply to a message that has no msg_id."
+          ? "It got a \""
+              + type
+              + "\" that it did not ask for. Nodes should reply only to messages that have a"
+              + " msg_id."
           : "It has no handler for \"" + type + "\", so its Maelstrom library stopped the process.";
     } catch (MalformedMessageException e) {
       return ""; // the logged message can't be parsed, perhaps because it was truncated

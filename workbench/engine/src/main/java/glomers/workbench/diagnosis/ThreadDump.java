@@ -91,7 +91,7 @@ final class ThreadDump {
             .filter(function -> !function.startsWith("runtime.")) // skip Go's runtime functions
             .reduce("", (inner, outer) -> outer);
     if (!state.toLowerCase(Locale.ROOT).startsWith("run")) {
-      String what = call.isEmpty() ? " (" + state + ")" : " for " + call;
+      String what = call.isEmpty() ? " (" + state + ")" : ", in " + call;
       boolean awaitsLock = state.equals("BLOCKED") || LOCK.matcher(call).matches();
       return new ThreadSummary(
           isMain, false, awaitsLock, "is waiting at " + locations.get(0) + what);

@@ -43,7 +43,7 @@ public enum FindingKind {
   SENDS_AS_ANOTHER("sends-as-another", STRICT),
   INVALID_DEST("invalid-dest", "messages to nodes and clients that exist", ENDS),
   UNKNOWN_REQUEST("unknown-request", "requests that the service supports"),
-  SENDS_TO_ITSELF("sends-to-itself", "messages to other nodes only", HABIT),
+  SENDS_TO_ITSELF("sends-to-itself", "no messages from a node to itself", HABIT),
 
   // Replies.
   NO_INIT_OK("no-init-ok", "an init_ok reply to init within 10 s", ENDS),
@@ -53,7 +53,7 @@ public enum FindingKind {
       "a reply to each request within 5 s",
       List.of(
           "Which path through the handler ends without a reply?",
-          "Does the handler wait for something before it replies, such as another node?")),
+          "Does the handler wait for something, such as another node, before it replies?")),
   LATE_ANSWER(
       "late-answer",
       "a reply to each request within 5 s",
@@ -64,9 +64,8 @@ public enum FindingKind {
       "silenced",
       "exactly one reply to each request, sent in time",
       List.of(
-          "Did the client disconnect because it already had a reply, or because 5 s had passed?",
-          "What does the program wait for before it replies? Does the client need to wait for that,"
-              + " too?"),
+          "Did the client disconnect because it already had a reply, or because it timed out?",
+          "What does the program wait for before it replies? Could it reply right away instead?"),
       INVALID,
       DEPENDS_ON_TIME),
   NOT_FLUSHED("not-flushed", "a flush after each message"),
@@ -76,10 +75,10 @@ public enum FindingKind {
    */
   HELD_BACK(
       "held-back",
-      "a reply to each request, before more input arrives",
+      "a reply to each request without waiting for more input",
       List.of(
           "Does your program flush STDOUT after each message?",
-          "When your program waits, has it handled every line that it has read?")),
+          "Does your program handle all buffered input lines before it waits for more?")),
   ANSWERED_AGAIN(
       "answered-again",
       "one reply to each request",
@@ -95,8 +94,8 @@ public enum FindingKind {
   WRONG_REPLY_TYPE("wrong-reply-type", "the matching reply type, such as read_ok for read"),
   MALFORMED_REPLY("malformed-reply", "a reply with exactly the fields that the protocol specifies"),
   MALFORMED_ERROR("malformed-error", "an error whose code is a whole number"),
-  READ_WITHOUT_MESSAGES("read-without-messages", "a messages field with a list of whole numbers"),
-  MESSAGES_LEFT_OUT("messages-left-out", "a messages list in every read_ok, even if empty", HABIT),
+  READ_WITHOUT_MESSAGES("read-without-messages", "a list of whole numbers in \"messages\""),
+  MESSAGES_LEFT_OUT("messages-left-out", "a \"messages\" list in every read_ok", HABIT),
   NEVER_OK_BROADCAST(
       "never-ok-broadcast", "a broadcast_ok reply to broadcast", INVALID, DEPENDS_ON_TIME),
   NEVER_OK_READ("never-ok-read", "a read_ok reply to read", INVALID, DEPENDS_ON_TIME),
@@ -132,10 +131,10 @@ public enum FindingKind {
   TOO_MUCH_UNDER_WAY("too-much-under-way", "nodes that stop sending at some point", ENDS),
   TIMER_STORM(
       "timer-storm",
-      "timers with a delay",
+      "a delay before a timer task runs again",
       List.of(
-          "How long does the task wait before it runs again?",
-          "How many new timers does one run of the task start?"),
+          "How long does the timer task wait before it runs again?",
+          "How many new timers does the task start each time it runs?"),
       ENDS),
   NOT_QUIET(
       "not-quiet", "nodes that stop retrying once every node has every value", DEPENDS_ON_TIME),
@@ -145,8 +144,8 @@ public enum FindingKind {
       "program-failed",
       "handlers that do not fail",
       List.of(
-          "Read the error, and then the first line of your own code below it.",
-          "Which message caused the error? How does it differ from what your code expects?"),
+          "Read the error, then find the first line of your own code in the stack trace.",
+          "Which message caused the error? Did your code expect a message like that?"),
       ENDS),
   OUT_OF_MEMORY(
       "out-of-memory",
@@ -173,7 +172,7 @@ public enum FindingKind {
       "handlers that return",
       List.of(
           "Is the reported line inside a loop? What would end that loop?",
-          "A handler should do only what it can do now. Leave the rest to a timer."),
+          "A handler should return without waiting. Use a timer for work that must happen later."),
       ENDS),
   LEFT_RUNNING("left-running", "a launcher whose child processes exit with it", HABIT),
   STILL_WAITS("still-waits", NOTE),
@@ -222,12 +221,12 @@ public enum FindingKind {
       "every client request answered without an error",
       List.of(
           "Which line of your program handles a request of this type?",
-          "If the handler exists, read the error, and then the first line of your code below it."),
+          "If the handler exists, read the error, then look for your code in the stack trace."),
       STEP_ONLY,
       ENDS),
   ECHO("echo", "no value sent back to the node that it came from", STEP_ONLY, HABIT),
   ENDLESS_VALUES("endless-values", "no resending of values that every node has", STEP_ONLY, HABIT),
-  TARGETS_MISSED("targets-missed", "the targets of the challenge", STEP_ONLY),
+  TARGETS_MISSED("targets-missed", "results that meet the challenge's targets", STEP_ONLY),
   RACE("race", DATA_RACE.due, DATA_RACE.hints, STEP_ONLY),
   UNLOCKED(
       "unlocked",

@@ -343,7 +343,7 @@ public final class ProgramGuard {
     if (guard != null) {
       guard.refused =
           guard.node.id()
-              + " blocks"
+              + " made a blocking call"
               + ProgramFrames.place(new Throwable().getStackTrace())
                   .map(place -> " at " + place)
                   .orElse("")

@@ -137,7 +137,7 @@ public final class JournalWriter implements Journal, AutoCloseable {
   }
 
   private static UncheckedIOException unwritable(IOException e) {
-    return new UncheckedIOException("the messages can't be written: " + FileError.text(e), e);
+    return new UncheckedIOException("the message log can't be saved: " + FileError.text(e), e);
   }
 
   private static boolean toOrFromClient(Packet packet) {

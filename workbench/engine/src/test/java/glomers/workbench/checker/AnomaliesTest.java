@@ -132,7 +132,7 @@ class AnomaliesTest {
     read((1L << 24) - 1);
     assertThat(find())
         .containsExactly(
-            "unexpected-value: in the read at 1.000 s, n0 showed 16777215, which nobody had"
+            "unexpected-value: in the read at 1.000 s, n0 showed value 16777215, which nobody had"
                 + " broadcast",
             "forgotten-value: n0 showed value 16777215 in the read at 1.000 s, but not in the read"
                 + " at 3.000 s. Perhaps the code resets its state, or empties a list that it meant"

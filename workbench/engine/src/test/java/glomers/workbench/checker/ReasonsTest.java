@@ -79,8 +79,7 @@ class ReasonsTest {
             new Finding(
                 FindingKind.NOTHING_STABLE,
                 "the test can't tell whether a value was lost. No node acknowledged or showed"
-                    + " values 8, 9, 10. No successful read began after value 7 was first"
-                    + " acknowledged or read"));
+                    + " values 8, 9, 10. No successful read began late enough to check value 7"));
   }
 
   @Test
@@ -98,8 +97,8 @@ class ReasonsTest {
         .isEqualTo(
             new Finding(
                 FindingKind.UNAVAILABLE,
-                "1 of 3 operations succeeded, but --availability asks for all of them: n1 did not"
-                    + " reply in time (once)"));
+                "1 of 3 operations succeeded, but --availability requires all to succeed. Failures:"
+                    + " n1 did not reply in time (once)"));
     assertThat(
             Reasons.unavailable(
                 operations,
@@ -108,7 +107,7 @@ class ReasonsTest {
                 Failures.withoutCrashes(node -> "n" + node)))
         .extracting(Finding::message)
         .asString()
-        .contains("asks for 90% of them");
+        .contains("requires 90% to succeed");
   }
 
   private List<Finding> reasons() {

@@ -76,7 +76,7 @@ class CauseTest {
           """
           0   | READING                 | reply                | n0 replied only after its STDIN was closed.
           0   | SLEEPING                | reply                | It replied eventually, so it is just slow.
-          30  | READING                 | node.py              | Perhaps it has only just started:
+          30  | READING                 | node.py              | Perhaps it was still starting up.
           0   | RUNNING RUNNING RUNNING | STARTED              | Perhaps it is just slow:
           400 | RUNNING                 | STARTED where        | It was busy, and sent nothing. It is waiting at main.go:4. Perhaps it is stuck in an infinite loop
           400 | RUNNING                 | STARTED node.js      | It was busy, and sent nothing. Its event loop was blocked, perhaps by an infinite loop. JavaScript
@@ -86,8 +86,8 @@ class CauseTest {
           0   | READING                 | where peer           | It is waiting at main.go:4.
           0   | READING                 | child                | Perhaps it is blocked waiting for a child process: sleep 8.
           0   | READING                 | ASKED_FIRST ENDED    | It is waiting for more input instead of replying.
-          0   | READING                 | ENDED                | When its STDIN was closed, n0 exited without replying. Perhaps its replies were in a buffer
-          0   | READING                 | STARTED              | When its STDIN was closed, n0 kept running but wrote nothing. Perhaps it is stuck, does not read
+          0   | READING                 | ENDED                | When the workbench closed its STDIN, n0 exited without replying. Perhaps its replies were in a buffer
+          0   | READING                 | STARTED              | When the workbench closed its STDIN, n0 kept running but wrote nothing. Perhaps it is stuck, does not read
           """)
   void each_cause_has_its_sentence(long used, String looks, String facts, String sentence) {
     assertThat(Cause.of(seen(used, 0, looks, facts)).sentence()).startsWith(sentence);
@@ -97,7 +97,7 @@ class CauseTest {
   @CsvSource({"STARTED ENDED", "SPOKE ENDED"})
   void no_buffer_is_suspected_if_a_node_that_ended_has_sent_a_message(String facts) {
     assertThat(Cause.of(seen(0, 0, "READING", facts)).sentence())
-        .isEqualTo("When its STDIN was closed, n0 exited without replying.");
+        .isEqualTo("When the workbench closed its STDIN, n0 exited without replying.");
   }
 
   @ParameterizedTest
@@ -106,7 +106,7 @@ class CauseTest {
       textBlock =
           """
           node.py NEVER_FLUSHES | NOT_FLUSHED | Until then its output sat in a buffer. Flush STDOUT after each message: print(..., flush=True).
-          node.rb               | HELD_BACK   | If the program does not flush, its replies were stuck in an output buffer. Flush STDOUT after each message: $stdout.sync = true.
+          node.rb               | HELD_BACK   | Without a flush, replies stay in an output buffer. Flush STDOUT after each message: $stdout.sync = true.
           node.js               | HELD_BACK   | }. The program read the requests but then slept or waited
           STARTED               | HELD_BACK   | Go          Flush() on a bufio.Writer
           """)
@@ -116,7 +116,8 @@ class CauseTest {
     Finding finding = HeldBack.of(seen, Cause.of(seen), true);
     assertThat(finding.what()).isEqualTo(kind);
     assertThat(finding.message())
-        .startsWith("n0 held back 1 reply until its STDIN was closed. Then it wrote n0 -> c0 {")
+        .startsWith(
+            "n0 held back 1 reply until its STDIN was closed. Then it sent this reply: n0 -> c0 {")
         .contains(advice);
   }
 

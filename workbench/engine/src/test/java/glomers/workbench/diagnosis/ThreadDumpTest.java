@@ -37,7 +37,7 @@ class ThreadDumpTest {
                     created by github.com/jepsen-io/maelstrom/demo/go.(*Node).Run
                     \t/home/me/go/pkg/mod/github.com/jepsen-io/maelstrom/demo/go@v0.0.0/node.go:127 +0x44a
                     """))
-        .isEqualTo("is waiting at main.go:65 for Node.SyncRPC");
+        .isEqualTo("is waiting at main.go:65, in Node.SyncRPC");
   }
 
   @Test
@@ -79,7 +79,7 @@ class ThreadDumpTest {
                 \tat Node.lambda$main$0(Node.java:5)
                 """
                     .replace("#1 ", "#" + main + " ")))
-        .isEqualTo("is waiting at Node.java:3 for CompletableFuture.join");
+        .isEqualTo("is waiting at Node.java:3, in CompletableFuture.join");
   }
 
   @Test
@@ -173,14 +173,14 @@ class ThreadDumpTest {
         """;
     assertThat(words(TICKER + reads + waits))
         .isEqualTo(
-            "is waiting at main.go:46 for Mutex.Lock. Another thread is waiting at main.go:35 (chan"
+            "is waiting at main.go:46, in Mutex.Lock. Another thread is waiting at main.go:35 (chan"
                 + " receive). Another thread is waiting at main.go:41 (chan receive)");
     assertThat(words(TICKER + locks(9, 28) + reads))
         .as("it has the lock itself")
-        .startsWith("is waiting at main.go:28 for Mutex.Lock. Another thread ");
+        .startsWith("is waiting at main.go:28, in Mutex.Lock. Another thread ");
     assertThat(words("SIGQUIT: quit\n\n" + reads))
         .isEqualTo(
-            "is waiting at main.go:46 for Mutex.Lock. Another thread is waiting at main.go:52 for"
+            "is waiting at main.go:46, in Mutex.Lock. Another thread is waiting at main.go:52, in"
                 + " Mutex.Lock");
   }
 

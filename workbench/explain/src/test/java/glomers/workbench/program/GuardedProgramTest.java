@@ -93,9 +93,9 @@ class GuardedProgramTest {
     assertThat(outcome.findings())
         .extracting(Finding::message)
         .contains(
-            "n0 blocks at Mine.java:20, in broadcast. In a simulation, blocking stops all nodes and"
-                + " the clock. To handle a reply when it arrives, use node.rpc(…).thenAccept(reply"
-                + " -> …) or whenComplete((reply, failure) -> …)");
+            "n0 made a blocking call at Mine.java:20, in broadcast. In a simulation, blocking stops"
+                + " all nodes and the clock. To handle a reply when it arrives, use"
+                + " node.rpc(…).thenAccept(reply -> …) or whenComplete((reply, failure) -> …)");
   }
 
   @Test

@@ -68,7 +68,7 @@ class EdgesTest {
       textBlock =
           """
           expects values to grow   | C3B   | values in descending order:
-          casts to int             | C3B   | n1 showed 705032704, which nobody had broadcast
+          casts to int             | C3B   | n1 showed value 705032704, which nobody had broadcast
           has room for 1000 values | C3A   | full
           knows ten peers          | C3B   | 25 nodes:
           retries only to ten peers | C3C  | 25 nodes and a partition:

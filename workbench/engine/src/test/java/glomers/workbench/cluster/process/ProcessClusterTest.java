@@ -87,7 +87,7 @@ class ProcessClusterTest {
     left.ifPresent(
         found ->
             assertThat(found.message())
-                .startsWith("n0 was killed, but a process that it started")
+                .startsWith("the workbench stopped n0, but a process that the node started")
                 .contains(" still has the node's STDOUT or STDERR open", command));
   }
 

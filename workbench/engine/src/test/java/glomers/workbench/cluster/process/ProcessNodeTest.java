@@ -48,8 +48,8 @@ class ProcessNodeTest {
     run("head -c 300000 /dev/zero | tr '\\0' 1; echo; sleep 600", 1);
     assertThat(failures)
         .containsExactly(
-            "line-too-long: line 1 of n0's STDOUT is longer than 64 KiB, the limit for this"
-                + " number of nodes: "
+            "line-too-long: line 1 of n0's STDOUT is longer than 64 KiB, the limit for this many"
+                + " nodes. It begins: "
                 + "1".repeat(160)
                 + "...");
   }
