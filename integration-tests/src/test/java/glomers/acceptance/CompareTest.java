@@ -104,7 +104,7 @@ class CompareTest {
         .contains(
             """
             3a        one node: a list behind a lock   fails as intended
-            3b        send to each peer, only once     passes
+            3b        send to each peer only once      passes
             3c flood  relay; retry until acknowledged  passes
             3c origin retry until acknowledged         passes
             3a        your program                     fails

@@ -103,8 +103,8 @@ class SeedSweepTest {
     assertThat(run.out())
         .contains("2: 0 valid, 0 invalid, 2 unknown")
         .contains(
-            "unknown (finding: vacuous). With this seed, no fault affected a message. That is not a"
-                + " bug in the program");
+            "unknown (finding: vacuous). With this seed, no fault affected a message. This does not"
+                + " mean that the program has a bug");
     assertThat(run.status()).isEqualTo(2);
   }
 

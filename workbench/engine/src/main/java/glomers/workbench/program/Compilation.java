@@ -77,7 +77,7 @@ public sealed interface Compilation {
         }
       } catch (IOException e) {
         throw new ProgramException(
-            "the classes can't be written to " + directory + ": " + FileError.text(e));
+            "can't write the compiled classes to " + directory + ": " + FileError.text(e));
       }
     }
 

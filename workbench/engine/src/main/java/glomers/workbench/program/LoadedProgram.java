@@ -87,9 +87,9 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
       throw new ProgramException(
           programs.isEmpty()
               ? "no class in " + compiled.project().directory() + " implements NodeProgram"
-              : "several classes in "
+              : "only one class in "
                   + compiled.project().directory()
-                  + " implement NodeProgram, but only one can be the program: "
+                  + " may implement NodeProgram, but several do: "
                   + String.join(", ", programs.stream().map(Class::getName).toList()));
     }
     requireConstructor(programs.get(0), compiled);

@@ -32,7 +32,7 @@ public record OurProgram(
   public static final List<OurProgram> ALL =
       List.of(
           part(C3A, "one node: a list behind a lock"),
-          part(C3B, "send to each peer, only once"),
+          part(C3B, "send to each peer only once"),
           part(C3C, "relay; retry until acknowledged"),
           variant(C3C, "--relay", "flood", "relay; retry until acknowledged"),
           variant(C3C, "--relay", "origin", "retry until acknowledged"),

@@ -148,7 +148,7 @@ final class UnseededOrders extends TreePathScanner<Void, Void> {
     if (key.isPresent() && (byIdentity || isUnseeded(key.get(), new LinkedHashSet<>()))) {
       String warning =
           ("%s:%d creates a hash table with %s keys, whose order can change each time Java starts."
-                  + " If your code loops over it, the same seed may give different runs. Use a"
+                  + " If your code loops over that table, the same seed may give different runs. Use a"
                   + " LinkedHashSet or LinkedHashMap for a fixed order.")
               .formatted(
                   unit.getSourceFile().getName().replaceFirst(".*[/\\\\]", ""),

@@ -47,8 +47,8 @@ public record Analysis(Scenario scenario, Findings findings) {
   private static String unnoticed(List<Packet> repeated) {
     Packet packet = repeated.get(0);
     return repeated.stream().anyMatch(one -> one.msgId().isPresent() || one.hasOddMsgId())
-        ? "This traffic grows with every value. Once a value is acknowledged, stop sending it"
-        : "These messages have no msg_id, so %s does not have to reply. Perhaps %s never learns that they arrived, or perhaps it passes on values that it already had"
+        ? "Each new value adds to this traffic. Once a value is acknowledged, stop sending it"
+        : "These messages have no msg_id, so %s does not have to reply. %s may be resending them because it gets no acknowledgement, or forwarding values that it has already seen"
             .formatted(packet.dest(), packet.src());
   }
 
@@ -87,7 +87,7 @@ public record Analysis(Scenario scenario, Findings findings) {
         FindingKind.NOT_QUIET,
         String.format(
             Locale.ROOT,
-            "with no faults and no client requests, nodes still sent each other %.0f messages per"
+            "even with no faults or client requests, nodes sent each other %.0f messages per"
                 + " second until the test ended. They kept repeating the same messages, such as %s"
                 + " and %s. %s",
             rate,

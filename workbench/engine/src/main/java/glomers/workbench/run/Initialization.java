@@ -122,8 +122,8 @@ final class Initialization implements Watcher {
     boolean mayStart = type.equals("init") && silent.size() == all && !isExplained;
     String text =
         Phrases.sentences(
-            "%s did not answer %s within %d s%s."
-                .formatted(Phrases.some(silent, NAMED), type, seconds, which),
+            "%s%s did not answer %s within %d s."
+                .formatted(Phrases.some(silent, NAMED), which, type, seconds),
             silence.cause(),
             silence.guess(),
             mayStart ? "Since no node replied, the program may simply need longer to start." : "",

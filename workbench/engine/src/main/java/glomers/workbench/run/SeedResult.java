@@ -69,7 +69,8 @@ public record SeedResult(
             && findings.contains(FindingKind.VACUOUS.toString());
     String why =
         isVacuous
-            ? ". With this seed, no fault affected a message. That is not a bug in the program"
+            ? ". With this seed, no fault affected a message. This does not mean that the program"
+                + " has a bug"
             : "";
     String label = findings.size() == 1 ? " (finding: " : " (findings: ";
     String kinds = findings.isEmpty() ? "" : label + String.join(", ", findings) + ")";
@@ -83,6 +84,6 @@ public record SeedResult(
   /** The summary and the command that repeats the run, for the message of a failing unit test. */
   @Override
   public String toString() {
-    return "seed " + seed + " is " + summary() + ". To repeat it: " + command;
+    return "the verdict for seed " + seed + " is " + summary() + ". To repeat the run: " + command;
   }
 }

@@ -60,7 +60,7 @@ public final class Sweep {
     try {
       return future.get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("seed " + seed + " did not finish: " + e.getCause(), e);
+      throw new IllegalStateException("the run with seed " + seed + " threw " + e.getCause(), e);
     }
   }
 

@@ -128,7 +128,7 @@ public enum Challenge {
   public String idea(List<String> args) {
     return switch (solved()) {
       case C3A -> "one node: a list behind a lock";
-      case C3B -> "send to each peer, only once";
+      case C3B -> "send to each peer only once";
       case CRASH -> "retry, and keep values on a disk";
       default -> (args.contains("flood") ? "relay; " : "") + "retry until acknowledged";
     };

@@ -36,7 +36,7 @@ public final class Settings {
           .help(
               "Use the settings of challenge "
                   + Challenge.anyOf(Challenge.all())
-                  + ", listed below (default: the program's challenge, if it has one).")
+                  + " (default: the program's challenge, if any). See the table below.")
           .defaultIf(it -> it.targets().isEmpty())
           .notInMaelstrom();
 
@@ -215,16 +215,16 @@ public final class Settings {
   public static final Setting<Boolean> STRICT =
       setting("strict", VERDICT, Format.FLAG)
           .value(Scenario::strict, ScenarioBuilder::strict)
-          .help("Fail on findings, such as duplicates in a read.")
+          .help("Also fail on lesser problems, such as duplicates in a read.")
           .defaultIf(it -> !it.strict())
           .text(it -> "strict")
           .notInMaelstrom()
-          .maelstromLacks(Scenario::strict, " has no --strict, because it reports no findings");
+          .maelstromLacks(Scenario::strict, " has no --strict flag");
 
   public static final Setting<Long> SEED =
       setting("seed", Setting.Subject.SEED, Format.whole(Long.MIN_VALUE, Long.MAX_VALUE))
           .value(Scenario::seed, ScenarioBuilder::seed)
-          .help("The seed for the workbench's random choices (default: random, but 1 for compare).")
+          .help("The seed for the workbench's random choices (default: random; `compare` uses 1).")
           .simplest(it -> 0L)
           .notInMaelstrom();
 

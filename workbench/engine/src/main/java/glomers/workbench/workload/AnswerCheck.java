@@ -64,9 +64,9 @@ public final class AnswerCheck {
     return isLeftOut
         ? new Violation(
             FindingKind.MESSAGES_LEFT_OUT,
-            "had no values yet, and omitted the messages field from a read_ok, as Go's omitempty"
-                + " does. Maelstrom counts that read as unknown, so the test can still pass. The"
-                + " reply was "
+            "had no values yet, and sent a read_ok without the \"messages\" field (in Go, omitempty"
+                + " causes this). Maelstrom treats the result of such a read as unknown, so the"
+                + " test can still pass. The reply was "
                 + answer.bodyText())
         : found;
   }

@@ -24,9 +24,9 @@ class LoadedProgramTest {
             + Source.program("", "")
                 .replaceAll("(?m)^import.*", "")
                 .replace("public final class Mine", "class Other"),
-        "several classes in "
+        "only one class in "
             + directory
-            + " implement NodeProgram, but only one can be the program: Mine, Other");
+            + " may implement NodeProgram, but several do: Mine, Other");
   }
 
   @ParameterizedTest

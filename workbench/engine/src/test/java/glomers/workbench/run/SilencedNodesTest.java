@@ -55,10 +55,10 @@ class SilencedNodesTest {
         .doesNotContain("no-answer");
     assertThat(outcome.reason().orElseThrow().message())
         .startsWith("n0 answered {\"type\":\"broadcast\",")
-        .contains("\"message\":0,\"msg_id\":1} after 6.0 s, when c")
+        .contains("\"message\":0,\"msg_id\":1} after 6.0 s, but client c")
         .endsWith(
-            "had already timed out and disconnected. As in Maelstrom, the workbench no longer reads"
-                + " what n0 writes. Answer each request right away, and only once");
+            "had already timed out and disconnected. Like Maelstrom, the workbench then ignores all"
+                + " further messages from n0. Answer each request right away, and only once");
     assertThat(outcome.stats().byFunction().get("broadcast").ok()).isEqualTo(1);
     assertThat(unread).contains("n0 -> n1 {\"type\":\"broadcast\",\"message\":2}");
   }

@@ -36,7 +36,7 @@ class StormInProcessesTest {
     for (FindingKind kind : List.of(FindingKind.STDIN_NOT_READ, FindingKind.TOO_MUCH_UNDER_WAY)) {
       assertThat(finding(kind, 150).kind()).isEqualTo("message-storm");
       assertThat(finding(kind, 150).message())
-          .matches("nodes send the same message again .*(n0 -> n1|n1 -> n0).*");
+          .matches("nodes sent the same message again .*(n0 -> n1|n1 -> n0).*");
     }
   }
 

@@ -36,7 +36,7 @@ class CrashedProcessesTest {
           sends nothing again         | resend  | n1 crashed at 2.
           numbers its requests from 1 | replies | another request with the same msg_id
           keeps ids, counted from 1   | replies | another request with the same msg_id
-          rounds large ids            | replies | No request had this msg_id, but one had
+          rounds large ids            | replies | That looks like a rounded copy of msg_id
           """)
   void a_process_with_a_mistake_fails_at_its_step(String mistake, String step, String words)
       throws Exception {

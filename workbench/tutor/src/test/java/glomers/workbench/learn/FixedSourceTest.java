@@ -199,7 +199,8 @@ class FixedSourceTest {
     BuildCommand other = new BuildCommand("touch node", directory, directory.resolve("store"));
     Attempt.Broken attempt = (Attempt.Broken) source(program, Optional.of(other)).attempt();
     assertThat(attempt.status()).isEqualTo(Status.REFUSED);
-    assertThat(attempt.lines().get(0)).startsWith("late is older than main.go, but this command");
+    assertThat(attempt.lines().get(0))
+        .startsWith("late is older than main.go, but the build command");
   }
 
   @ParameterizedTest

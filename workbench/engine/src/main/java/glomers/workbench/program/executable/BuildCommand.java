@@ -113,7 +113,7 @@ public record BuildCommand(String line, Path directory, Path store) {
     }
     List<String> lines = new ArrayList<>();
     lines.add(
-        built.olderThanMessage(newer.get()) + ", but this command did not rebuild it: " + line);
+        built.olderThanMessage(newer.get()) + ", but the build command did not update it: " + line);
     lines.add(
         "Nothing was tested. To check that the command builds this file, move the file aside and"
             + " run learn again:");

@@ -60,7 +60,7 @@ public record Launch(Optional<BuiltFile> built, boolean isUnknown) {
   public Optional<String> remark(Path program) {
     return isUnknown
         ? Optional.of(
-            "this may be an old build: learn can't tell which program the script '%s' runs"
+            "the workbench can't tell which program the script '%s' runs, or whether that program needs rebuilding"
                 .formatted(program.getFileName()))
         : built
             .filter(seen -> !seen.classes().isEmpty())

@@ -29,13 +29,13 @@ record StormText(boolean realTime) {
     String times = received == 1 ? "once" : received + " times";
     return String.format(
         Locale.ROOT,
-        "%s sent %s the same message at least %d times in %.1f s%s: %s. Wait between retries, for"
-            + " example for 500 ms",
+        "%s sent %s the same message at least %d times in %.1f s%s: %s. Wait between retries (500"
+            + " ms, for example)",
         busiest.src,
         busiest.dest,
         busiest.sent,
         seconds,
-        received == 0 ? "" : ", despite receiving it only " + times,
+        received == 0 ? "" : ", after receiving that message only " + times,
         body.text);
   }
 
@@ -77,7 +77,7 @@ record StormText(boolean realTime) {
             body.isAcknowledgement
                 ? "nodes are replying to replies. The link %s carried the same reply at least %d"
                     + " times in %.1f s: %s. Don't reply to a reply"
-                : "nodes send the same message again and again. The link %s carried it at least %d"
+                : "nodes sent the same message again and again. The link %s carried it at least %d"
                     + " times in %.1f s: %s"
                     + (body.isOfOneValue ? REPEATED_VALUE_CAUSE : "")
                     + (body.isOfList ? REPEATED_LIST_CAUSES : ""),

@@ -117,7 +117,7 @@ public final class AnswerMonitor implements Answers, Watcher {
     String text =
         String.format(
             Locale.ROOT,
-            "%s took %.1f s to answer %s (clients wait %d s)",
+            "%s took %.1f s to answer %s (clients time out after %d s)",
             node,
             nanos / 1e9,
             request.bodyText(),
@@ -128,7 +128,7 @@ public final class AnswerMonitor implements Answers, Watcher {
         findings.add(
             node,
             FindingKind.BUSY_MACHINE,
-            "%s, but this machine delivered messages up to %d ms late, so the node may have replied in time"
+            "%s. However, the workbench delivered messages up to %d ms late, so the node may not be to blame"
                 .formatted(text, millisLate(excuse)));
       }
       return;
@@ -184,7 +184,8 @@ public final class AnswerMonitor implements Answers, Watcher {
           node,
           FindingKind.REPLY_WITHOUT_IN_REPLY_TO,
           node
-              + " sent a client a message without in_reply_to, so it matches no request: "
+              + " sent a client a message without in_reply_to, so the client can't match it to a"
+              + " request: "
               + answer.text());
     }
     unmatched.accept(answer);
@@ -245,7 +246,7 @@ public final class AnswerMonitor implements Answers, Watcher {
     Excuse inFlight = new Excuse(timeoutNanos, sent, sent + timeoutNanos);
     String why =
         lateness.deliveries().explain(inFlight)
-            ? "Messages arrived up to %d ms late, so the node may not have received the request."
+            ? "The workbench delivered messages up to %d ms late, so the node may not have received the request."
                 .formatted(millisLate(inFlight))
             : Phrases.sentences(
                 silence.cause(), onlyRepeats ? "" : silence.guess(), silence.lastWords());

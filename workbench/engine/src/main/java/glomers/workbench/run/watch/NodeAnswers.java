@@ -81,7 +81,9 @@ public final class NodeAnswers {
         inTime,
         inTime + late + missing.size(),
         timeoutSeconds,
-        wasDisrupted ? ", not counting requests sent during a fault or high latency" : "",
+        wasDisrupted
+            ? " (not counting requests sent during a fault or while latency was high)"
+            : "",
         first.request.bodyText(),
         Operation.seconds(first.sent - historyStart));
   }

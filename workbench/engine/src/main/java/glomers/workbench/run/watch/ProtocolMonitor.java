@@ -27,7 +27,7 @@ public final class ProtocolMonitor implements Watcher {
   public void sent(String node, Packet packet) {
     if (packet.oddLine().isPresent()) {
       String text =
-          "%s wrote a line that is not a well-formed message (%s). Like Maelstrom, the workbench accepts it and reads it as %s"
+          "%s wrote a line that is not a well-formed message (%s). Like Maelstrom, the workbench still accepts the line, and interprets it as %s"
               .formatted(node, packet.oddLine().get(), packet.text());
       listener.add(node, FindingKind.ODD_LINE, text);
     }
@@ -45,8 +45,8 @@ public final class ProtocolMonitor implements Watcher {
           node,
           FindingKind.SENDS_TO_ITSELF,
           node
-              + " sent itself a message through the network, where it is counted and delayed like"
-              + " any other message: "
+              + " sent itself a message, which the network delays and counts like any other"
+              + " message: "
               + packet.text());
     }
   }

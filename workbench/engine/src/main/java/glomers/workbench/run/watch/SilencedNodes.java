@@ -75,7 +75,7 @@ public final class SilencedNodes implements Watcher {
           node,
           String.format(
               Locale.ROOT,
-              "%s answered %s after %.1f s, when %s had already timed out and disconnected",
+              "%s answered %s after %.1f s, but client %s had already timed out and disconnected",
               node,
               request.bodyText(),
               (now - sent) / 1e9,
@@ -100,9 +100,9 @@ public final class SilencedNodes implements Watcher {
           node,
           FindingKind.SILENCED,
           why
-              + ". As in Maelstrom, the workbench no longer reads what "
+              + ". Like Maelstrom, the workbench then ignores all further messages from "
               + node
-              + " writes. Answer each request right away, and only once");
+              + ". Answer each request right away, and only once");
     }
   }
 

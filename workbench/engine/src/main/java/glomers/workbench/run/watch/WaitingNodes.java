@@ -50,7 +50,7 @@ public final class WaitingNodes implements Watcher {
       return "";
     }
     if (!waiting.containsKey(next)) {
-      return "%s's last message was a request to %s that got no reply: %s. Perhaps it is still waiting for that reply."
+      return "%s's last message was a request to %s that got no reply: %s. Perhaps the sender is still waiting for that reply."
           .formatted(node, asked.get(node).dest(), asked.get(node).bodyText());
     }
     String who =
@@ -58,8 +58,8 @@ public final class WaitingNodes implements Watcher {
             .map(entry -> text(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(". "));
     return who
-        + ". No waiting node has sent anything since. Perhaps a node stops handling messages"
-        + " while it waits, or holds a lock that its other handlers need.";
+        + ". Each waiting node has been silent since it sent its request. Perhaps a node stops"
+        + " handling messages while it waits, or holds a lock that its other handlers need.";
   }
 
   private static String text(String node, Packet request) {

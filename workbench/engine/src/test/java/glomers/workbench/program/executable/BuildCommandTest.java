@@ -54,7 +54,7 @@ class BuildCommandTest {
     assertThat(failure.built()).isTrue();
     assertThat(failure.lines())
         .containsExactly(
-            "my node is older than main.go, but this command did not rebuild it: touch node",
+            "my node is older than main.go, but the build command did not update it: touch node",
             "Nothing was tested. To check that the command builds this file, move the file aside"
                 + " and run learn again:",
             "  mv '%s' '%s.old'".formatted(late, late),

@@ -57,7 +57,8 @@ class LaunchTest {
     assertThat(build.run(script, () -> Launch.of(script, List.of()).built()).orElseThrow().lines())
         .first()
         .asString()
-        .startsWith("Main.class is older than src/main/java/a/Main.java, but this command did not");
+        .startsWith(
+            "Main.class is older than src/main/java/a/Main.java, but the build command did not");
   }
 
   @Tag("slow")
@@ -122,8 +123,8 @@ class LaunchTest {
   void if_no_jvm_tells_the_doubt_is_said() throws Exception {
     assertThat(remark(script("in-container", "true")))
         .contains(
-            "this may be an old build: learn can't tell which program the script 'in-container'"
-                + " runs.");
+            "the workbench can't tell which program the script 'in-container' runs, or whether that"
+                + " program needs rebuilding.");
     project.file("node.py", 1, "");
     assertThat(remark(script("python", "true \"${0%/*}/node.py\""))).isEmpty();
   }

@@ -119,7 +119,8 @@ class MessageStormDetectorTest {
         send("n2", "n0", 3);
       }
     }
-    assertThat(storm.orElseThrow()).contains(" s, despite receiving it only " + words + ": {");
+    assertThat(storm.orElseThrow())
+        .contains(" s, after receiving that message only " + words + ": {");
   }
 
   @Test
@@ -213,7 +214,7 @@ class MessageStormDetectorTest {
     assertThat(storm.orElseThrow())
         .startsWith("n0 sent n1 the same message at least")
         .contains("\"message\":4")
-        .doesNotContain("broadcast_ok", "receiving it only");
+        .doesNotContain("broadcast_ok", "receiving that message only");
   }
 
   private void acknowledge(String src, String dest) {

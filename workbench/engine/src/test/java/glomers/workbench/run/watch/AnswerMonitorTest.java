@@ -55,8 +55,8 @@ class AnswerMonitorTest {
         .singleElement()
         .asString()
         .endsWith(
-            "0.000 s. Messages arrived up to 9000 ms late, so the node may not have received the"
-                + " request.");
+            "0.000 s. The workbench delivered messages up to 9000 ms late, so the node may not have"
+                + " received the request.");
   }
 
   @Test
@@ -89,8 +89,8 @@ class AnswerMonitorTest {
     watch.report(BEGAN, node -> silence(""), List.of());
     assertThat(texts())
         .containsExactly(
-            "late-answer: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients wait 5"
-                + " s)");
+            "late-answer: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients time"
+                + " out after 5 s)");
   }
 
   @Test
@@ -125,9 +125,9 @@ class AnswerMonitorTest {
     watch.late(read(1), answer(1), BEGAN, true);
     assertThat(texts())
         .containsExactly(
-            "busy-machine: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients wait 5"
-                + " s), but this machine delivered messages up to 1100 ms late, so the node may"
-                + " have replied in time");
+            "busy-machine: n0 took 6.0 s to answer {\"type\":\"read\",\"msg_id\":1} (clients time"
+                + " out after 5 s). However, the workbench delivered messages up to 1100 ms late,"
+                + " so the node may not be to blame");
     watch.missing(read(2), BEGAN);
     now += SECOND;
     watch.late(read(2), answer(2), BEGAN, true);
@@ -172,7 +172,7 @@ class AnswerMonitorTest {
     assertThat(texts())
         .singleElement()
         .asString()
-        .contains("0 of 1 requests within 5 s, not counting requests sent during a fault");
+        .contains("0 of 1 requests within 5 s (not counting requests sent during a fault");
   }
 
   /** The finding about a node that replied only to the first of two broadcasts. */
