@@ -189,7 +189,7 @@ class CompareSeedsTest {
         .containsOnly(open.get(5));
     for (int seed = 0; seed < open.size(); seed++) {
       assertThat(run("simulate 3b --scenario open.json --seed " + seed).output())
-          .contains("which affected " + open.get(seed));
+          .contains("affecting " + open.get(seed));
     }
   }
 

@@ -61,7 +61,7 @@ class MissingValuesTest {
     LearnerProgram.SKIPS_N1.writeTo(directory);
 
     assertThat(run("simulate mine --challenge 3b --seed 1 --no-report").output())
-        .contains("sending, so ten seconds of recovery may have been too short");
+        .contains("sending messages, so perhaps they needed more than ten seconds to recover");
   }
 
   @Test

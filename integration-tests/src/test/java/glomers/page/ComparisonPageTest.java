@@ -119,7 +119,9 @@ class ComparisonPageTest {
         .singleElement()
         .asString()
         .startsWith(
-            "3c flood sends the most messages: " + messagesPerValue(inC.get(2)) + " per value");
+            "The program \"3c flood\" sends the most messages: "
+                + messagesPerValue(inC.get(2))
+                + " per value");
   }
 
   private static String messagesPerValue(JsonNode row) {

@@ -180,7 +180,7 @@ class AnalyzeCommandTest {
           clojure.lang.ExceptionInfo: Node n0 crashed with exit status -1. Before crashing, it wrote to STDOUT:~~~~And to STDERR:~~~~Full STDERR logs are available in /n0.log~ | n0 crashed with exit status -1
           clojure.lang.ExceptionInfo: Node n0 crashed with exit status 3. Before crashing, it wrote to STDOUT:~~~~And to STDERR:~~one~the last~~Full STDERR logs are available in /n0.log~ | n0 crashed with exit status 3: the last
           clojure.lang.ExceptionInfo: Expected node n1 to respond to an init message, but node did not respond.~{:type :init-failed} | the test crashed: Expected node n1 to respond to an init message, but node did not respond.
-          clojure.lang.ExceptionInfo: Client read timeout~\tat maelstrom.workload.broadcast$fn__1$topology_BANG___2.invoke(broadcast.clj:19) | a node did not answer topology within 5 s
+          clojure.lang.ExceptionInfo: Client read timeout~\tat maelstrom.workload.broadcast$fn__1$topology_BANG___2.invoke(broadcast.clj:19) | a node did not answer the topology request within 5 s
           java.io.IOException: Cannot run program "/x": error=13, Permission denied~ at java.lang | the test crashed: Cannot run program "/x": error=13, Permission denied
           clojure.lang.ExceptionInfo: Expected node n1 to respond~2026-01-02 x~clojure.lang.ExceptionInfo: Node n1 crashed with exit status 7. Before crashing, it wrote | n1 crashed with exit status 7
           """)

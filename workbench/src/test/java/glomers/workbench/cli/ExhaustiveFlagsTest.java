@@ -39,7 +39,7 @@ class ExhaustiveFlagsTest {
   @Test
   void a_bound_that_is_hit_leaves_the_verdict_unknown() throws Exception {
     CommandLineRun run = simulate("--exhaustive", "--cuts", "0", "--max-states", "3");
-    assertThat(run.out()).contains("  unfinished    there are more than 3 states\n");
+    assertThat(run.out()).contains("  unfinished    the search exceeded 3 states\n");
     assertThat(run.status()).isEqualTo(2);
   }
 

@@ -45,7 +45,7 @@ class MaelstromCausesTest {
           go-hello-race     | 1 | invalid-dest   | n16, which Maelstrom had not started yet: n1 -> n16 {"type":"hello"}. Wait for the topology message before sending to other nodes
           body-as-text      | 1 | malformed-line | n0's STDOUT encodes the message or its body as a JSON string instead of an object
           go-crash          | 1 | node-died      | fatal error: concurrent map writes
-          logging-json      | 1 | unfinished     | a node did not answer topology within 5 s
+          logging-json      | 1 | unfinished     | a node did not answer the topology request within 5 s
           availability      | 1 | unavailable    | 68 of 69 operations succeeded, but --availability requires all to succeed
           """)
   void the_cause_comes_first_and_the_verdict_is_maelstroms(

@@ -35,7 +35,7 @@ class MaelstromStoreTest {
     CommandLineRun run = CommandLineRun.of(directory, "analyze", "run");
     assertThat(run.out())
         .contains("  messages      160 between nodes (1.6 per operation), 218 with clients\n")
-        .contains("  partition     3 in total, which affected 54 messages\n")
+        .contains("  partition     3 in total, affecting 54 messages\n")
         .contains(
             "n2 sent it to n1 at 0.327 s (message 26, type broadcast), but partition 1 stopped it"
                 + " (majority: n0 n2 n3 | n1 n4, from 0.272 s to 4.471 s).")
@@ -122,7 +122,7 @@ class MaelstromStoreTest {
     "missing, net-journal does not exist",
     "empty, net-journal has no init message",
     "cut, net-journal/12.fressian ends in the middle of an event",
-    "one file less, net-journal has a gap or a duplicate at event",
+    "one file less, net-journal skips or repeats an event near number",
     "another run, net-journal does not match the operations in this history",
     "another clock, net-journal does not match the operations in this history",
     "text, 12.fressian is not a valid Maelstrom journal",

@@ -73,8 +73,7 @@ class OwnProgramTest {
     CommandLineRun run = glomers("simulate", "3b", "--program", "mine", "--seed", "7", "--shrink");
     assertThat(run.out())
         .contains(
-            "Smallest case with the same failure (lost), found in ",
-            ": 2 nodes, 1 broadcast, 1 read")
+            "Smallest case with the same failure (lost), after ", ": 2 nodes, 1 broadcast, 1 read")
         .contains("to run it: ./glomers simulate --program mine --scenario store/");
     assertThat(run.status()).isEqualTo(1);
   }

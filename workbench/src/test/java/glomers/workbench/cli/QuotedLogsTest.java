@@ -74,10 +74,10 @@ class QuotedLogsTest {
     unpack("go-no-handler");
     assertThat(analyze().out())
         .containsOnlyOnce("No handler for")
-        .contains("timed out\n                The error in n1's log was also logged by n0, n2\n");
+        .contains("timed out\n                The error in n1's log also occurred on n0, n2\n");
     Files.delete(run().resolve("net-journal/0.fressian"));
     assertThat(analyze().out())
-        .contains("no-messages", "error in n1's log was also logged by n0, n2\n");
+        .contains("no-messages", "error in n1's log also occurred on n0, n2\n");
   }
 
   @Test
@@ -107,7 +107,7 @@ class QuotedLogsTest {
     Files.writeString(logs.resolve("n2.log"), wrapped.formatted("ArithmeticException"));
     assertThat(analyze().out())
         .containsSubsequence("n0", "ArithmeticException", "n1", "NullPointerException")
-        .contains("error in n0's log was also logged by n2\n");
+        .contains("error in n0's log also occurred on n2\n");
   }
 
   @Test

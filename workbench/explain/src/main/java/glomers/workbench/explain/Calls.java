@@ -52,13 +52,11 @@ final class Calls {
     return all;
   }
 
-  /** What the node did with a broadcast: a predicate. */
+  /** How a broadcast ended, worded to follow "and" or "but". */
   String answer(ClientCall call) {
     return call.worked()
         ? "acknowledged it at " + TransmissionText.seconds(call.end().orElseThrow().time())
-        : call.end()
-            .map(end -> failures.of(call.begin(), end))
-            .orElse("had not replied when the history ended");
+        : call.end().map(end -> failures.of(call.begin(), end)).orElse("no reply was recorded");
   }
 
   /** The reads of one node. */

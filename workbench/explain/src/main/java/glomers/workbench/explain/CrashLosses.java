@@ -107,7 +107,7 @@ final class CrashLosses {
         .map(
             read ->
                 Fact.of(
-                    "%s had shown it in the read at %s, so it must not be lost, even though it was never acknowledged."
+                    "%s had shown it in the read at %s. Once a client has seen a value, the nodes must keep it, even if they never acknowledged it."
                         .formatted(read.node(), read.began())));
   }
 
@@ -176,7 +176,7 @@ final class CrashLosses {
             .map(
                 crash ->
                     Fact.of(
-                        "%s crashed at %s (%s), and has not sent it since."
+                        "%s crashed at %s (%s), and then failed to send it."
                             .formatted(node, seconds(crash.begin()), crash.name())));
   }
 }

@@ -132,7 +132,7 @@ final class Diagnosis {
           .ifPresent(
               first ->
                   say(
-                      "%s did not send it to %s until %s, after the final reads had begun. Clients are silent for a while before those reads, so perhaps %1$s passes values on only when a message arrives."
+                      "%s did not send it to %s until %s, after the final reads had begun. Perhaps %1$s passes values on only when a message arrives."
                           .formatted(first.src(), first.dest(), seconds(first.sent()))));
     }
     return facts;
@@ -226,7 +226,7 @@ final class Diagnosis {
       String others =
           services.isEmpty()
               ? "nodes also got values in ways that the workbench can't trace"
-              : "nodes also used " + String.join(" and ", services);
+              : "nodes may also have shared values through " + String.join(" and ", services);
       say(
           "No message %sis known to have carried it to %s%s. But %s, so it is unclear how far this value spread."
               .formatted(
@@ -260,7 +260,7 @@ final class Diagnosis {
     int more = links.size() - LINKS_REPORTED;
     if (more > 0) {
       say(
-          "It was sent on %d more %s%s, but did not arrive."
+          "It was also sent over %d other %s, but did not arrive%s."
               .formatted(more, more == 1 ? "link" : "links", question.byThen()));
     }
     if (links.isEmpty() && reported.isEmpty() && holders.size() == 1) {

@@ -84,19 +84,17 @@ public final class LateValues {
             .summaryStatistics();
     if (arrivals.getMin() >= end.began() && arrivals.getMax() < postponedReads) {
       String when = (lacking.size() == 1 ? " at " : " by ") + seconds(arrivals.getMax());
-      return Optional.of("it reaches " + names(lacking) + when);
+      return Optional.of("it would have reached " + names(lacking) + when);
     }
     // The messages don't show when it arrived, so rule out that the reads set it moving.
     return longer.lastArrival() < postponedReads
-        ? Optional.of("every node shows it in a read at " + seconds(postponedReads))
+        ? Optional.of("it would have reached every node by " + seconds(postponedReads))
         : Optional.empty();
   }
 
   private static List<String> sentences(String arrival, FinalReads end) {
     return List.of(
-        "The value is just late: if the run continues and the clients stay silent, "
-            + arrival
-            + ".",
+        "The value is just late: given more time, " + arrival + ".",
         "But the test allows only ten seconds for recovery, so the final reads began at %s."
             .formatted(seconds(end.began())),
         "The usual cause is a wait that is too long: a growing backoff, a long timeout, a slow"

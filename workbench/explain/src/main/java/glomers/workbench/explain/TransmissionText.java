@@ -66,7 +66,7 @@ final class TransmissionText {
   /** The sentences about a link on which nothing was sent since a message was lost. */
   String silence(Transmission last) {
     String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "%s had last sent %s a message at %s (message %d%s), but %s. Perhaps %1$s was still waiting for a reply from %2$s."
+    return "%s's latest message to %s was sent at %s (message %d%s), but %s. Perhaps %1$s was still waiting for a reply from %2$s."
         .formatted(
             last.src(),
             last.dest(),
@@ -107,7 +107,7 @@ final class TransmissionText {
 
   private String lost(Transmission message, String name, String what) {
     if (name.equals(Journal.UNREAD_INPUT)) {
-      return "%s did not read its input, so the message was dropped at %s"
+      return "%s was not reading STDIN, so the message was dropped at %s"
           .formatted(message.dest(), seconds(message.arrived()));
     }
     if (name.equals(Journal.NO_RECEIPT)) {
@@ -118,7 +118,7 @@ final class TransmissionText {
     }
     Optional<InjectedFault> by = Optional.ofNullable(faults.get(name));
     if (by.isEmpty()) {
-      return "it was lost: " + name;
+      return "the message was lost (" + name + ")";
     }
     if (by.get().fault().crashed().contains(message.dest())) {
       String down = what.equals("it") ? message.dest() + " was down" : "these nodes were down";

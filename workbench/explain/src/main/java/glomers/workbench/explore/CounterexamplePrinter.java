@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Describes a schedule in words, step by step. Not thread-safe. */
 final class CounterexamplePrinter {
@@ -79,15 +78,11 @@ final class CounterexamplePrinter {
     }
   }
 
-  /** What each node shows, such as {@code n0 shows 0 1}. */
+  /** What each node shows, such as {@code n0 shows [0, 1]}. */
   static List<String> shown(List<NodeTrace.Answer> reads) {
     List<String> shown = new ArrayList<>();
     for (int node = 0; node < reads.size(); node++) {
-      String values =
-          reads.get(node).values().orElse(new TreeSet<>()).stream()
-              .map(Object::toString)
-              .collect(Collectors.joining(" "));
-      shown.add("n" + node + " shows " + (values.isEmpty() ? "nothing" : values));
+      shown.add("n" + node + " shows " + reads.get(node).values().orElse(new TreeSet<>()));
     }
     return List.copyOf(shown);
   }
@@ -133,7 +128,7 @@ final class CounterexamplePrinter {
         yield "%s receives %s from %s (message %d)"
             .formatted(node, text(step.input()), src, number);
       }
-      case FIRE -> node + " runs a timer (at " + millis(before) + " ms on its own clock)";
+      case FIRE -> node + " runs the timer task due at " + millis(before) + " ms";
       case LOSE -> throw new IllegalArgumentException("a lost message comes to nobody");
     };
   }

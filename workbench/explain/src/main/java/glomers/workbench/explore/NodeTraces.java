@@ -161,8 +161,8 @@ final class NodeTraces {
         bound.nodeIds().get(index)
             + " is not deterministic: given the same messages and timers again, "
             + difference
-            + ". A program must depend only on its messages, timers, nanoTime() and random(), not"
-            + " on clocks, threads, static fields or its own random numbers");
+            + ". Avoid threads and mutable static fields, and use node.nanoTime() for the time and"
+            + " node.random() for random numbers");
   }
 
   private String sent(int[] messages) {

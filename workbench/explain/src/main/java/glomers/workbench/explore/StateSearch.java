@@ -62,7 +62,7 @@ final class StateSearch {
       }
       Frontier next = new Frontier(merging);
       if (!expand(frontier, next)) {
-        return result(failure, "there are more than " + space.bound().maxStates() + " states");
+        return result(failure, "the search exceeded " + space.bound().maxStates() + " states");
       }
       frontier = next;
     }

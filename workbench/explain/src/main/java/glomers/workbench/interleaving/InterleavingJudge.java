@@ -119,7 +119,7 @@ final class InterleavingJudge {
     Set<Long> seen = new HashSet<>();
     for (Long value : read.messages()) {
       if (!sent.contains(value)) {
-        add(FindingKind.UNEXPECTED_VALUE, name + " shows " + value + ", which nobody broadcast");
+        add(FindingKind.UNEXPECTED_VALUE, name + " shows unexpected value " + value);
       } else if (!seen.add(value)) {
         add(
             FindingKind.DUPLICATE_IN_READ,

@@ -108,7 +108,7 @@ final class JepsenLog {
     isTimeout = message.equals("Client read timeout") || message.endsWith("did not respond.");
     // A topology timeout's message does not name the request, so search the stack trace.
     if (isTimeout && stackTrace.contains("topology_BANG_")) {
-      return Optional.of("a node did not answer topology within 5 s");
+      return Optional.of("a node did not answer the topology request within 5 s");
     }
     String text =
         message.startsWith("Malformed RPC response")

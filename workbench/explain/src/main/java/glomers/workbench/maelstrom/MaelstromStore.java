@@ -162,7 +162,7 @@ public final class MaelstromStore {
       }
     }
     for (List<String> nodes : nodesByError.values().stream().filter(it -> it.size() > 1).toList()) {
-      text.append("\nThe error in " + nodes.remove(0) + "'s log was also logged by ");
+      text.append("\nThe error in " + nodes.remove(0) + "'s log also occurred on ");
       text.append(String.join(", ", nodes));
     }
     return text.toString();

@@ -73,7 +73,7 @@ final class NetJournal {
       for (long number = 0; !queue.isEmpty(); number++) {
         NetJournal first = queue.remove();
         if (first.event.number != number) {
-          throw new IOException("net-journal has a gap or a duplicate at event " + number);
+          throw new IOException("net-journal skips or repeats an event near number " + number);
         }
         action.accept(first.event);
         first.advance(queue);

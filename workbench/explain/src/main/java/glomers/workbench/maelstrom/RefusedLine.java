@@ -26,7 +26,7 @@ record RefusedLine(String node, List<String> nodes, String error) {
   private static final int MAX_CHARS = 300;
 
   private static final String CLIENT_GONE_HINT =
-      ". A client disconnects when its init is answered or its broadcast times out."
+      ". A client disconnects after it receives init_ok, or when its broadcast request times out."
           + " Answer each request right away, and only once.";
 
   private static final String TOO_EARLY =

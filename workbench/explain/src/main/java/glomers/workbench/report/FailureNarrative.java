@@ -69,7 +69,7 @@ public final class FailureNarrative {
             .count();
     long reads = scenario.schedule().invocations().size() - broadcasts;
     String title =
-        "Smallest case with the same failure (%s), found in %s: %s, %s, %s%s%s"
+        "Smallest case with the same failure (%s), after %s: %s, %s, %s%s%s"
             .formatted(
                 shrunk.failure(),
                 count(shrunk.runs(), "run"),
@@ -83,7 +83,7 @@ public final class FailureNarrative {
         .filter(kind -> !shrunk.faults().contains(kind))
         .map(
             kind ->
-                "One of the test's faults was replaced with a simpler fault (%s) that causes the same failure."
+                "The workbench replaced one of the test's faults with a simpler one (%s) that causes the same failure."
                     .formatted(kind))
         .forEach(this::sentence);
   }

@@ -143,7 +143,7 @@ public final class ResultRows {
     List<InjectedFault> injected =
         outcome.injectedFaults().stream().filter(candidate -> candidate.is(fault)).toList();
     return injected.size()
-        + " in total, which affected "
+        + " in total, affecting "
         + Phrases.count(
             injected.stream().mapToLong(InjectedFault::affected).sum(), fault.touches());
   }
@@ -153,7 +153,7 @@ public final class ResultRows {
     return String.format(
         Locale.ROOT,
         "1%% of the messages arrived more than %d ms late (the worst by %s%d ms). This machine was"
-            + " too busy, so latencies and targets are in doubt",
+            + " too busy, so the measurements are unreliable",
         lateness.quantileMillis(0.99),
         maxMillis == Lateness.MAX_MILLIS ? "at least " : "",
         maxMillis);

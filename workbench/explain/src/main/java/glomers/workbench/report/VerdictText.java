@@ -30,11 +30,11 @@ public final class VerdictText {
   private static final String ACCEPTED = "With %s, the test would be invalid.";
 
   private static final String LUCK =
-      "Maelstrom's checker would have passed %s, because only the last read decides whether a value"
-          + " is lost.";
+      "Maelstrom's checker would have passed %s, because it looks for lost values only in the last"
+          + " read.";
 
   private static final String STILL_SENDING =
-      " Nodes %s sending, so ten seconds of recovery may have been too short.";
+      " Nodes %s sending messages, so perhaps they needed more than ten seconds to recover.";
 
   private VerdictText() {}
 

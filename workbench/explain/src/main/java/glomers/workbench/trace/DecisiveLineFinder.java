@@ -72,7 +72,7 @@ final class DecisiveLineFinder {
         effect ->
             lost.nodes().contains(effect.node())
                 && effect.event().packet().filter(lost::isIn).isPresent(),
-        "This line threw an exception when value %d arrived. Your code or a CompletionStage caught it."
+        "This line threw an exception when value %d arrived. Your code or a CompletionStage caught the exception."
             .formatted(lost.value()));
   }
 

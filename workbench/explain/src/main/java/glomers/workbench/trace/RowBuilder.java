@@ -230,7 +230,7 @@ final class RowBuilder {
         .filter(
             lost -> lost.nodes().contains(execution.event.node()) && !lost.isStoredIn(execution))
         .filter(lost -> execution.state.values().stream().allMatch(Snapshot::isComplete))
-        .map(lost -> "returns without storing " + lost.value() + " in a field")
+        .map(lost -> "returns without storing value " + lost.value() + " in a field")
         .orElse("");
   }
 

@@ -40,7 +40,7 @@ function heading(sections) {
 }
 
 function oneSeed() {
-  const why = data["valid?"] === true ? "the first seed" : `the first seed that makes the verdict ${verdictOf(data["valid?"])[0]}`;
+  const why = data["valid?"] === true ? "the first seed" : `the first seed with the verdict "${verdictOf(data["valid?"])[0]}"`;
   return h("p", { id: "one-seed" }, "The rest of this page shows ", h("strong", {}, `seed ${data.scenarios[0].seed}`), isOneScenario ? `, ${why}.` : ".");
 }
 

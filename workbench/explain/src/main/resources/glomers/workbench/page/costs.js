@@ -111,12 +111,12 @@ export function costliest({ runs, nodes }) {
   const each = (kind) => most.messages[kind] / most.results.workload["attempt-count"];
   const enough = nodes - 1;
   const made = [
-    each("first") > 0 ? `${one(each("first"))} are first attempts (${enough} would be enough)` : null,
+    each("first") > 0 ? `${one(each("first"))} are first attempts (${enough} would be enough to reach every node)` : null,
     each("retry") > 0 ? `${one(each("retry"))} are retries` : null,
     each("reply") > 0 ? `${one(each("reply"))} are replies` : null,
   ].filter((text) => text !== null);
-  const times = next === undefined ? "" : `, ${one(perValue(most) / perValue(next))} times as many as ${next.node}`;
-  return `${most.node} sends the most messages: ${one(perValue(most))} per value${times}. Of these, ${new Intl.ListFormat("en-GB").format(made)}.`;
+  const times = next === undefined ? "" : `, ${one(perValue(most) / perValue(next))} times as many as "${next.node}"`;
+  return `The program "${most.node}" sends the most messages: ${one(perValue(most))} per value${times}. Of these, ${new Intl.ListFormat("en-GB").format(made)}.`;
 }
 
 function rows(cost, { runs, targets }) {

@@ -107,7 +107,8 @@ class CarriersTest {
             .read("n1", 9000, 5L);
     assertThat(test.why(3, directory))
         .startsWith(
-            "n0 sent it to n1 at 3.000 s (message 1, type delta), but it was lost: loss 1.");
+            "n0 sent it to n1 at 3.000 s (message 1, type delta), but the message was lost (loss"
+                + " 1).");
   }
 
   @ParameterizedTest
@@ -137,7 +138,9 @@ class CarriersTest {
     String type = body.contains("type") ? ", type " + body.split("'")[3] : "";
     assertThat(test.why(3, directory))
         .containsExactly(
-            "n0 sent it to n1 at 2.000 s (message 0" + type + "), but it was lost: loss 1.",
+            "n0 sent it to n1 at 2.000 s (message 0"
+                + type
+                + "), but the message was lost (loss 1).",
             "Nobody sent it to n1 again.");
   }
 
@@ -177,7 +180,8 @@ class CarriersTest {
                 + " the workbench can't trace, so it is unclear how far this value spread.");
     assertThat(test.why(5, directory))
         .containsExactly(
-            "n0 sent it to n2 at 2.000 s (message 1, type broadcast), but it was lost: loss 1.");
+            "n0 sent it to n2 at 2.000 s (message 1, type broadcast), but the message was lost"
+                + " (loss 1).");
   }
 
   /** n1 shows 3 and 5 without a message that brought 3, as the zeros of a list with a length. */

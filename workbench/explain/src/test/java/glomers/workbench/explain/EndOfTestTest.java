@@ -93,9 +93,8 @@ class EndOfTestTest {
             "At the end, n0 showed it, but n1 did not.",
             "Nobody sent it to n1 by then: it got no further than n0.",
             "n0 did not send it to any other node by then.",
-            "n0 did not send it to n1 until 9.002 s, after the final reads had begun. Clients are"
-                + " silent for a while before those reads, so perhaps n0 passes values on only when"
-                + " a message arrives.");
+            "n0 did not send it to n1 until 9.002 s, after the final reads had begun. Perhaps n0"
+                + " passes values on only when a message arrives.");
   }
 
   /** In either order: which read of a node with two clients ends first is chance. */

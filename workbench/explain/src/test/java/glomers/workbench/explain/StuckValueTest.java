@@ -147,7 +147,7 @@ class StuckValueTest {
         .containsExactly(
             "Nobody sent it to n0 by then: it got no further than n2.",
             "n2 did not send it to any other node by then.",
-            "n2 had last sent n1 a message at 0.400 s (message 1, type sync), but partition 1"
+            "n2's latest message to n1 was sent at 0.400 s (message 1, type sync), but partition 1"
                 + " stopped it (one: n2 | n0 n1, from 0.100 s to 5.000 s). Perhaps n2 was still"
                 + " waiting for a reply from n1.",
             "It finally reached n0 by this route: n2 -> n1 at 3.400 s, n1 -> n0 at 3.401 s.");
@@ -227,7 +227,7 @@ class StuckValueTest {
             .read("n0", 9000, 7L)
             .read("n1", 9000);
     assertThat(test.why(7, directory))
-        .endsWith("n0 crashed at 2.000 s (crash 1), and has not sent it since.");
+        .endsWith("n0 crashed at 2.000 s (crash 1), and then failed to send it.");
   }
 
   /** A read of n1 lacks the value, which never comes there. */
@@ -255,10 +255,13 @@ class StuckValueTest {
     assertThat(test.why(7, directory))
         .containsExactly(
             "Nobody sent it to n5 by then: it got no further than n0.",
-            "n0 sent it to n4 at 1.001 s (message 3, type pass), but it was lost: loss 1.",
-            "n0 sent it to n1 at 1.001 s (message 0, type pass), but it was lost: loss 1.",
-            "n0 sent it to n2 at 1.001 s (message 1, type pass), but it was lost: loss 1.",
-            "It was sent on 1 more link by then, but did not arrive.",
+            "n0 sent it to n4 at 1.001 s (message 3, type pass), but the message was lost (loss"
+                + " 1).",
+            "n0 sent it to n1 at 1.001 s (message 0, type pass), but the message was lost (loss"
+                + " 1).",
+            "n0 sent it to n2 at 1.001 s (message 1, type pass), but the message was lost (loss"
+                + " 1).",
+            "It was also sent over 1 other link, but did not arrive by then.",
             "It finally reached n5 by this route: n0 -> n4 at 5.001 s, n4 -> n5 at 5.002 s.");
   }
 
@@ -330,8 +333,8 @@ class StuckValueTest {
         .containsExactly(
             "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but the network lost it (loss"
                 + " 1: 20% of the messages, from 0.500 s to 2.000 s).",
-            "n0 sent it to n1 at 1.200 s (message 1, type broadcast), but n1 did not read its"
-                + " input, so the message was dropped at 1.200 s.",
+            "n0 sent it to n1 at 1.200 s (message 1, type broadcast), but n1 was not reading STDIN,"
+                + " so the message was dropped at 1.200 s.",
             "n0 sent it to n1 at 8.999 s (message 2, type broadcast), and it was still in flight"
                 + " when the test ended.");
   }

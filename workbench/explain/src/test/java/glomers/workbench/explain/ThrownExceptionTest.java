@@ -163,7 +163,8 @@ class ThrownExceptionTest {
 
     assertThat(why(log(environment.log()), 7))
         .containsExactly(
-            "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but it was lost: loss 1.",
+            "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but the message was lost"
+                + " (loss 1).",
             "Nobody sent it to n1 again.",
             "n0's timer task threw UnsupportedOperationException at ThrownExceptionTest.java:N, and"
                 + " never ran again.",

@@ -115,7 +115,7 @@ class ExplorationTest {
             "the partition stops broadcast 0 from n0 to n1 (message 1)",
             "the partition ends");
     assertThat(explored.counterexample().orElseThrow().end())
-        .containsExactly("n0 shows 0", "n1 shows nothing");
+        .containsExactly("n0 shows [0]", "n1 shows []");
   }
 
   @ParameterizedTest(name = "by {0}")
@@ -247,7 +247,9 @@ class ExplorationTest {
         Exploration.of(() -> new Toy(ExplorationTest::reads)).nodes(1).run();
     assertThat(explored.outcomes())
         .containsExactly(
-            "n0 shows 0 1 500000000", "n0 shows 0 1 500000000 1000000000", "n0 shows 0 500000000");
+            "n0 shows [0, 1, 500000000, 1000000000]",
+            "n0 shows [0, 1, 500000000]",
+            "n0 shows [0, 500000000]");
   }
 
   @Test

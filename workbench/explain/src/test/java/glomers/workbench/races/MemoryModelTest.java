@@ -58,12 +58,12 @@ class MemoryModelTest {
           an inherited method | `seen`, a TreeSet | final SortedSet<Long> seen = new TreeSet<>(); | List.of(value).forEach(seen::add); | ;
           a copy by its real class | `seen`, a Vector | final List<Long> seen = new Vector<>(); | seen.add(value); | Collection<Long> copy = new HashSet<>(); copy.addAll(seen);
           calls that order nothing | `seen`, a HashSet | final Set<Long> seen = new HashSet<>(); void idle() { System.err.print(""); node.log(""); TimeUnit.DAYS.toHours(1); } | idle(); seen.add(value); idle(); | ;
-          an unrelated initializer | a read shows 0 | Item first; enum Kind { ONE } | synchronized (this) { if (first == null) { first = new Item(value); } } Kind.ONE.name(); | Item seen = first; if (seen != null) { values.add(seen.value); }
+          an unrelated initializer | a read shows unexpected value 0 | Item first; enum Kind { ONE } | synchronized (this) { if (first == null) { first = new Item(value); } } Kind.ONE.name(); | Item seen = first; if (seen != null) { values.add(seen.value); }
           one key for two threads | two threads use one HashMap | final Map<Long, Long> sums = new HashMap<>(Map.of(0L, 0L)); final AtomicLong count = new AtomicLong(); | count.incrementAndGet(); sums.merge(0L, value, Long::sum); count.incrementAndGet(); | ;
           an endless loop | a thread is stuck in a loop at Mine.java:21 while handling broadcast 1128 | final AtomicLong last = new AtomicLong(); | long old = last.get(); while (!last.compareAndSet(old, value)) {} | ;
           a deadlock in compute | the threads are deadlocked: one waits at Mine.java:21 while handling broadcast 1128, and another at Mine.java:29 while handling read | final Map<Long, Long> map = new ConcurrentHashMap<>(); | map.compute(0L, (key, old) -> { synchronized (this) { return value; } }); | synchronized (this) { map.put(0L, 0L); }
           an error in one order | n0 threw java.lang.InternalError | final AtomicInteger inside = new AtomicInteger(); | if (inside.incrementAndGet() > 1) { throw new InternalError(); } inside.set(0); | ;
-          a second endless timer | 2 timers keep repeating, compared with 1 | volatile boolean started; void tick() { node.runLater(Duration.ofSeconds(1), this::tick); } | if (!started) { started = true; tick(); } | ;
+          a second endless timer | 2 timers keep repeating, but there would be 1 | volatile boolean started; void tick() { node.runLater(Duration.ofSeconds(1), this::tick); } | if (!started) { started = true; tick(); } | ;
           """)
   void a_mistake_is_named(String name, String text, String state, String broadcast, String read)
       throws Exception {

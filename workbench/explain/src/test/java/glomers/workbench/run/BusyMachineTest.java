@@ -40,7 +40,7 @@ class BusyMachineTest {
     assertThat(outcome.latenciesInDoubt()).isTrue();
     assertThat(VerdictText.block(outcome, List.of()))
         .containsPattern("delivery +1% of the messages arrived more than [0-9]+ ms late")
-        .contains("This machine was too busy, so latencies and targets are in doubt");
+        .contains("This machine was too busy, so the measurements are unreliable");
   }
 
   @Test

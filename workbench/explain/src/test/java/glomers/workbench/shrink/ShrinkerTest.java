@@ -101,7 +101,8 @@ class ShrinkerTest {
             line ->
                 line.text()
                     .contains(
-                        "One of the test's faults was replaced with a simpler fault (partition)"))
+                        "The workbench replaced one of the test's faults with a simpler one"
+                            + " (partition)"))
         .hasSize(lines);
   }
 

@@ -43,11 +43,11 @@ class LateOrLostTest {
 
   @ParameterizedTest
   @CsvSource({
-    "backs off, 250, it reaches n1 at 31.750 s.",
-    "backs off, 30001, it reaches n1 at 30.001 s.",
-    "backs off, 90000, it reaches n1 at 90.000 s.",
-    "is busy, 250, it reaches n1 at 31.750 s.",
-    "encodes, 250, every node shows it in a read at 90.000 s."
+    "backs off, 250, it would have reached n1 at 31.750 s.",
+    "backs off, 30001, it would have reached n1 at 30.001 s.",
+    "backs off, 90000, it would have reached n1 at 90.000 s.",
+    "is busy, 250, it would have reached n1 at 31.750 s.",
+    "encodes, 250, it would have reached every node by 90.000 s."
   })
   void a_value_that_arrives_within_a_minute_is_late(String habit, long wait, String arrival)
       throws Exception {
