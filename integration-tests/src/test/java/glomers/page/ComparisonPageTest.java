@@ -165,17 +165,17 @@ class ComparisonPageTest {
     assertThat(page.texts("#other-faults"))
         .as("partition 1 ends at 10.000 s in 3a, and at 2.334 s in the others")
         .containsExactly(
-            "The faults differ between columns. A fault may be extended if it has not affected any"
-                + " message yet.");
+            "The faults differ between columns. The nemesis may prolong a fault that has not yet"
+                + " affected any message.");
     List<String> partings = page.texts("#parting li");
     assertThat(partings).hasSize(3);
     assertThat(partings.get(1))
         .isEqualTo(
-            "3b and 3c flood start the same way: n2 sends the value to n0, n1, n3 and n4 at 0.520"
-                + " s. Partition 1 stops all 4 messages. The programs first differ at 1.020 s: 3c"
-                + " flood resends the value from n2 to n0, n1, n3 and n4, but 3b does not. In 3b,"
-                + " the value never reaches n0, n1, n3 and n4. In 3c flood, all nodes have the"
-                + " value at 2.520 s.");
+            "Programs \"3b\" and \"3c flood\" start the same way: n2 sends the value to n0, n1, n3"
+                + " and n4 at 0.520 s. Partition 1 stops all 4 messages. The programs first differ"
+                + " at 1.020 s: program \"3c flood\" resends the value from n2 to n0, n1, n3 and"
+                + " n4, but program \"3b\" does not. In program \"3b\", the value never reaches n0,"
+                + " n1, n3 and n4. In program \"3c flood\", all nodes have the value at 2.520 s.");
     // All columns have the same place for the same time.
     assertThat(
             IntStream.range(0, PROGRAMS.size())
@@ -190,7 +190,8 @@ class ComparisonPageTest {
         .allMatch(
             place -> place.equals(page.one("#journeys .time:nth-of-type(2)").getDomAttribute("y")));
     page.select("pick-scenario", "3b");
-    assertThat(page.texts("#parting li").get(1)).contains("3b and 3c flood start the same way");
+    assertThat(page.texts("#parting li").get(1))
+        .contains("Programs \"3b\" and \"3c flood\" start the same way");
     page.select("pick-scenario", "3d"); // with 25 nodes
     assertThat(page.all("#journeys article"))
         .hasSize(4)
@@ -284,7 +285,7 @@ class ComparisonPageTest {
           const run = (node) => ({ nodes: ["n0", "n1"], messages: from(node), values: { since: () => 5, columns: { unread: [] } }, showsArrival: () => true,
             operations: { count: 1, isRead: () => false, value: () => 7, node: () => node, begin: () => 20_000 } });
           const begin = (node) => sentences(["a", "b"], [run(0), run(node)], 7).slice(0, -1).join(" ");
-          if (begin(1) !== "In a, a client sends the value to n0 at 0.020 s. In b, a client sends it to n1 at 0.020 s.") throw new Error(begin(1));
+          if (begin(1) !== 'In program "a", a client sends the value to n0 at 0.020 s. In program "b", a client sends it to n1 at 0.020 s.') throw new Error(begin(1));
           if (begin(0).includes("a client")) throw new Error(begin(0));
           """);
     }
@@ -333,7 +334,8 @@ class ComparisonPageTest {
       assertThat(page.texts("#pick-value option").get(0))
           .contains("lost in 3a, 3b, 3c flood, 3c origin")
           .doesNotContain("never read");
-      assertThat(page.texts("#other-faults").get(0)).endsWith("until the node runs a handler.");
+      assertThat(page.texts("#other-faults").get(0))
+          .endsWith("until the node is running a handler.");
       page.one("#next-pair").click();
       page.one("#next-pair").click();
       assertThat(page.texts("#code option:checked")).containsExactly("3c origin", "disk");

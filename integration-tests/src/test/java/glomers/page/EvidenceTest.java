@@ -31,8 +31,8 @@ class EvidenceTest {
     try (Browser page = open("compare mine 3b --challenge 3b")) {
       assertThat(page.texts("#parting li").get(0))
           .contains(
-              "In mine, the value is missing from n0, n1, n2 and n4 at the end. In 3b, all nodes"
-                  + " have the value at 0.340 s");
+              "In program \"mine\", the value is missing from n0, n1, n2 and n4 at the end. In"
+                  + " program \"3b\", all nodes have the value at 0.340 s");
       assertThat(page.count("[data-cost=all] td:first-child .fill")).isZero();
     }
   }
@@ -81,7 +81,7 @@ class EvidenceTest {
   void nodes_that_nobody_reads_are_not_said_to_have_a_value() throws Exception {
     try (Browser page = open("simulate 3b --concurrency 2 --seed 1")) {
       assertThat(page.texts(".lines dd"))
-          .contains("97 of 97 values are on every node that has a final read (2 of 5 nodes)");
+          .contains("97 of 97 values are on every node that answered a final read (2 of 5 nodes)");
     }
     try (Browser page = open("compare 3b 3c-origin --concurrency 3")) {
       assertThat(page.texts("#parting li").get(0)).contains("there is no final read for n3 and n4");
@@ -92,7 +92,7 @@ class EvidenceTest {
   void beyond_its_messages_a_page_gives_no_time_and_no_hops() throws Exception {
     try (Browser page = open("compare 3c --node-count 25 --nemesis partition --seed 6")) {
       assertThat(page.texts("#parting li").get(0))
-          .contains("In 3c flood, all nodes have the value at the end");
+          .contains("In program \"3c flood\", all nodes have the value at the end");
     }
     try (Browser page = open("simulate 3c --node-count 25 --nemesis none --seed 1")) {
       page.select("type-value", 0);

@@ -95,7 +95,8 @@ class ReportPageTest {
               "\\d+ broadcast: \\d+ stable \\(\\d+ of them stale\\), \\d+ lost, 0 never read; at"
                   + " the end, some nodes lacked \\d+ of the stable values");
       assertThat(page.texts("#diagram .panel h3")).containsExactly("Why was value 0 lost?");
-      assertThat(page.texts("#timeline .hint").get(0)).contains("Clients stop at 20.000 s");
+      assertThat(page.texts("#timeline .hint").get(0))
+          .contains("Clients stop broadcasting at 20.000 s");
       assertThat(page.count("#knowledge rect.band"))
           .isEqualTo(results.get("nemesis").get("faults").size());
       assertThat(page.complaints()).isEmpty();

@@ -125,7 +125,7 @@ class SpaceTimeControlsTest {
       assertThat(page.count("#diagram line.had")).isEqualTo(5);
       page.select("type-value", 123456789);
       assertThat(page.texts("#diagram .panel").get(0))
-          .contains("no record of a client broadcasting 123456789");
+          .contains("no record of a client broadcasting value 123456789");
       assertThat(page.count("#diagram .message")).isZero();
       assertThat(page.complaints()).isEmpty();
     }

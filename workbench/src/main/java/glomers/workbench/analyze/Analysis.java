@@ -108,7 +108,7 @@ public record Analysis(Path file, boolean strict, Output output) {
       output.open(page);
       return run;
     } catch (IOException | UncheckedIOException e) {
-      throw new UserException(e.getMessage() + " To store nothing, use --no-report.");
+      throw new UserException(e.getMessage() + " To skip the report, use --no-report.");
     }
   }
 
@@ -200,7 +200,7 @@ public record Analysis(Path file, boolean strict, Output output) {
       Optional<Path> other = history.isEmpty() ? HistoryReader.beside(file) : Optional.empty();
       throw new UsageException(
           other
-              .map(path -> file + " is not a history. That test's history is in " + path)
+              .map(path -> file + " is not a history file. That test's history is in " + path)
               .orElse(e.getMessage()));
     } catch (IOException e) {
       String without = Files.isDirectory(file) ? " without a history.jsonl or history.edn" : "";

@@ -59,7 +59,7 @@ public final class Maelstrom {
             + "Unpack maelstrom.tar.bz2 from https://github.com/jepsen-io/maelstrom/releases, and"
             + " set "
             + VARIABLE
-            + " to its directory.");
+            + " to the unpacked directory.");
   }
 
   /**

@@ -139,8 +139,8 @@ final class BenchClient implements AutoCloseable {
     reads.lazySet(reads.get() + 1);
     if (silent && skipped.isPresent()) {
       throw failure(
-          "sent no reply for %d s when %s was expected. The benchmark does not deliver messages to nodes or services, such as %s"
-              .formatted(launcher.timeoutSeconds(), due, quoted(skipped.get())));
+          "did not send %s within %d s. The benchmark drops messages addressed to nodes or services, including this one: %s"
+              .formatted(due, launcher.timeoutSeconds(), quoted(skipped.get())));
     }
     if (silent || line.isEmpty()) {
       throw failure(
@@ -236,16 +236,15 @@ final class BenchClient implements AutoCloseable {
           unfinished.isEmpty()
               ? ""
               : " Its last line on STDOUT does not end with a newline: '" + unfinished + "'.";
-      return "was silent for %d s when %s was expected.%s"
-          .formatted(launcher.timeoutSeconds(), due, hint);
+      return "did not send %s within %d s.%s".formatted(due, launcher.timeoutSeconds(), hint);
     }
     try {
       return process.awaitEnd(END_MILLIS)
-          ? "died when " + due + " was expected: " + process.awaitStatus() + "."
-          : "closed its STDOUT when " + due + " was expected.";
+          ? "died before sending " + due + ": " + process.awaitStatus() + "."
+          : "closed its STDOUT before sending " + due + ".";
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return "was interrupted when " + due + " was expected.";
+      return "was interrupted before sending " + due + ".";
     }
   }
 

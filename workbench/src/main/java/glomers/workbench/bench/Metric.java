@@ -42,7 +42,7 @@ record Metric(Group group, String key, String label, int decimals) {
 
   /** The time until all nodes of a concurrent start are ready. */
   static Metric concurrentStart(int nodes) {
-    return new Metric(Group.START, "together-ready-ms", nodes + " at once ms", 0);
+    return new Metric(Group.START, "together-ready-ms", nodes + " nodes (ms)", 0);
   }
 
   static Metric read(int values) {

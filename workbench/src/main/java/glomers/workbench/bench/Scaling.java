@@ -18,8 +18,8 @@ public record Scaling(List<ScalingTable<?>> tables, boolean quick) {
   private static final String LEGEND =
       """
       The "power of" rows show how each column grows from the first row to the last: 0 is constant,
-      1 is linear, and 2 is quadratic. "msgs" counts messages between nodes. "delay" is how long reads
-      still lacked an acknowledged value.
+      1 is linear, and 2 is quadratic. "msgs" counts messages between nodes. "delay" is how long an
+      acknowledged value was missing from reads.
       """;
 
   public Scaling {

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParentCommand;
     name = "analyze",
     description = {
       "Checks a stored run again, and explains it.",
-      "For a run of the real Maelstrom, it also reads the net-journal and the logs, to show why"
+      "For a run of the real Maelstrom, it also reads the recorded messages and logs to show why"
           + " values were lost or stale. For a run of the workbench, it prints the stored verdict"
           + " and explanations, and the path of the report."
     },
@@ -37,11 +37,11 @@ final class AnalyzeCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "HISTORY",
       description =
-          "A history.jsonl from the store, a history.edn from the real Maelstrom, or the directory"
-              + " that contains it.")
+          "A history.jsonl from the store, a history.edn from the real Maelstrom, or a directory"
+              + " that contains either.")
   private Path file;
 
-  @Option(names = "--strict", description = "Fail on findings, such as duplicates in a read.")
+  @Option(names = "--strict", description = "Fail on minor bugs, such as duplicates in a read.")
   private boolean strict;
 
   @Mixin private StoreFlags store;

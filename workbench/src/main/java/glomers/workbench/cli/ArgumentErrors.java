@@ -90,7 +90,7 @@ final class ArgumentErrors {
   static String noCommand(String word, List<String> commands) {
     String advice =
         word.equals("serve") // Maelstrom's command for its results
-            ? ": a run's page needs no server. Open store/latest/report.html, or add --open to a"
+            ? ": reports need no server. Open store/latest/report.html, or add --open to a"
                 + " test"
             : NearestWord.question(word, commands);
     return "there is no command '" + word + "'" + advice;

@@ -34,7 +34,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Measures the speed and memory use of programs.",
       "The programs run as real processes and take turns, so that other load on the machine affects"
-          + " them equally. The default is our solutions to 3a, 3b and 3c.",
+          + " them equally. By default, bench measures our solutions to 3a, 3b and 3c.",
       "The exit status is 1 if a program dies, does not reply, or replies incorrectly."
     },
     customSynopsis = "glomers bench [PROGRAM]... [flags] [-- node args]",
@@ -97,7 +97,7 @@ final class BenchCommand implements Callable<Integer> {
     }
     for (SystemUnderTest system : systems) {
       if (system.inProcess().isEmpty()) {
-        throw new UsageException("our " + system.name() + " is not on the class path");
+        throw new UsageException("our " + system.name() + " program is not on the class path");
       }
     }
     Scaling result;

@@ -114,7 +114,7 @@ class BenchTest {
     BenchConfig impatient = config(1);
     assertThatThrownBy(
             () -> Bench.run(List.of(system("silent-at-init")), impatient, (w, n, t) -> {}))
-        .hasMessageStartingWith("silent-at-init was silent for 1 s when init_ok was expected.");
+        .hasMessageStartingWith("silent-at-init did not send init_ok within 1 s.");
     BenchConfig patient = config(5); // the program must have started and written by then
     assertThatThrownBy(() -> Bench.run(List.of(system("no-newline")), patient, (w, n, t) -> {}))
         .hasMessageContaining("does not end with a newline: '{\"src\":\"n0\"");
@@ -141,7 +141,7 @@ class BenchTest {
   void messages_to_itself_do_not_excuse_a_node_that_never_replies() {
     SystemUnderTest node = named("chatty", List.of("/bin/sh", "-c", "yes '" + GOSSIP + "'"));
     assertThatThrownBy(() -> Bench.run(List.of(node), config(2), (w, n, t) -> {}))
-        .hasMessageStartingWith("chatty sent no reply for 2 s when init_ok was expected.")
+        .hasMessageStartingWith("chatty did not send init_ok within 2 s.")
         .hasMessageContaining("gossip");
   }
 

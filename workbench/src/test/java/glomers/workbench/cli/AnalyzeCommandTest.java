@@ -303,7 +303,7 @@ class AnalyzeCommandTest {
     CommandLineRun run = CommandLineRun.of(directory, "analyze", name);
     assertThat(run.err())
         .startsWith(
-            "glomers: " + name + " is not a history. That test's history is in history.edn");
+            "glomers: " + name + " is not a history file. That test's history is in history.edn");
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 

@@ -37,7 +37,7 @@ class ArgumentErrorsTest {
           """
           tets 3b                   | there is no command 'tets'. Did you mean test?
           help tset                 | there is no command 'tset'. Did you mean test?
-          serve                     | there is no command 'serve': a run's page needs no server. Open store/latest/report.html, or add --open to a test
+          serve                     | there is no command 'serve': reports need no server. Open store/latest/report.html, or add --open to a test
           learning                  | there is no command 'learning'
           test 3bb                  | there is no program '3bb'. Specify {kinds}: {ours}. Did you mean 3b?
           bench part-3c             | there is no program 'part-3c'. Specify {kinds}: {ours}. Did you mean 3c?
@@ -139,7 +139,7 @@ class ArgumentErrorsTest {
           bench 3x --quick          | there is no program '3x'. Specify {kinds}: {ours}
           bench --growth 3b         | --growth measures our own solutions, and takes no programs
           bench --growth --bin node | --growth measures our own solutions, and takes no programs
-          bench --growth --quick    | our 3b is not on the class path
+          bench --growth --quick    | our 3b program is not on the class path
           analyze nowhere           | nowhere can't be read: it does not exist
           analyze .                 | . can't be read: it is a directory without a history.jsonl or history.edn
           """)

@@ -75,7 +75,7 @@ class BenchCommandTest {
   void a_program_that_fails_is_named_and_the_status_says_so() throws Exception {
     program("dying", "dies-on-the-third");
     CommandLineRun run = bench("--bin", "dying", "--quick", "--json");
-    assertThat(run.err()).startsWith("glomers: dying died when broadcast_ok was expected");
+    assertThat(run.err()).startsWith("glomers: dying died before sending broadcast_ok");
     assertThat(run.out()).isEmpty();
     assertThat(run.status()).isEqualTo(1);
   }
@@ -84,7 +84,7 @@ class BenchCommandTest {
   @Test
   void a_program_has_died_even_if_its_helper_holds_stdout() throws Exception {
     CommandLineRun.script(home.resolve("dying"), "sleep 40 & sleep 1; exit 3\n");
-    assertThat(bench("--bin", "dying", "--quick").err()).contains("died when init_ok was expected");
+    assertThat(bench("--bin", "dying", "--quick").err()).contains("died before sending init_ok");
   }
 
   @Tag("slow")
@@ -92,7 +92,7 @@ class BenchCommandTest {
   void the_bench_does_not_wait_for_an_orphan_that_holds_stdout() throws Exception {
     String orphan = "for i in $(seq 30); do kill -0 $PPID || exit; sleep 1; done 2>&-; echo late";
     CommandLineRun.script(home.resolve("dying"), "( (" + orphan + ") & ); sleep 1; exit 3\n");
-    assertThat(bench("--bin", "dying", "--quick").err()).contains("died when");
+    assertThat(bench("--bin", "dying", "--quick").err()).contains("died before sending");
   }
 
   private CommandLineRun bench(String... args) throws Exception {

@@ -40,10 +40,10 @@ export function knowledge(run, selection) {
       });
       listen(chart, y, nodes, (n, time) => [
         `${nodes[n]} at ${seconds(time)}`,
-        isUnknown(time) ? "not known" : `has ${has[n](time)} of ${anywhere(time)} values, lacks ${lacks(n, time)}`,
+        isUnknown(time) ? "not known" : `has ${has[n](time)} of ${anywhere(time)} values`,
       ]);
       const part = values.count < values.total ? ` The chart covers only ${values.count} of the ${values.total} values.` : "";
-      chart.note.textContent = `The stronger the colour, the further a node lags behind the others (by at most ${count(most, "value")}).${part}${unknownText(run)} Choose a value in the diagram to see only that value.`;
+      chart.note.textContent = `The stronger the colour, the further a node lags behind the others. The largest lag shown is ${count(most, "value")}.${part}${unknownText(run)} Choose a value in the diagram to see only that value.`;
     },
   });
 }
@@ -112,12 +112,12 @@ function one(chart, y, run, value) {
     .attr("width", ({ from, until }) => Math.max(0, chart.x(until) - chart.x(from)))
     .attr("y", ({ node }) => y(node))
     .attr("height", y.bandwidth());
-  listen(chart, y, nodes, (n) => [values.had(n, value) === Infinity ? `No read from ${nodes[n]} showed value ${value}` : `${nodes[n]} had value ${value} from ${heldText(run, n, value)}`]);
+  listen(chart, y, nodes, (n) => [values.had(n, value) === Infinity ? `No read from ${nodes[n]} showed value ${value}` : `${nodes[n]} had value ${value} starting at ${heldText(run, n, value)}`]);
   chart.note.textContent = `Each bar shows when a node is known to have had value ${value}.${unknownText(run)}`;
 }
 
 function unknownText({ followed }) {
-  return followed === undefined ? "" : ` Messages after ${seconds(followed)} are not included, so later arrival times are unknown.`;
+  return followed === undefined ? "" : ` This page omits messages after ${seconds(followed)}, so later arrival times are unknown.`;
 }
 
 function listen(chart, y, nodes, describe) {

@@ -54,10 +54,10 @@ export function stableLatency(run, selection) {
   const quantiles = run.results.workload["stable-latencies"] ?? {};
   return new Chart(run, selection, {
     id: "stable-latency",
-    title: "How long reads still lacked a value",
+    title: "How long each value was missing",
     height: 130,
     legend: FATES.filter((fate, f) => rows.some((i) => columns.fate[i] === f)).map((fate) => [fate.replace(" ", "-"), fate]),
-    label: () => `Stable latency of ${rows.length} values over time. None exceeds ${millis(most)}.`,
+    label: () => `Stable latency of ${rows.length} values over time. No latency exceeds ${millis(most)}.`,
     draw(chart) {
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
@@ -73,7 +73,7 @@ export function stableLatency(run, selection) {
         dots(chart.plot, fate.replace(" ", "-"), points.map((i) => [chart.x(columns.known[i]), y(micros(i))]));
       });
       chart.note.textContent = rows.some((i) => FATES[columns.fate[i]] === "lost")
-        ? "For a lost value, the dot marks how long reads kept showing it."
+        ? "A lost value's dot shows how long the value kept appearing in reads."
         : "";
       nearest(
         chart,

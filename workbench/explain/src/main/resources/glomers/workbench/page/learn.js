@@ -107,7 +107,7 @@ function heading(name, challenge, statuses, isBroken) {
  * @param {number} [climbing]
  */
 function state(climbs, climbing) {
-  const text = climbing === undefined ? `Attempt ${climbs}. This page updates itself while learn runs.` : `Attempt ${climbs + 1} is running: ${count(climbing, "step")} passed so far.`;
+  const text = climbing === undefined ? `Attempt ${climbs}. This page updates itself while "glomers learn" is running.` : `Attempt ${climbs + 1} is running: ${count(climbing, "step")} passed so far.`;
   return [h("p", { class: "hint climbs", role: "status" }, text)];
 }
 

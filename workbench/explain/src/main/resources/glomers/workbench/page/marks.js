@@ -26,7 +26,7 @@ export const LEGEND = [
   ["cross-key", "✗ where a message was lost"],
   ["mark-key broadcast", "▲ a client broadcasts"],
   ["mark-key with", "● a read with the value"],
-  ["mark-key without", "○ a read without it"],
+  ["mark-key without", "○ a read without the value"],
   ["had-key", "has the value"],
 ];
 

@@ -64,7 +64,8 @@ function fate({ arrived, lostBy }) {
 }
 
 /** Where two runs part, in sentences. */
-export function sentences(names, runs, value) {
+export function sentences(labels, runs, value) {
+  const names = labels.map((label) => `program "${label}"`);
   const all = runs.map((run) => sends(run, value));
   const { alike, first } = part(...all);
   const texts = [];
@@ -76,10 +77,10 @@ export function sentences(names, runs, value) {
     texts.push(`In ${names[0]}, a client sends the value ${begun[0]}. In ${names[1]}, a client sends it ${begun[1]}.`);
   }
   if (isComparable && alike.length > 0) {
-    texts.push(`${names[0]} and ${names[1]} ${first ? "start the same way" : "behave the same way"}: ${alikeText(alike, runs[0].nodes)}.`);
+    texts.push(`Programs "${labels[0]}" and "${labels[1]}" ${first ? "start the same way" : "behave the same way"}: ${alikeText(alike, runs[0].nodes)}.`);
   }
   if (isComparable && first) {
-    texts.push(`${alike.length > 0 ? "The programs first differ" : `${names.join(" and ")} differ in their very first message,`} at ${seconds(first.message.sent)}: ${partText(first, names, runs, all)}.`);
+    texts.push(`The programs first differ at ${seconds(first.message.sent)}: ${partText(first, names, runs, all)}.`);
   } else if (!first && alike.length === 0) {
     texts.push(`Neither ${names[0]} nor ${names[1]} sends the value to another node.`);
   }
@@ -137,7 +138,7 @@ function partText({ in: which, message, other }, names, runs, all) {
   const group = all[which].filter(
     (one) => one.src === message.src && one.sent === message.sent && one.nth > 1 === again && !has.has(`${one.src} ${one.dest} ${one.nth}`),
   );
-  const until = runs[1 - which].followed ? ` by ${seconds(runs[1 - which].followed)} (its later messages are not shown)` : "";
+  const until = runs[1 - which].followed ? ` by ${seconds(runs[1 - which].followed)} (later messages are not shown)` : "";
   const rest = all[1 - which].length === 0 ? `${names[1 - which]} does not send it to any node${until}` : `${names[1 - which]} does not${until && ` do so${until}`}`;
   return `${names[which]} ${again ? "resends" : "sends"} the value ${from(group)}, but ${rest}`;
 }

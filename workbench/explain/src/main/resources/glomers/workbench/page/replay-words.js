@@ -21,7 +21,7 @@ export function sentence(events, step) {
     case KIND.FAULT_END:
       return `${faultText(run, run.faults[i], true)}.`;
     case KIND.INVOKE:
-      return operations.isRead(i) ? `A client reads from ${on(run, i)}.` : `A client asks ${on(run, i)} to broadcast ${operations.value(i)}.`;
+      return operations.isRead(i) ? `A client reads from ${on(run, i)}.` : `A client asks ${on(run, i)} to broadcast value ${operations.value(i)}.`;
     case KIND.COMPLETE:
       return operations.outcome(i) === "ok"
         ? `${on(run, i)} answers the ${asked(operations, i)}.`
@@ -79,7 +79,7 @@ export function tag(events, k) {
 }
 
 function asked(operations, i) {
-  return operations.isRead(i) ? "read" : `request to broadcast ${operations.value(i)}`;
+  return operations.isRead(i) ? "read" : `request to broadcast value ${operations.value(i)}`;
 }
 
 function on(run, i) {

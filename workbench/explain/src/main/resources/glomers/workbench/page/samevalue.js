@@ -96,8 +96,8 @@ function haveSameFaults(runs) {
 
 function whyFaultsDiffer(runs) {
   const hasCrashes = runs.some((run) => run.faults.some((fault) => fault.down.length > 0));
-  const crashes = hasCrashes ? " A simulated crash may also be delayed until the node runs a handler." : "";
-  return `The faults differ between columns. A fault may be extended if it has not affected any message yet.${crashes}`;
+  const crashes = hasCrashes ? " In a simulation, the nemesis may also delay a crash until the node is running a handler." : "";
+  return `The faults differ between columns. The nemesis may prolong a fault that has not yet affected any message.${crashes}`;
 }
 
 function cached(make) {

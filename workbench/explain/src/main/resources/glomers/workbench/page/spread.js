@@ -30,7 +30,7 @@ export function spread(names, sweeps, settings, title) {
     h(
       "div",
       { class: "blocks" },
-      chart("all", "Longest delay: how long reads still lacked a value, in ms", names, sweeps),
+      chart("all", "Longest delay: how long a value was missing from reads, in ms", names, sweeps),
       chart("cost", "Messages between nodes per value", names, sweeps),
     ),
   );
@@ -52,7 +52,7 @@ function chart(key, title, names, sweeps) {
       h("p", { class: "seeds-label" }, h("strong", {}, names[p]), ` median ${sweep[key].median}; ${sweep.valid} runs valid`),
       h(
         "div",
-        { class: "seeds", role: "img", "aria-label": `The runs of ${names[p]}` },
+        { class: "seeds", role: "img", "aria-label": `The runs of program "${names[p]}"` },
         ticks.map((tick) => h("span", { class: "tick", style: position(tick) })),
         sweep[key].dots.map((run, i) => dot(run, i, position)),
         h("span", { class: "median", style: position(sweep[key].median) }),

@@ -22,7 +22,7 @@ export function traffic(run, selection) {
     id: "traffic",
     title: "Messages per second",
     height: 130,
-    legend: [...present.map(([kind, text]) => [kind, `${text}: ${sum(kind)}`]), ...(sum("lost") ? [["lost-count", `of these, lost: ${sum("lost")}`]] : [])],
+    legend: [...present.map(([kind, text]) => [kind, `${text}: ${sum(kind)}`]), ...(sum("lost") ? [["lost-count", `lost in total: ${sum("lost")}`]] : [])],
     label: () => `Messages per second over time, peaking at ${Math.round(most)}. Totals: ${present.map(([kind, text]) => `${sum(kind)} ${text}`).join(", ")}.`,
     draw(chart) {
       const y = d3.scaleLinear([0, most * 1.05], [chart.height, 0]);

@@ -17,7 +17,7 @@ export function picker(run, selection) {
   const groups = [
     ["Lost", run.values.withFate("lost").map((value) => [value, `${value}`])],
     ["Missing, but not lost", run.values.withFate("missing").map((value) => [value, `${value}`])],
-    ["Stale, by stable latency", stale.map(([value, ms]) => [value, `${value}: stable latency ${ms} ms`])],
+    ["Stale (slowest first)", stale.map(([value, ms]) => [value, `${value}: stable latency ${ms} ms`])],
   ].filter(([, values]) => values.length > 0);
   const select = h(
     "select",
@@ -66,7 +66,7 @@ function explanation(run, value, fate) {
   }
   if (!values.has(value)) {
     const begun = values.broadcast.has(value);
-    parts.push(h("p", {}, begun ? `This page has details for only ${values.count} of the ${values.total} values, and value ${value} is not among them.` : `This page has no record of a client broadcasting ${value}.`));
+    parts.push(h("p", {}, begun ? `This page has details for only ${values.count} of the ${values.total} values, and value ${value} is not among them.` : `This page has no record of a client broadcasting value ${value}.`));
     return parts;
   }
   if (!values.areTraced) {
@@ -93,7 +93,7 @@ function explanation(run, value, fate) {
 function latencyText(run, value) {
   const { columns } = run.values;
   const i = columns.value.indexOf(value);
-  return `The value's stable latency is ${columns.latency[i]} ms. That is the time from when it was first acknowledged or read (${run.clock(columns.known[i])}) to the last read that lacked it.`;
+  return `The value's stable latency is ${columns.latency[i]} ms. A node first acknowledged or showed the value at ${run.clock(columns.known[i])}, but a read ${columns.latency[i]} ms later still lacked it.`;
 }
 
 /** The frontier: who had it, and what stopped it on the way to the others. */

@@ -1,6 +1,6 @@
 // What happened, in words: for the labels and tooltips of a space-time diagram.
 import { describe } from "glomers/bands";
-import { millis } from "glomers/format";
+import { count, millis } from "glomers/format";
 
 /** What a step of a diagram is about. */
 export function textOf(run, events, value) {
@@ -13,7 +13,7 @@ export function textOf(run, events, value) {
     case "fault":
       return faultText(run, run.faults[event.i], false);
     case "repeats":
-      return `${event.i.count} more lost to ${event.i.cause} (the last was sent at ${run.clock(event.i.last)})`;
+      return `${count(event.i.count, "more message")} lost to ${event.i.cause} (the last was sent at ${run.clock(event.i.last)})`;
     case "heal":
       return faultText(run, run.faults[event.i], true);
     case "broadcast":
@@ -78,7 +78,7 @@ export function operationText(run, i, value) {
     return `client to ${node}: broadcast ${operations.value(i)}${end || ", acknowledged"}`;
   }
   const shows = value === null ? undefined : operations.shows(i, value);
-  return `client to ${node}: read${shows === undefined ? end : shows ? ` shows ${value}` : ` lacks ${value}`}`;
+  return `client to ${node}: read${shows === undefined ? end : shows ? ` shows value ${value}` : ` lacks value ${value}`}`;
 }
 
 /** A message, line by line. */
