@@ -32,7 +32,7 @@ class CompareGridTest {
             "3c flood 30 of 30 70.6 0 ms 6212 ms 3c origin 30 of 30 22.7 1889 ms 10934 ms",
             "Each program passes the challenge that it is written for.")
         .containsOnlyOnce("3a fails")
-        .doesNotContain("lucky");
+        .doesNotContain("vary by seed");
     assertThat(run.status()).isZero();
   }
 
@@ -57,7 +57,7 @@ class CompareGridTest {
     assertThat(run.output().replaceAll("\\s+", " "))
         .contains(
             "3c origin valid valid valid",
-            "3c origin fails its own challenge with seed 0.",
+            "Our program 3c origin fails its own challenge with seed 0.",
             "--seed 0 -- --relay origin",
             "Analysis invalid!")
         .doesNotContain("Each program passes");

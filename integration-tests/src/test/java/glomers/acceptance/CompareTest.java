@@ -53,7 +53,7 @@ class CompareTest {
     assertThat(run.output())
         .startsWith("cut.json: 2 nodes, ")
         .contains("2 scheduled operations, 1 scheduled fault, seed 0")
-        .contains("value 0 is missing: its nodes never send messages to each other")
+        .contains("value 0 is missing: the nodes never send messages to each other")
         .contains("value 0 is missing: 1 message was dropped and never resent")
         .containsPattern("3c flood +valid +0 ");
     assertThat(run.output().lines()).allMatch(line -> line.length() <= 100);
@@ -135,7 +135,7 @@ class CompareTest {
     CommandRun run = compare("--program", own.toString(), "--challenge", "3b");
     assertThat(run.output())
         .containsPattern("part-3b +valid +0 ")
-        .contains("Verdict for the program from --program: 1 of 1 run valid");
+        .contains("Verdict for your program: 1 of 1 run valid");
     assertThat(run.status()).isZero();
     CommandRun json = compare("--json", "--program", own.toString(), "--challenge", "3c");
     assertThat(new JsonMapper().readTree(json.output()).get(4).at("/results/command").asString())
@@ -159,8 +159,8 @@ class CompareTest {
             "2");
     assertThat(run.output())
         .contains(
-            "\na fails 3b, 3c and 3d. That doesn't count",
-            "\nb fails 3c. That doesn't count",
+            "\na fails in 3b, 3c and 3d. The verdict ignores this",
+            "\nb fails in 3c. The verdict ignores this",
             "Costs in challenge 3b (5 nodes), with seed 2:",
             "Verdict for your programs: 4 of 4 runs valid\n")
         .containsPattern("\n  a +valid( +\\d+ missing){3}\n  b +valid +valid +\\d+ missing +valid")
@@ -254,8 +254,8 @@ class CompareTest {
     assertThat(run.output())
         .containsIgnoringWhitespaces(
             "a valid valid 35 missing valid",
-            "a fails 3c. That doesn't count, because its pom.xml says it is written for 3a. To make"
-                + " 3c count, add --challenge 3c.\n",
+            "a fails in 3c. The verdict ignores this, because the program's pom.xml names challenge"
+                + " 3a. For a verdict on 3c, add --challenge 3c.\n",
             "1 of 1 run valid");
     assertThat(run.status()).isZero();
   }
@@ -326,7 +326,7 @@ class CompareTest {
         .containsPattern("\ndisk +valid +0 ")
         .contains("\ndisk      retry, and keep values on a disk passes\n")
         .containsPattern("\nmine/disk\\s+invalid ")
-        .contains("Verdict for the program from --program: 0 of 1 run valid");
+        .contains("Verdict for your program: 0 of 1 run valid");
   }
 
   @Test
@@ -351,7 +351,7 @@ class CompareTest {
         .startsWith("Running 5 tests in real time, one at a time. This takes about 1 minute.\n")
         .containsPattern("3a +invalid ")
         .containsPattern("part-3b +valid ")
-        .contains("Verdict for the program from --bin: 1 of 1 run valid\n");
+        .contains("Verdict for your program: 1 of 1 run valid\n");
     assertThat(directory.resolve("store/part-3b/latest/results.json")).exists();
   }
 

@@ -97,7 +97,8 @@ class MissingValuesTest {
 
     CommandRun run = run("compare mine 3a --no-report");
 
-    assertThat(run.output()).contains("mine has missing values in 3d", "3 of 3 runs valid");
+    assertThat(run.output())
+        .contains("mine is missing values in challenge 3d", "3 of 3 runs valid");
     assertThat(run.status()).isZero();
     assertThat(run("compare mine 3a --challenge 3d --no-report").status()).isEqualTo(1);
   }

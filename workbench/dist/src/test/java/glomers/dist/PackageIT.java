@@ -120,7 +120,7 @@ class PackageIT {
     }
     Files.createDirectory(directory.resolve("3a"));
     assertThat(run("glomers", "learn", "3a", "--once"))
-        .contains("This tests our 3a. To test your directory instead, use ./3a\n");
+        .contains("This tests our 3a program. To test your directory instead, use ./3a\n");
   }
 
   @ParameterizedTest

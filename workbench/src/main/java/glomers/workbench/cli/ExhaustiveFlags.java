@@ -41,7 +41,7 @@ final class ExhaustiveFlags {
       names = EXHAUSTIVE,
       description =
           "Try every order of events in a small cluster, by default with 3 nodes. The other flags"
-              + " in this section set its bounds.")
+              + " in this section limit the search.")
   private boolean exhaustive;
 
   @Option(
@@ -60,7 +60,8 @@ final class ExhaustiveFlags {
       names = "--timers",
       paramLabel = "N",
       description =
-          "How many timers may fire during a run (default: 1). The rest fire in order at the end.")
+          "How many timers may fire during a run (default: 1). Any other timers fire at the end, in"
+              + " order.")
   private int timers = Bound.DEFAULT.timers();
 
   @Option(names = "--early-timers", description = "Let timers fire while messages are in flight.")

@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** The help's tables: our programs, and the settings of the challenges. */
 final class HelpTables {
   private static final String OWN =
-      "%n        (this workbook's own, not one of fly.io's)".formatted();
+      "%n        (our addition to the Gossip Glomers challenges)".formatted();
 
   private HelpTables() {}
 

@@ -53,7 +53,7 @@ import picocli.CommandLine.ParentCommand;
       "Tests your program step by step, each time you save.",
       "It explains the first step that fails. Press h for a hint, p for the path of the results"
           + " page, d for a diff with our solution, s to skip an optional step, r to rerun, or q to"
-          + " quit. When all steps pass, n starts the next challenge.",
+          + " quit. When all steps pass, press n for the next challenge.",
       "The exit status is 0 if all steps pass, 1 if one fails, 2 if the workbench can't tell, and"
           + " 254 if the arguments are wrong."
     },
@@ -131,7 +131,7 @@ final class LearnCommand implements Callable<Integer> {
   @Option(
       names = "--repeat",
       paramLabel = "N",
-      description = "With --once: run the steps N times, and print the median time (default: 1).")
+      description = "With --once: run the steps N times (default: 1), and print the median time.")
   private int repeat = 1;
 
   @HelpSection.In(HelpSection.OUTPUT)

@@ -58,7 +58,7 @@ final class MaelstromCommand implements Callable<Integer> {
   private boolean leaveRunning;
 
   @HelpSection.In(HelpSection.OUTPUT)
-  @Option(names = "--logging-json", description = "Write Jepsen's log as JSON.")
+  @Option(names = "--logging-json", description = "Write Maelstrom's log as JSON.")
   private boolean loggingJson;
 
   @Mixin private ScenarioFlags flags;
@@ -105,8 +105,8 @@ final class MaelstromCommand implements Callable<Integer> {
     }
     if (scenario.targets().isPresent()) {
       notes.add(
-          "the real Maelstrom does not check targets. See :msgs-per-op and :stable-latencies in its"
-              + " results");
+          "the real Maelstrom does not check performance targets. See :msgs-per-op and"
+              + " :stable-latencies in its results");
     }
     return notes;
   }

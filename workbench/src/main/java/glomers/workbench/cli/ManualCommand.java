@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     name = "manual",
     description = {
       "Prints the path of a manual page.",
-      "If you installed a package, it also opens the page in your browser."
+      "In a packaged release, this command also opens the page in your browser."
     },
     customSynopsis = "glomers manual [PAGE]",
     footerHeading = "%nExamples:%n",

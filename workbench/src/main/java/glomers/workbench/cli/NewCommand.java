@@ -48,8 +48,8 @@ final class NewCommand implements Callable<Integer> {
       paramLabel = "PART",
       completionCandidates = Completions.Tasks.class,
       description =
-          "The challenge to solve: ${bundle:a-task}. The crash challenge is this workbook's own,"
-              + " not one of fly.io's.")
+          "The challenge to solve: ${bundle:a-task}. The crash challenge is our addition to Gossip"
+              + " Glomers.")
   private Optional<String> challenge = Optional.empty();
 
   @Parameters(
@@ -114,7 +114,7 @@ final class NewCommand implements Callable<Integer> {
     } else {
       files = project.make();
     }
-    System.out.println(directory + ": your own program for challenge " + id);
+    System.out.println(directory + ": created a project for challenge " + id);
     files.forEach(file -> System.out.println("  " + file));
     leftBehind.ifPresent(System.out::println);
     System.out.println(

@@ -26,8 +26,7 @@ final class PictureFlags {
   void refuse(String other) {
     if (svg.isPresent() || value.isPresent()) {
       String flag = svg.isPresent() ? "--svg" : "--svg-value";
-      throw new UsageException(
-          flag + " can't be used with " + other + ": only a single run has a picture");
+      throw new UsageException(flag + " needs a single run, so use --seed, not " + other);
     }
   }
 

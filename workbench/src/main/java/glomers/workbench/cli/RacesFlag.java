@@ -27,7 +27,7 @@ final class RacesFlag {
     for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
       if (races && !COMPATIBLE_FLAGS.contains(option.longestName())) {
         throw new UsageException(
-            option.longestName() + " can't be used with --races, which runs a fixed test");
+            option.longestName() + " can't be used with --races, which always runs the same test");
       }
     }
     return races;

@@ -50,9 +50,9 @@ final class RefusedFlags {
       Map.of(
           "--test-count", "is for the test command. To simulate many runs, use --seeds",
           "--log-net-send",
-              "is for the test command. A stored run has its messages in messages.jsonl",
+              "is for the test command. To see a stored run's messages, read its messages.jsonl",
           "--log-net-recv",
-              "is for the test command. A stored run has its messages in messages.jsonl");
+              "is for the test command. To see a stored run's messages, read its messages.jsonl");
 
   private static final Map<String, String> ONLY_HERE =
       Map.ofEntries(
@@ -65,7 +65,8 @@ final class RefusedFlags {
           Map.entry("--svg", NOT_THERE + ", which writes messages.svg to its store"),
           Map.entry("--svg-value", NOT_THERE + ", which writes messages.svg to its store"),
           Map.entry("--brief", NOT_THERE + ", which always prints its full results"),
-          Map.entry("--no-report", "is not supported by this command, which always writes a page"),
+          Map.entry(
+              "--no-report", "is not supported by this command, which always writes a report"),
           Map.entry("--open", NOT_THERE + ". After the run, use `analyze store/latest --open`"),
           Map.entry("--exhaustive", VIRTUAL),
           Map.entry("--races", VIRTUAL),

@@ -138,7 +138,7 @@ final class ScenarioFlags {
     if (isCount && value(Settings.NODE_COUNT).isEmpty() && !hasWarned) {
       hasWarned = true;
       System.err.println(
-          "warning: this runs one node, named %s. Did you mean --node-count %<s?"
+          "warning: this runs a single node named '%s'. Did you mean --node-count %<s?"
               .formatted(names.get(0)));
     }
   }

@@ -169,7 +169,7 @@ public record Comparison(
       ExitStatus status, Optional<Path> page, boolean isOneSeed, boolean stopped) {
     Paint paint = Paint.stdout();
     if (isOneSeed && !isReal()) {
-      System.out.println("One seed can be lucky. To compare over 100 seeds, add --seeds 100.");
+      System.out.println("Results can vary by seed. To compare over 100 seeds, add --seeds 100.");
     }
     page.ifPresent(file -> System.out.println("The report is in " + file));
     if (given.isEmpty()) {
@@ -219,7 +219,6 @@ public record Comparison(
       String which = isOne ? judged.get(0).system().label() : "these programs";
       return isOneScenario ? which : "the challenges that " + which + " should pass";
     }
-    Optional<String> flag = given.stream().flatMap(it -> it.flag().stream()).findFirst();
-    return isOne ? flag.map("the program from "::concat).orElse("your program") : "your programs";
+    return isOne ? "your program" : "your programs";
   }
 }

@@ -191,7 +191,7 @@ public final class ComparisonTable {
 
   private static String cause(Row row) {
     if (row.outcome.net().servers().sent() == 0) {
-      return "its nodes never send messages to each other";
+      return "the nodes never send messages to each other";
     }
     long stopped = row.retries.stopped();
     long replies = row.retries.stoppedReplies();
@@ -208,14 +208,9 @@ public final class ComparisonTable {
     if (stopped == 0) {
       return ALTHOUGH + "the network dropped only " + Phrases.count(replies, "reply");
     }
-    boolean copies = row.outcome.hasCopies();
-    String what =
-        stopped == 1
-            ? copies ? " copy of a message was" : " message was"
-            : copies ? " copies of messages were" : " messages were";
-    return stopped
-        + what
-        + " dropped"
+    return Phrases.count(stopped, "message")
+        + (row.outcome.hasCopies() ? " (counting duplicates)" : "")
+        + (stopped == 1 ? " was dropped" : " were dropped")
         // An exception may have ended the retries, and then their number misleads.
         + (threw(row) && row.retries.repeated() > 0 ? "" : repeated(row.retries))
         + (replies == 0 ? "" : " (plus " + Phrases.count(replies, "dropped reply") + ")");
@@ -223,14 +218,14 @@ public final class ComparisonTable {
 
   private static String repeated(RetransmissionCounter.Counts retries) {
     if (!retries.complete()) {
-      return " and at least " + retries.repeated() + " resent";
+      return "";
     }
     if (retries.repeated() == 0) {
       return " and never resent";
     }
     return retries.repeated() == retries.stopped()
-        ? " and later resent"
-        : " and only " + retries.repeated() + " resent";
+        ? ", though later resent"
+        : " but only " + retries.repeated() + " resent";
   }
 
   /** A text in one line, cut to {@code room} characters. */

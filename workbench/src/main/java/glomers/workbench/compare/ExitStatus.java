@@ -62,7 +62,7 @@ record ExitStatus(Verdict verdict, String text) {
         failed.stream()
             .map(
                 it ->
-                    "%s fails its own challenge with seed %d."
+                    "Our program %s fails its own challenge with seed %d."
                         .formatted(it.name(), it.first(Verdict.INVALID).orElseThrow().seed()))
             .collect(Collectors.joining(" "));
     return new ExitStatus(Verdict.INVALID, verdict == Verdict.VALID ? seeds : text + ". " + seeds);

@@ -32,8 +32,8 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   private static final String MEETS_TARGETS = "meets%s targets";
 
   private static final String EXCUSED =
-      "%s has missing values in 3d. That run doesn't count, because even correct gossip may be too"
-          + " slow for 25 nodes. To make it count, add --challenge 3d.";
+      "%s is missing values in challenge 3d. The verdict ignores that run, because even a correct"
+          + " program may not reach all 25 nodes in time. To include the run, add --challenge 3d.";
 
   /** Formats each program's result in a single scenario, followed by any {@link #notes}. */
   static String text(List<Lesson> lessons) {
@@ -165,8 +165,8 @@ record Lesson(ComparedProgram program, List<Row> rows) {
     List<String> failed = uncountedFailures();
     String all = String.join(", ", failed).replaceFirst(", (\\w+)$", " and $1");
     String text =
-        "%s fails %s. That doesn't count, because its pom.xml says it is written for %s. To make"
-            + " %s count, add --challenge %4$s.";
+        "%s fails in %s. The verdict ignores this, because the program's pom.xml names challenge"
+            + " %s. For a verdict on %s, add --challenge %4$s.";
     return failed.stream()
         .findFirst()
         .map(id -> text.formatted(label(), all, challenge().id(), id));

@@ -61,7 +61,7 @@ record Overview(
       rows.add(Stream.concat(cells, Stream.generate(() -> "-")).limit(challenges.size()).toList());
     }
     List<String> lines = Columns.ofWords(rows);
-    return "Each program in each challenge, with seed "
+    return "Results for each challenge, with seed "
         + seed()
         + ":\n"
         + labelled(lessons, lines.stream().map(paint::cells).toList(), width(lines))

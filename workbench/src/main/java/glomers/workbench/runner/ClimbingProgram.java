@@ -105,7 +105,9 @@ public record ClimbingProgram(
     }
     Optional<String> remark =
         ours.filter(any -> Files.isDirectory(here.resolve(named.name())))
-            .map("This tests our %1$s. To test your directory instead, use ./%1$s"::formatted);
+            .map(
+                "This tests our %1$s program. To test your directory instead, use ./%1$s"
+                    ::formatted);
     try {
       JavaProject project = JavaProject.of(named.path());
       Optional<Path> logs = real ? Optional.of(logs()) : Optional.empty();

@@ -117,8 +117,7 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
       Outcome outcome = test.run();
       cluster.tellStderr(journal);
       if (!outcome.completed() && stop.isRequestedWithin(GRACE)) {
-        Progress then = test.progress();
-        outcome = outcome.asStopped(StopSignal.finding(then.nanos(), then.phase().toString()));
+        outcome = outcome.asStopped(StopSignal.finding(test.progress().nanos()));
       }
       return outcome;
     } finally {

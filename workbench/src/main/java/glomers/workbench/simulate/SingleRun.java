@@ -107,7 +107,7 @@ public record SingleRun(
                     Simulation.run(scenario, node, system.args(), history, journal, log, loop);
                 copy.print(System.err);
                 return !outcome.completed() && stop.isRequested()
-                    ? outcome.asStopped(StopSignal.finding(loop.now(), "virtual time"))
+                    ? outcome.asStopped(StopSignal.finding(loop.now()))
                     : outcome;
               });
     } finally {
@@ -126,7 +126,7 @@ public record SingleRun(
       return;
     }
     if (outcome.isHandlerTimeout()) {
-      output.say("Can't shrink this failure: every attempt would wait for the handler that hangs.");
+      output.say("Can't shrink this failure: a handler hangs, so shrinking would take too long.");
       return;
     }
     Budget.Runner run =
@@ -155,11 +155,11 @@ public record SingleRun(
     if (output.wantsPage()) {
       Map<String, Object> results = Results.of(small.outcome(), small.explanations(), command);
       Path page = directory.shrunkReport();
-      List<Link> links = List.of(new Link(name(directory.report()), "The run that was shrunk"));
+      List<Link> links = List.of(new Link(name(directory.report()), "The original failing run"));
       Map<String, Object> data = RunPage.data(title, small, results, links);
       trace.ifPresent(inside -> data.put("trace", TraceData.of(inside)));
       RunPage.write(page, data);
-      ran.writePage(new Link(name(page), "The smallest scenario found that fails the same way"));
+      ran.writePage(new Link(name(page), "A simplified scenario that fails the same way"));
       output.say("report: " + directory.shrunkReport());
     }
     output.say("to run it: " + command);

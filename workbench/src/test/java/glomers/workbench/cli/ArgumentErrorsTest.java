@@ -101,7 +101,7 @@ class ArgumentErrorsTest {
           simulate relay --seeds 5 --shard 2/2 | --shard counts from 0, so the first number in 2/2 must be less than the second
           simulate relay --seeds 5 --shard x | --shard must look like 0/4 (the first of four shards), but is 'x'
           simulate relay --seeds 5 --shard 0/6 | --shard asks for 6 shards, which is more than the number of seeds (5)
-          simulate relay --seeds 3 --svg x.svg | --svg can't be used with --seeds: only a single run has a picture
+          simulate relay --seeds 3 --svg x.svg | --svg needs a single run, so use --seed, not --seeds
           simulate relay --open --no-report | --open can't be used with --no-report: there would be no page to open
           test 3a --test-count 3 --open | --open needs a single run, so it can't be used with --test-count
           test 3a --test-count 0    | --test-count must be from 1 to 10000, but is 0
@@ -126,7 +126,7 @@ class ArgumentErrorsTest {
           test 3a --logging-json    | --logging-json is for Jepsen's log, which the workbench does not write. For results as JSON, use --json
           simulate 3a --test-count 3 | --test-count is for the test command. To simulate many runs, use --seeds
           simulate relay --log-stderr --seeds 2 | --log-stderr needs a single run, so use --seed, not --seeds
-          compare --log-net-send    | --log-net-send is for the test command. A stored run has its messages in messages.jsonl
+          compare --log-net-send    | --log-net-send is for the test command. To see a stored run's messages, read its messages.jsonl
           learn                     | specify a program to test: {kinds}, such as 3a, 3b or 3c
           learn 3a --bin x          | specify the program either as an argument or with --bin FILE, not both
           learn mine --json         | --json needs --once

@@ -251,7 +251,7 @@ class MaelstromCommandTest {
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({
-    "--challenge 3d, does not check targets, target",
+    "--challenge 3d, does not check performance targets, target",
     "--nemesis none --nemesis-interval 3, --nemesis-interval is ignored, nemesis"
   })
   void other_flags_that_are_left_out_get_a_note(String flags, String note, String word)

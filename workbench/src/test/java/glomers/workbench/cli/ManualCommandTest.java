@@ -56,7 +56,7 @@ class ManualCommandTest {
     write("docs/README.md");
     assertThat(manual("--help").out())
         .contains("Prints the path of a manual page.")
-        .contains("If you installed a package, it also opens");
+        .contains("In a packaged release, this command also opens");
   }
 
   @Tag("slow")

@@ -34,7 +34,7 @@ class NodeFlagsTest {
 
   @Test
   void a_number_as_the_only_name_gets_one_warning() throws Exception {
-    String warning = "warning: this runs one node, named 5. Did you mean --node-count 5?\n";
+    String warning = "warning: this runs a single node named '5'. Did you mean --node-count 5?\n";
     CommandLineRun run = simulate("--nodes", "5");
     assertThat(run.err()).isEqualTo(warning);
     assertThat(run.out()).startsWith("relay: 1 node, ");

@@ -129,7 +129,7 @@ class OwnProgramTest {
             "  n0 did not finish handling ",
             "was running at Mine.java:15, in start")
         .contains(
-            "Can't shrink this failure: every attempt would wait for the handler that hangs.\n");
+            "Can't shrink this failure: a handler hangs, so shrinking would take too long.\n");
   }
 
   @Tag("slow")
@@ -238,7 +238,7 @@ class OwnProgramTest {
     CommandLineRun made = glomers("new", "3a", "my 3a");
     assertThat(made.out())
         .as(made.err())
-        .startsWith("my 3a: your own program for challenge 3a\n  src/main/java/broadcast/")
+        .startsWith("my 3a: created a project for challenge 3a\n  src/main/java/broadcast/")
         .endsWith("next: ./glomers learn 'my 3a'\n");
     CommandLineRun run = glomers("simulate", "3a", "--program", "my 3a", "--seed", "1");
     assertThat(run.out()).contains("no-topology-ok").contains("--program 'my 3a' ");

@@ -50,10 +50,10 @@ class ComparisonTableTest {
     assertThat(why(lost, new RetransmissionCounter.Counts(5, 0, 1, 0, true)))
         .isEqualTo("value 7 is missing even though the network dropped only 1 reply");
     assertThat(why(lost, new RetransmissionCounter.Counts(5, 2, 0, 2, true)))
-        .isEqualTo("value 7 is missing: 2 messages were dropped and later resent");
+        .isEqualTo("value 7 is missing: 2 messages were dropped, though later resent");
     assertThat(why(lost, new RetransmissionCounter.Counts(5, 3, 2, 1, true)))
         .isEqualTo(
-            "value 7 is missing: 3 messages were dropped and only 1 resent (plus 2 dropped"
+            "value 7 is missing: 3 messages were dropped but only 1 resent (plus 2 dropped"
                 + " replies)");
   }
 

@@ -31,8 +31,8 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
   private static final int MAX_EXPLANATIONS = 2;
 
   private static final String LONG_LINES =
-      "each input line is padded with spaces to 40,000 bytes. One read of STDIN may return only"
-          + " part of a line, so keep reading until a newline arrives";
+      "this test pads input lines with spaces to a length of 40,000 bytes. One read of STDIN may"
+          + " return only part of a line, so keep reading until a newline arrives";
 
   private static final String SILENCE =
       "as in Maelstrom, clients send no requests for ten seconds before the final reads";

@@ -16,12 +16,13 @@ final class CrashSteps {
               Challenge.CRASH,
               "recovers its values after a crash",
               new Guide(
-                      "A node that crashes loses its memory, restarts, and gets init and topology"
-                          + " again. Only its disk survives. Use node.disk() in Java, or write"
-                          + " files to the directory $GLOMERS_DISK in any language.",
+                      "A node that crashes loses its memory, restarts, and receives the init and"
+                          + " topology messages again. Only its disk survives. In Java, use"
+                          + " node.disk(). In any language, you can write files to the directory"
+                          + " $GLOMERS_DISK.",
                       List.of(
                           "Which parts of your program's state must survive a crash?",
-                          "When does a node read its disk, and when does it write to it?",
+                          "When should a node read from disk, and when should it write to disk?",
                           "A write may sit in a buffer. When is the data really on disk?"))
                   .withJavaHint(
                       "node.disk().append(line) adds a line, and sync() makes it durable. In"
@@ -36,7 +37,8 @@ final class CrashSteps {
                       + " value must survive a crash, even if it came from another node.",
                   List.of(
                       "Do you store values from peers in the same way as values from clients?",
-                      "If your node acknowledges a value and then loses it, who would resend it?")),
+                      "If your node acknowledges a value and then loses it, will any peer resend"
+                          + " it?")),
               runs(4, CrashScenarios::received)),
           new Step(
               "resend",
@@ -46,8 +48,8 @@ final class CrashSteps {
                       "After a crash, a node no longer knows which values its peers have. When it"
                           + " restarts, it must send its values to every node that may lack them.",
                       List.of(
-                          "Suppose a node crashes before a peer acknowledges a value. Who remembers"
-                              + " to resend the value?",
+                          "Suppose a node sends a value, and crashes before the peer acknowledges"
+                              + " it. Will the node resend the value after restarting?",
                           "Sending a value to a node that already has it does no harm."))
                   .withJavaHint(
                       "In start(), a node does not know its peers yet. Which handler runs next?"),
@@ -57,10 +59,10 @@ final class CrashSteps {
               Challenge.CRASH,
               "acknowledges only values that will survive a crash",
               new Guide(
-                  "A node can crash at any moment, even in the middle of a handler. Never"
-                      + " acknowledge a value, even a duplicate, until it would survive a crash. If"
-                      + " you use a disk, also sync before you pass a value on or show it in a"
-                      + " read.",
+                  "A node can crash at any moment, even in the middle of a handler. Before you"
+                      + " acknowledge a value, even a duplicate, make sure that it will survive a"
+                      + " crash. If you use a disk, also sync each value before you forward it or"
+                      + " return it in a read.",
                   List.of(
                       "Imagine a crash between any two lines of the handler. After which line is it"
                           + " safe to reply?",
@@ -75,14 +77,14 @@ final class CrashSteps {
                   Challenge.CRASH,
                   "ignores replies from before a crash",
                   new Guide(
-                      "A node may crash and restart while a reply to it is in flight. It must not"
-                          + " match that old reply to a new request, because the new request may"
-                          + " have been lost.",
+                      "A node may crash and restart while a reply to it is in flight. The node must"
+                          + " not mistake that old reply for the reply to a new request, which may"
+                          + " never have arrived.",
                       List.of(
-                          "How does your program find the request that a reply answers?",
+                          "How does your program match a reply to its request?",
                           "After a crash, what is the msg_id of your first request? Did a request"
                               + " before the crash use the same msg_id?",
-                          "How could the first msg_id differ after each restart? Keep msg_id below"
+                          "How can you avoid reusing a msg_id after a restart? Keep msg_id below"
                               + " 2^53, so that every JSON library reads it exactly.")),
                   runs(3, CrashScenarios::oldReplies))
               .about(FindingKind.ROUNDED_ID),
