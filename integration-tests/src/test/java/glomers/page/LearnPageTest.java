@@ -131,10 +131,10 @@ class LearnPageTest {
             .replace("copy = List.copyOf(values);\n    }", "}\n    copy = List.copyOf(values);");
     climb(race);
     try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
-      assertThat(page.texts("#page").get(0)).contains("no lock").doesNotContain("would pass");
+      assertThat(page.texts("#page").get(0)).contains("no lock").doesNotContain("would still pass");
       climb(race, "--challenge", "3a");
       until(page, "Attempt 2.");
-      assertThat(page.texts("#page").get(0)).contains("would pass this program in challenge 3a");
+      assertThat(page.texts("#page").get(0)).contains("would still pass the official challenge 3a");
     }
   }
 

@@ -75,7 +75,10 @@ class LearnCommandTest {
     assertThat(run.status()).isZero();
     assertThat(run.out())
         .containsSubsequence(
-            "All steps pass.", "\nremark: This goes beyond challenge 3a", "32 bits", "--scenario");
+            "All steps pass.",
+            "\nremark: The program passes challenge 3a, but fails an extra test",
+            "32 bits",
+            "--scenario");
     assertThat(learn(casts, "--once", "--json", "--repeat", "2").out())
         .containsOnlyOnce("\"remark\"")
         .contains("remark.json");
@@ -170,7 +173,8 @@ class LearnCommandTest {
     assertThat(failing.get("id").asString()).isEqualTo("duplicates");
     assertThat(failing.get("optional").asString())
         .startsWith(
-            "If the other steps pass, Maelstrom would pass this program in challenge 3b, because ");
+            "Assuming the other steps pass, this program would still pass the official challenge"
+                + " 3b, because ");
     CommandLineRun passes =
         learn(SHOWS_TWICE, "--once", "--json", "--challenge", "3b", "--skip", "duplicates");
     JsonNode climb = JsonMapper.shared().readTree(passes.out());

@@ -127,7 +127,7 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
     String name = "/META-INF/maven/glomers/" + module + "/pom.xml";
     URL url = Library.class.getResource(name);
     if (url == null) {
-      throw new IOException(name + " is not on the class path: build the workbench with Maven");
+      throw new IOException(name + " is not on the class path. Build the workbench with Maven");
     }
     return url;
   }

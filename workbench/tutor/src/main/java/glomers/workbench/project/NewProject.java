@@ -309,7 +309,7 @@ public final class NewProject {
         .findFirst()
         .map(
             next ->
-                "\nTo start the next challenge from this program, run `%s new %s ../my-%2$s --from .`\n"
+                "\nTo start the next challenge with a copy of this program, run `%s new %s ../my-%2$s --from .`\n"
                     .formatted(RepeatCommand.quoted(launcher()), next.id()))
         .orElse("");
   }

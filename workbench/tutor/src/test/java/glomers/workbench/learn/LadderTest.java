@@ -84,8 +84,8 @@ class LadderTest {
     Scenario cut = ScenarioBuilder.of(Challenge.C3C).build();
     assertThat(whyMaelstromPasses("faults", FindingKind.LOST, lossy))
         .contains(
-            "If the other steps pass, Maelstrom would pass this program in challenge 3c, because"
-                + " partitions are the only faults that it causes.");
+            "Assuming the other steps pass, this program would still pass the official challenge"
+                + " 3c, because Maelstrom injects no faults other than partitions.");
     assertThat(whyMaelstromPasses("faults", FindingKind.LOST, cut)).isEmpty();
     assertThat(whyMaelstromPasses("faults", FindingKind.NO_TOPOLOGY_OK, lossy)).isEmpty();
     assertThat(whyMaelstromPasses("partition", FindingKind.LOST, cut)).isEmpty();

@@ -72,8 +72,8 @@ class RaceCheckTest {
             "BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet())"
                 + " {",
             "",
-            "The thread interleaving below fails: two threads use one HashMap at the same time, and"
-                + " no lock protects it",
+            "The program fails when its threads interleave as shown below: two threads use one"
+                + " HashMap at the same time, and no lock protects it",
             "| broadcast 1128                                         | broadcast 1120",
             "1 | 47  if (values.add(value)) {  // add: true             |",
             "2 | 48  Set<String> targets = new HashSet<>(node.peers()); |",
@@ -91,8 +91,8 @@ class RaceCheckTest {
             "./glomers learn " + directory + " --once");
 
     String onlyOneClient =
-        "If the other steps pass, Maelstrom would pass this program in challenge 3a, because its"
-            + " only client sends one request at a time.";
+        "Assuming the other steps pass, this program would still pass the official challenge 3a,"
+            + " because Maelstrom sends only one request at a time in that challenge.";
     assertThat(new LadderText(Ladder.to(Challenge.C3A), Ansi.OFF).explanation(last))
         .map(String::strip)
         .contains(onlyOneClient);

@@ -37,8 +37,8 @@ class RemarksTest {
       delimiter = '|',
       textBlock =
           """
-          sends each new value to all its peers | duplicates | echo | n1 sent value 1000059 back to n0, the node that had sent it
-          compares names with !=                | duplicates | echo | back to n0, the node that had sent it
+          sends each new value to all its peers | duplicates | echo | n1 sent value 1000059 back to n0, the node it came from
+          compares names with !=                | duplicates | echo | back to n0, the node it came from
           """)
   void a_simulated_program_passes_with_one_remark(
       String habit, String step, String kind, String words) throws Exception {
@@ -52,7 +52,7 @@ class RemarksTest {
           """
           answers-twice    | stores | answered-again            | that had already been answered
           sends-to-itself  | peers  | sends-to-itself           | sent itself a message
-          sends-back       | duplicates | echo                  | back to n0, the node that had sent it
+          sends-back       | duplicates | echo                  | back to n0, the node it came from
           omits-empty-lists | stores | messages-left-out        | had no values yet
           greets-clients   | stores | reply-without-in-reply-to | without in_reply_to
           answers-too-much | stores | reply-to-no-request       | never made

@@ -65,8 +65,8 @@ final class EndlessValues implements HabitCheck.Detector {
     String text =
         String.format(
             Locale.ROOT,
-            "nodes were still exchanging values %.0f s after every node had them all (%.1f messages"
-                + " per second), for example: %s\n"
+            "nodes were still exchanging values %.0f s after every node had every value. They sent"
+                + " %.1f such messages per second, for example: %s\n"
                 + "That is fine if your nodes gossip on purpose. If these messages are retries,"
                 + " they should stop once acknowledged.",
             seconds,

@@ -19,7 +19,7 @@ final class GlomersSteps {
           + " The suggested topology is a grid, but a node may choose its own neighbours from"
           + " node_ids.";
   private static final String PARTITION_HINT =
-      "If a partition stops a message at any hop along a value's path, which node resends it?";
+      "If a partition stops a value partway along its route, which node resends that value?";
 
   static final List<Step> ALL =
       List.of(
@@ -46,8 +46,8 @@ final class GlomersSteps {
                       "Next, a topology message suggests neighbours for each node."
                           + " Answer it with topology_ok. You can ignore the suggestion.",
                       List.of(
-                          "The request reaches your program. Which line of your code sends the"
-                              + " reply?"))
+                          "Your program receives a topology request. Which line of your code sends"
+                              + " the reply?"))
                   .withJavaHint(
                       "node.reply(request, body) answers a request. Which record in Body represents"
                           + " topology_ok?"),
@@ -58,7 +58,7 @@ final class GlomersSteps {
               "stores values and reads them back",
               new Guide(
                       "A broadcast carries a value: store it, and answer with broadcast_ok. A read"
-                          + " asks for all values: answer with read_ok and the list.",
+                          + " asks for all values: answer with a read_ok that lists them.",
                       List.of(
                           "Follow one value by hand: which line stores it, and which returns it?",
                           "Don't acknowledge a broadcast until its value can be read.",
@@ -72,8 +72,8 @@ final class GlomersSteps {
                   Challenge.C3A,
                   "keeps every value under concurrent requests",
                   new Guide(
-                          "Many clients send requests at the same time%s. Even then, keep every"
-                              + " value, and answer each read with a complete list.",
+                          "Many clients send requests at the same time%s. Your node must still keep"
+                              + " every value, and answer each read with a complete list.",
                           List.of(
                               "Which fields do your handlers share, and what happens if two"
                                   + " handlers use the same field at once?",
@@ -92,7 +92,7 @@ final class GlomersSteps {
               .about(FindingKind.DATA_RACE)
               .beyond(
                   new Step.Extra(
-                      "its only client sends one request at a time",
+                      "Maelstrom sends only one request at a time in that challenge",
                       failure -> true,
                       failure -> true,
                       /* holdsLater= */ false)),
@@ -111,11 +111,13 @@ final class GlomersSteps {
                   Challenge.C3B,
                   "sends values to its peers",
                   new Guide(
-                          "A client sends each value to only one of several nodes. Pass it on to"
-                              + " all the others, even if values arrive in quick succession.",
+                          "A client sends each value to only one of several nodes. The value must"
+                              + " reach all the other nodes, even if values arrive in quick"
+                              + " succession.",
                           List.of(
-                              "Who are the other nodes? You find out when init arrives, not at"
-                                  + " startup. The topology suggests only some of them.",
+                              "Who are the other nodes? A node doesn't know their names until init"
+                                  + " arrives. Its neighbours in the topology are only some of the"
+                                  + " nodes.",
                               "What does a node do with a value that comes from another node?"))
                       .withJavaHint(
                           "node.peers() lists the other nodes, and node.send(name, body) sends a"
@@ -134,11 +136,12 @@ final class GlomersSteps {
                       "A message can be very long, and one read of STDIN may return only part of"
                           + " the line. Keep reading until a newline arrives.",
                       List.of(
-                          "What does one read of STDIN give you: a line, or a number of bytes?",
+                          "Does one read of STDIN return a whole line, or only the bytes that have"
+                              + " arrived so far?",
                           "If a read ends in the middle of a line, where could your program keep"
                               + " that part until the rest arrives?")),
                   new ProcessCheck(List.of(RealRun.of(Scenarios.atOnce()).with(Trait.LONG_LINES))))
-              .beyond("lines get this long only if your own nodes write them", failure -> true),
+              .beyond("Maelstrom's clients never send such long lines", failure -> true),
           new Step(
                   "duplicates",
                   Challenge.C3B,
@@ -165,8 +168,8 @@ final class GlomersSteps {
                       MistakeCheck.interleaving(Sharing.PEERS)))
               .about(FindingKind.DUPLICATE_IN_READ)
               .beyond(
-                  "it never duplicates messages or requests, and it accepts a read that shows a"
-                      + " value twice",
+                  "Maelstrom never duplicates messages or requests, and allows duplicate values in"
+                      + " a read",
                   GlomersSteps::isAboutDuplicates),
           new Step(
                   "storm",
@@ -174,7 +177,7 @@ final class GlomersSteps {
                   "avoids message storms",
                   new Guide(
                           "One message can trigger more messages. Your nodes must eventually stop"
-                              + " passing each value on.",
+                              + " forwarding a value.",
                           List.of(
                               "Draw three nodes, and follow one value. When do they stop passing it"
                                   + " on?",
@@ -188,7 +191,8 @@ final class GlomersSteps {
                       Scenarios.storm(2),
                       Scenarios.storm(Scenarios.SLOW_STORM)))
               .about(FindingKind.MESSAGE_STORM, FindingKind.TOO_MUCH_UNDER_WAY)
-              .beyond("it does not limit messages as long as clients get their replies"),
+              .beyond(
+                  "Maelstrom allows any number of messages as long as clients get their replies"),
           Step.solving(
               Challenge.C3B,
               new Guide(
@@ -196,7 +200,7 @@ final class GlomersSteps {
                       + " end, every node must show every value that was acknowledged.",
                   List.of(
                       "Your program works with a few values, but not with many. Does anything limit"
-                          + " how many values a message holds, or how large they can be?",
+                          + " the size of a value, or the number of values in a message?",
                       "Run the \"to repeat it\" command. What happened to the first lost value?")),
               RealRun.of(Scenarios.shortly(Challenge.C3B, 5))),
           new Step(
@@ -205,7 +209,7 @@ final class GlomersSteps {
               "survives a partition",
               new Guide(
                       "For a few seconds, the network loses all messages between two groups of"
-                          + " nodes. When that is over, every value must still reach every node.",
+                          + " nodes. Once the network recovers, every value must reach every node.",
                       List.of(
                           "How can a sender find out that a message has arrived?",
                           "What must the sender remember until every peer has acknowledged a"
@@ -236,7 +240,7 @@ final class GlomersSteps {
                           RealRun.of(Scenarios.quietOfThree()).with(Trait.FINDS_ENDLESS_VALUES)),
                       check(20, Scenarios::quiet, Scenarios.quiet(6))))
               .about(FindingKind.NOT_QUIET)
-              .beyond("it counts messages, but does not limit them"),
+              .beyond("Maelstrom does not limit the number of messages"),
           new Step(
                   "faults",
                   Challenge.C3C,
@@ -254,7 +258,7 @@ final class GlomersSteps {
                   check(40, Scenarios::faults, Scenarios.faultsShortly(), Scenarios.slowPeer()))
               .beyond(
                   new Step.Extra(
-                      "partitions are the only faults that it causes",
+                      "Maelstrom injects no faults other than partitions",
                       StepFailure::isLoss,
                       GlomersSteps::needsOtherFaults,
                       /* holdsLater= */ true)),

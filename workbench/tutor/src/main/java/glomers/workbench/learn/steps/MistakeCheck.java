@@ -45,7 +45,10 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
         .ifPresent(
             found -> {
               lines.add(Line.of(""));
-              lines.add(Line.of("The thread interleaving below fails: " + found.failure().text()));
+              lines.add(
+                  Line.of(
+                      "The program fails when its threads interleave as shown below: "
+                          + found.failure().text()));
               lines.addAll(Line.exact(found.table()));
             });
     return failure(FindingKind.RACE, race.text(), lines, subject);
@@ -87,7 +90,9 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
     return new MistakeCheck(
         subject ->
             SameValues.shownTwice(subject.inProcess().orElseThrow(), subject.program().args())
-                .map("a read shows value %d twice after both n1 and n2 sent it to n0"::formatted)
+                .map(
+                    "n0 received value %d from both n1 and n2, and then listed it twice in a read"
+                        ::formatted)
                 .map(got -> failure(FindingKind.DUPLICATE_IN_READ, got, List.of(), subject)),
         /* isAboutThreads= */ false);
   }

@@ -59,8 +59,7 @@ public record Remark(String message, String command) {
       if (got.isPresent()) {
         Path file = Files.createDirectories(directory).resolve("remark.json");
         new ScenarioFile(Optional.empty(), List.of(), edge.scenario()).write(file);
-        String message =
-            "This goes beyond challenge %s, but the program fails in a run with %s:\n%s";
+        String message = "The program passes challenge %s, but fails an extra test with %s:\n%s";
         return Optional.of(
             new Remark(
                 message.formatted(challenge.id(), edge.description(), got.get()),

@@ -108,7 +108,7 @@ public record Step(
         .filter(more -> !isBeside(failure) && more.fits.test(failure))
         .map(
             more ->
-                "If the other steps pass, Maelstrom would pass this program in challenge %s, because %s."
+                "Assuming the other steps pass, this program would still pass the official challenge %s, because %s."
                     .formatted(challenge.id(), more.because));
   }
 

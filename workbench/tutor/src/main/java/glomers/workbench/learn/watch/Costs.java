@@ -33,11 +33,11 @@ record Costs(List<Program> programs, Optional<String> problem) {
   private static final int LATENCY_MILLIS = 100;
 
   private static final String SETTINGS =
-      "Costs with %d ms latency and no faults (--seed 0). Delay is how long an acknowledged value was still missing from reads."
+      "Measured at %d ms latency with no faults (--seed 0). Delay is how long an acknowledged value stayed missing from reads."
           .formatted(LATENCY_MILLIS);
 
   private static final String NOT_KNOWN =
-      "Costs can't be measured because the program fails with %d ms latency: "
+      "Costs can't be measured because the program fails when the latency is %d ms: "
           .formatted(LATENCY_MILLIS);
 
   private static final List<String> HEADER =

@@ -225,7 +225,7 @@ public final class Loop {
 
   private void ask() {
     if (climb.solution().isEmpty()) {
-      out.println("There is nothing to compare with: our solutions are in Java.");
+      out.println("A diff with our solution is only available for Java projects.");
       return;
     }
     out.println("The diff reveals our solution. Show it? y/n");

@@ -23,7 +23,7 @@ class EchoDetectorTest {
     thereAndBack(TELL, 37, 0);
     assertThat(detector.finding().orElseThrow().message())
         .isEqualTo(
-            "n1 sent value 59 back to n0, the node that had sent it: n1 -> n0"
+            "n1 sent value 59 back to n0, the node it came from: n1 -> n0"
                 + " {\"type\":\"tell\",\"v\":59,\"msg_id\":2}");
   }
 

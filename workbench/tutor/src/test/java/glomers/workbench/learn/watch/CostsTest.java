@@ -15,7 +15,8 @@ class CostsTest {
     assertThat(costs("sends on for ever, but not back").lines())
         .singleElement()
         .asString()
-        .startsWith("Costs can't be measured because the program fails with 100 ms latency: ")
+        .startsWith(
+            "Costs can't be measured because the program fails when the latency is 100 ms: ")
         .contains("the same message again and again");
   }
 

@@ -260,8 +260,8 @@ class LoopTest {
     assertThat(screen.until(KEYS))
         .contains(
             "fails   shows each value once",
-            "          If the other steps pass, Maelstrom would pass this program in challenge 3b,"
-                + " because it never duplicates messages",
+            "          Assuming the other steps pass, this program would still pass the official"
+                + " challenge 3b, because Maelstrom never duplicates messages",
             "to skip this step: press s, or use --skip duplicates\n",
             ", s skip this step, ");
     keys.add('s');
