@@ -244,6 +244,7 @@ class ReportPageTest {
       assertThat(page.count("#diagram .message")).isBetween(1, 400);
       assertThat(String.join(" ", page.texts("#diagram .note, #diagram output, #diagram p")))
           .contains(String.valueOf(sent).replaceAll("\\B(?=(\\d{3})+$)", "\u202f"));
+      assertThat(page.count("#diagram .cut-off")).isEqualTo(1);
       assertThat(page.complaints()).isEmpty();
     }
   }

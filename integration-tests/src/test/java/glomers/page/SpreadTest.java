@@ -66,9 +66,7 @@ class SpreadTest {
       page.see("journeys");
       String flood = "#journeys [data-program='3c flood'] ";
       assertThat(page.texts(flood + ".cut-off text"))
-          .singleElement()
-          .asString()
-          .startsWith("messages omitted after 4.");
+          .containsExactly("messages omitted after 13.910 s");
       assertThat(page.count("#journeys [data-program='3c origin'] .cut-off")).isZero();
 
       int mark = page.one(flood + ".cut-off line").getRect().getY();
@@ -78,6 +76,12 @@ class SpreadTest {
               .max()
               .orElseThrow();
       assertThat(mark).isBetween(last, last + 50);
+
+      // Even the first frame has all messages above the mark.
+      String redraw =
+          "document.getElementById('pick-value').dispatchEvent(new Event('change')); return"
+              + " document.querySelectorAll(arguments[0]).length";
+      assertThat(page.run(redraw, flood + ".message")).isEqualTo(286L);
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -31,7 +31,7 @@ export const LEGEND = [
 ];
 
 /** Messages as arrows. One of them can have the keyboard's focus; the arrow keys move it. */
-export function arrows(group, run, messages, place) {
+export function arrows(group, run, messages, toScale, place) {
   const m = run.messages;
   const fate = (i) => (m.isDelivered(i) ? "delivered" : m.lostBy(i) === null ? "in-flight" : "lost");
   const directions = new Map(); // how many arrows were drawn from a place in a direction
@@ -53,9 +53,10 @@ export function arrows(group, run, messages, place) {
     ]);
   };
   group.classed("dense", messages.length > FIRST && place(messages[FIRST]).y1 < DENSE);
-  const all = messages.slice(0, FIRST).map(draw);
+  // To scale, all messages are in sight, so a frame with only the first would show silence.
+  const all = (toScale ? messages : messages.slice(0, FIRST)).map(draw);
   group.node().append(...all);
-  if (messages.length > FIRST) {
+  if (messages.length > all.length) {
     soon(() => {
       all.push(...messages.slice(FIRST).map((i) => draw(i, FIRST)));
       group.node().append(...all.slice(FIRST));

@@ -47,7 +47,7 @@ export function spaceTime(element, run, options = {}) {
     drawRepeats(svg, y, (TIME_WIDTH + right) / 2);
   }
   operationMarks(svg.append("g"), run, chosen.operations, value, (i) => ({ x: x(run.operations.node(i)), y: y.operation(i) }));
-  arrows(svg.append("g"), run, chosen.messages, (i) => ({ x1: x(run.messages.src(i)), y1: y.sent(i), x2: x(run.messages.dest(i)), y2: y.arrived(i) }));
+  arrows(svg.append("g"), run, chosen.messages, toScale, (i) => ({ x1: x(run.messages.src(i)), y1: y.sent(i), x2: x(run.messages.dest(i)), y2: y.arrived(i) }));
   if (chosen.cutOff <= chosen.stretch[1]) {
     drawCutOff(svg, run.clock(chosen.cutOff), Math.max(0, y.after(chosen.cutOff)), right);
   }
@@ -153,9 +153,10 @@ function drawRepeats(svg, y, middle) {
 
 /** Marks where messages are no longer drawn, so that the lanes below it don't look silent. */
 function drawCutOff(svg, time, top, right) {
+  svg.attr("height", Math.max(svg.attr("height"), top + 20));
   const mark = svg.append("g").attr("class", "cut-off").attr("transform", `translate(0 ${top})`);
   mark.append("line").attr("x1", TIME_WIDTH).attr("x2", right);
-  mark.append("text").attr("x", (TIME_WIDTH + right) / 2).attr("y", 10).text(`messages omitted after ${time}`);
+  mark.append("text").attr("x", (TIME_WIDTH + right) / 2).attr("y", 15).text(`messages omitted after ${time}`);
 }
 
 function labelOf(run, chosen, value) {
