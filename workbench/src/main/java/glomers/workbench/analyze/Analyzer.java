@@ -163,7 +163,9 @@ final class Analyzer {
    */
   private List<Finding> anomalies(Optional<Outcome> outcome, Failures failures) {
     IntFunction<String> nodeOf =
-        outcome.isPresent() ? failures.nodeOf() : process -> "the node of client " + process;
+        outcome.isPresent()
+            ? failures.nodeOf()
+            : process -> "the node of client process " + process;
     Findings found = new Findings();
     boolean mayUseService = outcome.filter(it -> it.net().services().isEmpty()).isEmpty();
     List<Operation> operations = outcome.map(Outcome::history).orElse(history);

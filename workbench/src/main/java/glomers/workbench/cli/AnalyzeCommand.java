@@ -41,7 +41,9 @@ final class AnalyzeCommand implements Callable<Integer> {
               + " that contains either.")
   private Path file;
 
-  @Option(names = "--strict", description = "Fail on minor bugs, such as duplicates in a read.")
+  @Option(
+      names = "--strict",
+      description = "Also fail on lesser problems, such as duplicates in a read.")
   private boolean strict;
 
   @Mixin private StoreFlags store;

@@ -30,8 +30,8 @@ import picocli.CommandLine.ParentCommand;
     name = "compare",
     description = {
       "Compares programs side by side in challenges 3a to 3d.",
-      "If you name only one program, our solutions run too. The name 3c selects both of our 3c"
-          + " solutions. Use flags such as --nemesis to run a custom scenario instead of the"
+      "If you name only one program, our solutions run too. The name 3c selects 3c-flood and"
+          + " 3c-origin. Use flags such as --nemesis to run a custom scenario instead of the"
           + " challenges.",
       "The manual page `side-by-side` explains which runs decide the exit status."
     },

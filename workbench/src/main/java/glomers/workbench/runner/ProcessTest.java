@@ -117,7 +117,8 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
       Outcome outcome = test.run();
       cluster.tellStderr(journal);
       if (!outcome.completed() && stop.isRequestedWithin(GRACE)) {
-        outcome = outcome.asStopped(StopSignal.finding(test.progress().nanos()));
+        Progress then = test.progress();
+        outcome = outcome.asStopped(StopSignal.finding(then.nanos(), then.phase().toString()));
       }
       return outcome;
     } finally {

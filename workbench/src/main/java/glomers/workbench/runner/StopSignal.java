@@ -65,9 +65,12 @@ public final class StopSignal {
   }
 
   /** The finding of a test that was stopped at this time. */
-  public static String finding(long nanos) {
+  public static String finding(long nanos, String phase) {
     return String.format(
-        Locale.ROOT, "the test was stopped after %.1f s, so it has no verdict", nanos / 1e9);
+        Locale.ROOT,
+        "the test was stopped at %.1f s (%s), so it has no verdict",
+        nanos / 1e9,
+        phase);
   }
 
   /** To be called when everything is printed and stored. */

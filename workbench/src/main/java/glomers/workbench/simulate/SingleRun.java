@@ -107,7 +107,7 @@ public record SingleRun(
                     Simulation.run(scenario, node, system.args(), history, journal, log, loop);
                 copy.print(System.err);
                 return !outcome.completed() && stop.isRequested()
-                    ? outcome.asStopped(StopSignal.finding(loop.now()))
+                    ? outcome.asStopped(StopSignal.finding(loop.now(), "virtual time"))
                     : outcome;
               });
     } finally {

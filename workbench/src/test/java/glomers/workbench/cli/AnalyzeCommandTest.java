@@ -77,10 +77,13 @@ class AnalyzeCommandTest {
         .endsWith("Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
     assertThat(run.out())
         .contains("why was       value 3 lost?")
-        .contains("The node of client 0 was asked to broadcast it at 0.000 s, and acknowledged it")
-        .contains("It was last seen in a read from the node of client 0 at 0.000 s.")
         .contains(
-            "The last successful read, from the node of client 0 at 0.007 s, did not show it");
+            "The node of client process 0 was asked to broadcast it at 0.000 s, and acknowledged"
+                + " it")
+        .contains("It was last seen in a read from the node of client process 0 at 0.000 s.")
+        .contains(
+            "The last successful read, from the node of client process 0 at 0.007 s, did not show"
+                + " it");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -130,7 +133,8 @@ class AnalyzeCommandTest {
   void a_test_that_crashed_after_its_operations_says_why_and_has_no_verdict() throws Exception {
     Files.writeString(directory.resolve("jepsen.log"), CRASH + "java.io.IOException: disk full\n");
     CommandLineRun run = analyze(GOOD);
-    assertThat(run.out()).contains("is missing). jepsen.log says that the test crashed: disk full");
+    assertThat(run.out())
+        .contains("is missing). jepsen.log says that the test crashed: disk full\n");
     assertThat(run.status()).isEqualTo(2);
   }
 
@@ -139,8 +143,8 @@ class AnalyzeCommandTest {
     String odd = GOOD.replace("[3]", "[3 3 9]");
     CommandLineRun run = analyze(odd);
     assertThat(run.out())
-        .contains("the node of client 0 showed value 3 more than once")
-        .contains("the node of client 0 showed value 9, which nobody had broadcast");
+        .contains("the node of client process 0 showed value 3 more than once")
+        .contains("the node of client process 0 showed value 9, which nobody had broadcast");
     assertThat(run.status()).isZero();
     assertThat(analyze(odd, "--strict").status()).isEqualTo(1);
     assertThat(analyze(GOOD, "--strict").status()).isZero();

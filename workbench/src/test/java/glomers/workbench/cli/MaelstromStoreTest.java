@@ -39,7 +39,7 @@ class MaelstromStoreTest {
         .contains(
             "n2 sent it to n1 at 0.327 s (message 26, type broadcast), but partition 1 stopped it"
                 + " (majority: n0 n2 n3 | n1 n4, from 0.272 s to 4.471 s).")
-        .doesNotContain("process", "seed");
+        .doesNotContain("node of client", "process", "seed");
     assertThat(run.status()).isEqualTo(1);
     Path page = directory.resolve(run.out().replaceFirst("(?s).*report +(\\S+).*", "$1"));
     assertThat(page).content().contains("\"messages\":{").doesNotContain("\"seed\"");
@@ -88,8 +88,8 @@ class MaelstromStoreTest {
     Directories.delete(run().resolve("net-journal"));
     assertThat(again().out())
         .contains(
-            "not-everywhere in the read at 13.219 s, the node of client 1 lacked values",
-            "the node of client 3");
+            "not-everywhere in the read at 13.219 s, the node of client process 1 lacked values",
+            "the node of client process 3");
   }
 
   @Test
@@ -139,7 +139,8 @@ class MaelstromStoreTest {
         .asString()
         .startsWith("  no-messages   messages can't be shown: ")
         .contains(why);
-    assertThat(run.out()).contains("19 lost", "The node of client 2 was asked to broadcast it");
+    assertThat(run.out())
+        .contains("19 lost", "The node of client process 2 was asked to broadcast it");
     assertThat(run.err()).isEmpty();
     assertThat(run.status()).isEqualTo(1);
   }

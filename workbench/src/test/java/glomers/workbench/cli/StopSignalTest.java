@@ -71,8 +71,8 @@ class StopSignalTest {
     log.lines().forEach(line -> {});
 
     assertThat(output(process))
-        .contains("  stopped       the test was stopped after ")
-        .contains(" s, so it has no verdict\n  stored in     store/mine/")
+        .contains("  stopped       the test was stopped at ")
+        .contains("(running), so it has no verdict\n  stored in     store/mine/")
         .endsWith("Stopped: no verdict.\n");
     assertThat(process.waitFor()).isEqualTo(status);
     assertThat(home.resolve("store/latest").toRealPath()).isEqualTo(before);
@@ -118,7 +118,7 @@ class StopSignalTest {
   @Test
   void a_stopped_simulation_stores_its_results_without_a_verdict() throws Exception {
     assertThat(stopOnceBegun("simulate", "relay", "--time-limit", "86400"))
-        .contains(" s, so it has no verdict\n")
+        .contains("(virtual time), so it has no verdict\n")
         .endsWith("Stopped: no verdict.\n");
     assertThat(home.resolve("store/latest")).doesNotExist();
   }

@@ -31,7 +31,7 @@ final class HeldBack {
     String replies = Phrases.count(observation.replies().size(), "reply");
     String text =
         Phrases.sentences(
-            "%s held back %s until its STDIN was closed. Then it sent this reply: %s."
+            "%s held back %s until its STDIN was closed. Its first reply after that was %s."
                 .formatted(observation.node(), replies, observation.replies().get(0).text()),
             neverFlushes ? "Until then its output sat in a buffer." : "",
             includeAdvice ? advice(observation.language(), neverFlushes) : "");

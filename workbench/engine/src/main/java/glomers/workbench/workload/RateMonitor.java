@@ -66,13 +66,13 @@ final class RateMonitor {
     }
     long meanMillis = TimeUnit.NANOSECONDS.toMillis(answerNanos / Math.max(1, begun));
     return Optional.of(
-        ("the test started only %d of the %.0f operations that --rate asks for, because %s spent"
-                + " %.1f s waiting for replies. An operation took %d ms on average. Each client runs"
-                + " one operation at a time. To add clients, raise --concurrency")
+        ("the test started only %d of the %.0f operations that --rate asks for, because %s waiting"
+                + " for replies for %.1f s. An operation took %d ms on average. Each client runs one"
+                + " operation at a time. To add clients, raise --concurrency")
             .formatted(
                 begun,
                 requested,
-                clients == 1 ? "the only client" : "the " + clients + " clients",
+                clients == 1 ? "the only client was" : "all " + clients + " clients were",
                 waitedNanos / 1e9,
                 meanMillis));
   }

@@ -117,7 +117,8 @@ class CauseTest {
     assertThat(finding.what()).isEqualTo(kind);
     assertThat(finding.message())
         .startsWith(
-            "n0 held back 1 reply until its STDIN was closed. Then it sent this reply: n0 -> c0 {")
+            "n0 held back 1 reply until its STDIN was closed. Its first reply after that was n0 ->"
+                + " c0 {")
         .contains(advice);
   }
 

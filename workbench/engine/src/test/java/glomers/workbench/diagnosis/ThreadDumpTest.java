@@ -104,7 +104,7 @@ class ThreadDumpTest {
                 \tat java.io.BufferedInputStream.read(java.base@17.0.15/BufferedInputStream.java:263)
                 \tat Node.main(Node.java:6)
                 """))
-        .isEqualTo("is at Node.java:6, in BufferedInputStream.read");
+        .isEqualTo("is running at Node.java:6, in BufferedInputStream.read");
   }
 
   @Test

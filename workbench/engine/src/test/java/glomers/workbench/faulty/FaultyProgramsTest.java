@@ -90,7 +90,7 @@ class FaultyProgramsTest {
         .singleElement()
         .extracting(Finding::message)
         .asString()
-        .contains("tail -f /dev/null) still has");
+        .contains("tail -f /dev/null). Maelstrom would wait");
   }
 
   static List<Fault> faults() {

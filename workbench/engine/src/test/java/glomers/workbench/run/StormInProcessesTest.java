@@ -69,7 +69,7 @@ class StormInProcessesTest {
     assertThat(outcome.findings())
         .filteredOn(finding -> finding.kind().equals("message-storm"))
         .singleElement()
-        .satisfies(finding -> assertThat(finding.message()).doesNotContain(" more)"));
+        .satisfies(finding -> assertThat(finding.message()).doesNotContain(" occurrences)"));
     assertThat(outcome.completed()).isEqualTo(!strict);
   }
 

@@ -77,7 +77,8 @@ public final class Explainer {
    */
   public static List<Explanation> explain(Collection<Operation> history, SetFull.Result workload) {
     Calls calls =
-        Calls.of(history, Failures.withoutCrashes(process -> "the node of client " + process));
+        Calls.of(
+            history, Failures.withoutCrashes(process -> "the node of client process " + process));
     return workload.lost().stream().limit(MOST).map(value -> Seen.ofHistory(value, calls)).toList();
   }
 

@@ -15,6 +15,6 @@ record Question(long value, long before, boolean isLate) {
     if (isLate) {
       return " before the final reads";
     }
-    return before == END ? "" : " by then";
+    return before == END ? "" : " before " + TransmissionText.seconds(before);
   }
 }

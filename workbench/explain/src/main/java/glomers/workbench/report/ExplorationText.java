@@ -63,7 +63,7 @@ public final class ExplorationText {
         new Row(
             "states",
             explored.states() + " distinct, " + count(explored.merged(), "repeat visit")));
-    lines.add(new Row("deepest", count(explored.deepest(), "step") + " in the longest run"));
+    lines.add(new Row("deepest", count(explored.deepest(), "step") + ", not counting partitions"));
     if (!explored.unfinished().isEmpty()) {
       lines.add(new Row("unfinished", explored.unfinished()));
     }

@@ -74,8 +74,8 @@ class EndOfTestTest {
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "At the end, no read succeeded. n0, n1 did not answer their final reads.",
             "The last successful read, from n1 at 3.000 s, did not show it.",
-            "Nobody sent it to n1 by then: it got no further than n0.",
-            "n0 did not send it to any other node by then.");
+            "Nobody sent it to n1 before 3.000 s: it got no further than n0.",
+            "n0 did not send it to any other node before 3.000 s.");
   }
 
   @Test
@@ -91,8 +91,8 @@ class EndOfTestTest {
         .containsExactly(
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "At the end, n0 showed it, but n1 did not.",
-            "Nobody sent it to n1 by then: it got no further than n0.",
-            "n0 did not send it to any other node by then.",
+            "Nobody sent it to n1 before 9.000 s: it got no further than n0.",
+            "n0 did not send it to any other node before 9.000 s.",
             "n0 did not send it to n1 until 9.002 s, after the final reads had begun. Perhaps n0"
                 + " passes values on only when a message arrives.");
   }

@@ -38,7 +38,7 @@ class StuckValueTest {
         .containsExactly(
             "n3 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "n0 still did not show it in the read at 3.500 s.",
-            "Nobody sent it to n0 by then: it got no further than n2, n3.",
+            "Nobody sent it to n0 before 3.500 s: it got no further than n2, n3.",
             "n2 sent it to n1 at 1.001 s (message 1, type pass), but partition 1 stopped it"
                 + " (majority: n0 n1 | n2 n3, from 0.500 s to 5.000 s).",
             "n2 sent it to n1 another 2 times (most recently at 3.001 s), but partition 1 stopped"
@@ -145,8 +145,8 @@ class StuckValueTest {
             .read("n0", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "Nobody sent it to n0 by then: it got no further than n2.",
-            "n2 did not send it to any other node by then.",
+            "Nobody sent it to n0 before 3.000 s: it got no further than n2.",
+            "n2 did not send it to any other node before 3.000 s.",
             "n2's latest message to n1 was sent at 0.400 s (message 1, type sync), but partition 1"
                 + " stopped it (one: n2 | n0 n1, from 0.100 s to 5.000 s). Perhaps n2 was still"
                 + " waiting for a reply from n1.",
@@ -254,14 +254,14 @@ class StuckValueTest {
             .read("n5", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "Nobody sent it to n5 by then: it got no further than n0.",
+            "Nobody sent it to n5 before 3.000 s: it got no further than n0.",
             "n0 sent it to n4 at 1.001 s (message 3, type pass), but the message was lost (loss"
                 + " 1).",
             "n0 sent it to n1 at 1.001 s (message 0, type pass), but the message was lost (loss"
                 + " 1).",
             "n0 sent it to n2 at 1.001 s (message 1, type pass), but the message was lost (loss"
                 + " 1).",
-            "It was also sent over 1 other link, but did not arrive by then.",
+            "It was also sent over 1 other link, but did not arrive before 3.000 s.",
             "It finally reached n5 by this route: n0 -> n4 at 5.001 s, n4 -> n5 at 5.002 s.");
   }
 
@@ -353,7 +353,7 @@ class StuckValueTest {
             .read("n2", 9000, 7L);
     assertThat(test.why(7, directory))
         .containsExactly(
-            "Nobody sent it to n2 by then: it got no further than n0, n1.",
+            "Nobody sent it to n2 before 3.000 s: it got no further than n0, n1.",
             "n1 was paused from 0.900 s to 6.000 s (pause 1).",
             "It finally reached n2 by this route: n0 -> n1 at 1.101 s, n1 -> n2 at 6.100 s.");
   }
@@ -416,7 +416,7 @@ class StuckValueTest {
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "n1 was asked to broadcast it again at 2.000 s, but did not reply in time.",
             "n2 still did not show it in the read at 3.000 s.",
-            "Nobody sent it to n2 by then: it got no further than n0, n1.",
+            "Nobody sent it to n2 before 3.000 s: it got no further than n0, n1.",
             "n2 got it at 4.000 s, from n1.");
   }
 }

@@ -55,18 +55,20 @@ class TrueWordsTest {
   private static final Pattern CUT_SINCE =
       Pattern.compile(" stopped it( in flight)? \\(.*, from ([\\d.]+) s");
   private static final Pattern AGAIN =
-      Pattern.compile("Nobody sent it to ([n\\d, ]+) again( by then)?\\.");
+      Pattern.compile("Nobody sent it to ([n\\d, ]+) again( before [\\d.]+ s)?\\.");
   private static final Pattern NOBODY =
       Pattern.compile(
-          "Nobody sent it to ([n\\d, ]+)( by then)?: it got no further than ([n\\d," + " ]+)\\.");
+          "Nobody sent it to ([n\\d, ]+)( before [\\d.]+ s)?: it got no further than ([n\\d,"
+              + " ]+)\\.");
   private static final Pattern NO_FURTHER =
-      Pattern.compile("(n\\d+) did not send it to any other node( by then)?\\.");
+      Pattern.compile("(n\\d+) did not send it to any other node( before [\\d.]+ s)?\\.");
   private static final Pattern MORE =
       Pattern.compile(
           "(n\\d+) sent it to (n\\d+) another (\\d+) times \\(most recently at ([\\d.]+) s\\), but"
               + " .*");
   private static final Pattern THERE_WERE =
-      Pattern.compile("There were (\\d+) more attempts(?: by then)?\\. In the last one, (.*)");
+      Pattern.compile(
+          "There were (\\d+) more attempts(?: before [\\d.]+ s)?\\. In the last one, (.*)");
   private static final Pattern GOT =
       Pattern.compile("(n\\d+) got it at ([\\d.]+) s, from (n\\d+)\\.");
   private static final Pattern HOP = Pattern.compile("(n\\d+) -> (n\\d+) at ([\\d.]+) s");

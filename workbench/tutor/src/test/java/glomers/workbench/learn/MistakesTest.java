@@ -82,7 +82,7 @@ class MistakesTest {
           sends on for ever along the topology    | storm        | passes on a value that it already had
           sends without a pause until it is acknowledged | storm | sent n1 the same message at least
           sends every two milliseconds until it is acknowledged | storm | Wait between retries
-          sends each value five hundred times     | storm        | the same message at least
+          sends each value five hundred times     | storm        | sent n1 the same message at least
           sends values as 64 bits                 | peers        | which nobody had broadcast
           tells of fifteen values                 | challenge-3b | is lost
           sends every two seconds until the end of time  | quiet | kept repeating the same messages
@@ -132,7 +132,7 @@ class MistakesTest {
           fails when it starts        | init      | no_such_module
           ends no line                | init      | without a newline
           does not flush              | init      | in a buffer that it did not flush
-          answers late                | stores    | it is just slow
+          answers late                | stores    | It replied eventually, so it is just slow
           exits                       | stores    | n0 died: exit status 0
           fails                       | stores    | KeyError
           loses its thread            | stores    | thread threw RuntimeError (dictionary changed

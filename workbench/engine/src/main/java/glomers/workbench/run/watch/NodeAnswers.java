@@ -81,9 +81,7 @@ public final class NodeAnswers {
         inTime,
         inTime + late + missing.size(),
         timeoutSeconds,
-        wasDisrupted
-            ? " (not counting requests sent during a fault or while latency was high)"
-            : "",
+        wasDisrupted ? " (not counting requests that overlapped a fault or high latency)" : "",
         first.request.bodyText(),
         Operation.seconds(first.sent - historyStart));
   }
