@@ -196,7 +196,7 @@ class CompareTest {
       CommandRun run = compare("--program", project, "--no-report", flag);
       assertThat(run.output())
           .contains("0 of 1 run valid")
-          .doesNotContain("doesn't count", "chapter 1");
+          .doesNotContain("The verdict ignores", "chapter 1");
       assertThat(run.status()).isEqualTo(1);
     }
   }

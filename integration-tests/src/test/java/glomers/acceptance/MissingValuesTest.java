@@ -30,7 +30,7 @@ class MissingValuesTest {
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.output())
         .contains("Maelstrom's checker would have passed this run")
-        .doesNotContain("too short");
+        .doesNotContain("ten seconds to recover");
     JsonNode results = JSON.readTree(stored("results.json"));
     assertThat(results.get("missing-count").asInt()).isEqualTo(7);
     assertThat(results.at("/workload/valid?").asBoolean()).isTrue();

@@ -125,7 +125,8 @@ class ProgramWordsIT {
   @ParameterizedTest
   @ValueSource(strings = {"3a", "3a-queue", "mine"})
   void races_and_explorations_take_words(String word) throws Exception {
-    assertThat(succeeds("simulate " + word + " --races")).startsWith(word + ": no state is shared");
+    assertThat(succeeds("simulate " + word + " --races"))
+        .startsWith(word + ": no data races were found");
     assertThat(succeeds("simulate " + word + " --exhaustive --node-count 1"))
         .startsWith(word + ": ");
   }

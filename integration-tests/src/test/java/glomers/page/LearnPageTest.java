@@ -89,7 +89,7 @@ class LearnPageTest {
             .replace("!node.peers().contains(request.src())", "isNew");
     climb(flooding, "--skip", "storm");
     try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
-      assertThat(page.texts("#climb .badge")).containsExactly("All steps that ran pass");
+      assertThat(page.texts("#climb .badge")).containsExactly("All steps pass or are skipped");
       assertThat(page.texts(".ladder .skipped")).containsExactly("avoids message storms");
       assertThat(page.texts(".remarks dd")).singleElement().asString().contains("back to n0");
       assertThat(page.complaints()).isEmpty();

@@ -69,7 +69,7 @@ public sealed interface LogEntry {
           + src
           + " to request "
           + request
-          + ", which is not waiting for a reply from that node: "
+          + ", since no such reply was expected: "
           + body;
     }
   }

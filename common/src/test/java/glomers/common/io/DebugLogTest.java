@@ -20,7 +20,7 @@ class DebugLogTest {
       "{\"src\":\"n0\",\"dest\":\"c0\",\"body\":{\"type\":\"init_ok\",\"in_reply_to\":1}}\n";
 
   private static final String IGNORED =
-      "ignored a reply from n1 to request 7, which is not waiting for a reply from that node:"
+      "ignored a reply from n1 to request 7, since no such reply was expected:"
           + " {\"type\":\"broadcast_ok\"}";
 
   @TempDir Path dir;

@@ -123,14 +123,14 @@ class RpcTest {
     answer(late, new BroadcastOk());
     assertThat(environment.debugLog())
         .containsExactly(
-            "ignored a reply from n2 to request 1, which is not waiting for a reply from that node:"
+            "ignored a reply from n2 to request 1, since no such reply was expected:"
                 + " {\"type\":\"broadcast_ok\"}",
-            "ignored a reply from n1 to request 2, which is not waiting for a reply from that node:"
+            "ignored a reply from n1 to request 2, since no such reply was expected:"
                 + " {\"type\":\"read_ok\",\"messages\":[7]}",
-            "ignored a reply from n1 to request 1, which is not waiting for a reply from that node:"
+            "ignored a reply from n1 to request 1, since no such reply was expected:"
                 + " a message of type x",
             "request 2 has expired: no reply from n1 in 100 ms",
-            "ignored a reply from n1 to request 2, which is not waiting for a reply from that node:"
+            "ignored a reply from n1 to request 2, since no such reply was expected:"
                 + " {\"type\":\"broadcast_ok\"}");
     assertThat(environment.log()).isEmpty();
   }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "glomers",
-    description = "Runs broadcast nodes, breaks their network, and judges what happened.",
+    description = "Runs broadcast nodes, breaks their network, and checks the results.",
     synopsisSubcommandLabel = "COMMAND",
     optionListHeading = "%nFlags:%n",
     commandListHeading = "%nCommands:%n",

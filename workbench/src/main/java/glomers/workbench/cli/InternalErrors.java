@@ -27,7 +27,7 @@ final class InternalErrors {
       return List.of(summary, "To report it, send us your command line and the file " + file);
     } catch (IOException e) {
       return List.of(
-          summary, "It was thrown at " + Arrays.stream(bug.getStackTrace()).limit(3).toList());
+          summary, "Stack trace: " + Arrays.stream(bug.getStackTrace()).limit(3).toList());
     }
   }
 }

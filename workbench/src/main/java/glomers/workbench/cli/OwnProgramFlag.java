@@ -18,7 +18,7 @@ final class OwnProgramFlag {
       names = "--program",
       paramLabel = "DIR",
       description =
-          "Test the Java source in this directory. An argument such as 3b selects the challenge.")
+          "Test the Java source in this directory. To choose its challenge, add --challenge.")
   private Optional<Path> directory = Optional.empty();
 
   /** Whether the flag is given. */

@@ -25,8 +25,8 @@ final class ProgramFlags {
       names = "--bin",
       paramLabel = "FILE",
       description =
-          "Test this executable file. An argument such as 3b selects the challenge. Other arguments"
-              + " are passed to the node, as in Maelstrom.")
+          "Test this executable file. PROGRAM then names a challenge, such as 3b. Any other"
+              + " arguments are passed to the node, as in Maelstrom.")
   private Optional<Path> bin = Optional.empty();
 
   private Optional<String> part() {

@@ -196,7 +196,9 @@ record Lesson(ComparedProgram program, List<Row> rows) {
       return "undecided%s";
     }
     if (targets == Status.NOT_JUDGED) {
-      return row.outcome().targets().isEmpty() ? "passes%s" : "valid%s, but targets not judged";
+      return row.outcome().targets().isEmpty()
+          ? "passes%s"
+          : "valid%s, but its costs were not checked";
     }
     return targets == Status.MET ? MEETS_TARGETS : "misses%s targets";
   }

@@ -91,8 +91,8 @@ public record ThreadReport(
       System.out.println(
           Lines.wrapped(
               name
-                  + ": no state is shared between threads without a lock, and the program worked in"
-                  + " every interleaving that was tried"));
+                  + ": no data races were found, and the program worked in every interleaving that"
+                  + " was tried"));
     } else {
       print(name);
     }

@@ -201,7 +201,7 @@ class LearnCommandTest {
       assertThat(untilKeys(screen)).contains("fails   shows each value once");
       keys.println("s");
       assertThat(untilKeys(screen))
-          .contains("6 of 9 steps, 3 skipped, ", "All steps that ran pass.");
+          .contains("6 of 9 steps, 3 skipped, ", "All steps pass or are skipped.");
       keys.println("q");
       assertThat(learn.waitFor()).isZero();
     } finally {

@@ -73,7 +73,7 @@ class MaelstromCausesTest {
   @Test
   void only_the_nodes_that_stopped_replying_are_named() throws Exception {
     unpack("silenced-one-node");
-    assertThat(analyze().out().lines().filter(line -> line.matches(".*(replied|replying).*")))
+    assertThat(analyze().out().lines().filter(line -> line.matches(".*(replied|replies).*")))
         .containsExactly(
             "  no-answer     n1 sent no timely replies after 2.505 s: 7 operations timed out");
   }

@@ -66,8 +66,8 @@ class RacesFlagTest {
     CommandLineRun run = races("--program", "mine");
     assertThat(run.out())
         .isEqualTo(
-            "mine: no state is shared between threads without a lock, and the program worked in"
-                + " every interleaving that was tried\n");
+            "mine: no data races were found, and the program worked in every interleaving that was"
+                + " tried\n");
     assertThat(run.status()).isZero();
   }
 
@@ -132,7 +132,7 @@ class RacesFlagTest {
 
   private void assertUnknown() throws Exception {
     CommandLineRun run = races("--program", "mine");
-    assertThat(run.out()).startsWith("mine: " + REMARK).doesNotContain("no state is shared");
+    assertThat(run.out()).startsWith("mine: " + REMARK).doesNotContain("no data races");
     assertThat(run.err()).isEmpty();
     assertThat(run.status()).isEqualTo(2);
   }

@@ -79,7 +79,7 @@ class LessonTest {
     Row passed = row("3b", ScenarioBuilder.of(Challenge.C3B), RelayNode::new);
     Row failed = row("3c", ScenarioBuilder.of(Challenge.C3C), DEAF);
     Row brief = row("3d", ScenarioBuilder.of(Challenge.C3D), RelayNode::new);
-    assertThat(line(Challenge.C3B, brief)).endsWith(" valid, but targets not judged");
+    assertThat(line(Challenge.C3B, brief)).endsWith(" valid, but its costs were not checked");
     assertThat(line(Challenge.C3B, met)).endsWith(" meets targets");
     assertThat(reason(Challenge.C3B, passed, met)).isEmpty();
     assertThat(reason(Challenge.C3B, passed, failed, met)).doesNotContain("3d");

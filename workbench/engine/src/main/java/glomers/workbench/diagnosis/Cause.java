@@ -92,7 +92,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
   }
 
   private static Cause idle(Observation observation) {
-    String text = "When the workbench closed its STDIN, " + observation.node() + " ";
+    String text = "After its STDIN was closed, " + observation.node() + " ";
     if (observation.has(ASKED_FIRST)) {
       text = "It is waiting for more input instead of replying.";
     } else if (observation.has(ENDED)) {

@@ -97,14 +97,14 @@ public enum FindingKind {
   READ_WITHOUT_MESSAGES("read-without-messages", "a list of whole numbers in \"messages\""),
   MESSAGES_LEFT_OUT("messages-left-out", "a \"messages\" list in every read_ok", HABIT),
   NEVER_OK_BROADCAST(
-      "never-ok-broadcast", "a broadcast_ok reply to broadcast", INVALID, DEPENDS_ON_TIME),
-  NEVER_OK_READ("never-ok-read", "a read_ok reply to read", INVALID, DEPENDS_ON_TIME),
+      "never-ok-broadcast", "a broadcast_ok reply to each broadcast", INVALID, DEPENDS_ON_TIME),
+  NEVER_OK_READ("never-ok-read", "a read_ok reply to each read", INVALID, DEPENDS_ON_TIME),
   UNAVAILABLE("unavailable", "as many successful operations as --availability asks for", INVALID),
 
   // Values.
   UNEXPECTED_VALUE(
       "unexpected-value",
-      "no values in a read except those that clients broadcast",
+      "reads that contain only values sent by clients",
       List.of("Which lines of your program store values, and where do those values come from?")),
   DUPLICATE_IN_READ("duplicate-in-read", "no duplicate values in a read"),
   FORGOTTEN_VALUE(
@@ -214,8 +214,7 @@ public enum FindingKind {
           "Delays add up: at each hop, a value may wait for a timeout and then for a retry."),
       STEP_ONLY),
   /** Like {@link #LOST}, for a value that appeared in a read but was never acknowledged. */
-  LOST_AFTER_READ(
-      LOST.id, "values that are never lost once a read has shown them", STEP_ONLY, DEPENDS_ON_TIME),
+  LOST_AFTER_READ(LOST.id, "no value lost after a read has shown it", STEP_ONLY, DEPENDS_ON_TIME),
   REFUSED(
       "refused",
       "every client request answered without an error",
@@ -230,7 +229,7 @@ public enum FindingKind {
   RACE("race", DATA_RACE.due, DATA_RACE.hints, STEP_ONLY),
   UNLOCKED(
       "unlocked",
-      "every acknowledged value intact in the final read",
+      "a final read that contains every acknowledged value",
       List.of(
           "Two handlers run at the same time. What can one of them change while the other is"
               + " halfway through?",

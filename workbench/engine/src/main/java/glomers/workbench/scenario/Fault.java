@@ -92,7 +92,8 @@ public record Fault(
         kind.target() != FaultKind.Target.SHARE || percent >= 1 && percent <= ALL,
         "percent must be from 1 to 100, but is " + percent);
     require(
-        kind.target() != FaultKind.Target.NODES || !nodes.isEmpty(), "a " + kind + " needs a node");
+        kind.target() != FaultKind.Target.NODES || !nodes.isEmpty(),
+        "a " + kind + " fault must list at least one node");
   }
 
   /** Whether it may deliver a message twice. */

@@ -72,7 +72,7 @@ final class RateMonitor {
             .formatted(
                 begun,
                 requested,
-                clients == 1 ? "the only client was" : "all " + clients + " clients were",
+                clients == 1 ? "the only client was" : "all clients were",
                 waitedNanos / 1e9,
                 meanMillis));
   }

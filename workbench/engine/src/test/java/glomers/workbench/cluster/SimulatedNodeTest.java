@@ -104,8 +104,8 @@ class SimulatedNodeTest {
     node.deliver(0, late);
     assertThat(logged)
         .containsExactly(
-            "0 ignored a reply from n1 to request 7, which is not waiting for a reply from that"
-                + " node: {\"type\":\"broadcast_ok\"}");
+            "0 ignored a reply from n1 to request 7, since no such reply was expected:"
+                + " {\"type\":\"broadcast_ok\"}");
     assertThat(node.recentLog().lastWords()).isEqualTo("It logged nothing.");
   }
 

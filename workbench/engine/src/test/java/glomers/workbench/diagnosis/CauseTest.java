@@ -86,8 +86,8 @@ class CauseTest {
           0   | READING                 | where peer           | It is waiting at main.go:4.
           0   | READING                 | child                | Perhaps it is blocked waiting for a child process: sleep 8.
           0   | READING                 | ASKED_FIRST ENDED    | It is waiting for more input instead of replying.
-          0   | READING                 | ENDED                | When the workbench closed its STDIN, n0 exited without replying. Perhaps its replies were in a buffer
-          0   | READING                 | STARTED              | When the workbench closed its STDIN, n0 kept running but wrote nothing. Perhaps it is stuck, does not read
+          0   | READING                 | ENDED                | After its STDIN was closed, n0 exited without replying. Perhaps its replies were in a buffer
+          0   | READING                 | STARTED              | After its STDIN was closed, n0 kept running but wrote nothing. Perhaps it is stuck, does not read
           """)
   void each_cause_has_its_sentence(long used, String looks, String facts, String sentence) {
     assertThat(Cause.of(seen(used, 0, looks, facts)).sentence()).startsWith(sentence);
@@ -97,7 +97,7 @@ class CauseTest {
   @CsvSource({"STARTED ENDED", "SPOKE ENDED"})
   void no_buffer_is_suspected_if_a_node_that_ended_has_sent_a_message(String facts) {
     assertThat(Cause.of(seen(0, 0, "READING", facts)).sentence())
-        .isEqualTo("When the workbench closed its STDIN, n0 exited without replying.");
+        .isEqualTo("After its STDIN was closed, n0 exited without replying.");
   }
 
   @ParameterizedTest

@@ -48,12 +48,12 @@ class FaultyProgramsTest {
       delimiter = '|',
       textBlock =
           """
-          silent-at-init         | no-init-ok     | n0, n1, n2 (3 of 3 nodes) did not answer init within 4 s. When the workbench closed its STDIN, n0 exited without replying
+          silent-at-init         | no-init-ok     | n0, n1, n2 (3 of 3 nodes) did not answer init within 4 s. After its STDIN was closed, n0 exited without replying
           no-newline             | no-init-ok     | Every message must end with a newline
           never-flushes          | no-init-ok     | a buffer that it did not flush
           flushes-at-its-end     | held-back      | print(..., flush=True)
           flushes-at-first       | held-back      | until its STDIN was closed
-          silent-at-topology     | no-topology-ok | n0, n1, n2 (3 of 3 nodes) did not answer topology within 2 s. When the workbench closed its STDIN, n0 exited without replying
+          silent-at-topology     | no-topology-ok | n0, n1, n2 (3 of 3 nodes) did not answer topology within 2 s. After its STDIN was closed, n0 exited without replying
           no-newline-later       | no-answer      | Its STDOUT ends in a line without a newline: {
           dies-on-the-third      | node-died      | I have had enough
           killed                 | node-died      | signal 9

@@ -21,26 +21,17 @@ public final class ExplorationText {
 
   private ExplorationText() {}
 
-  /** The bound, in one or two sentences. */
+  /** The bound, in a few sentences. */
   public static String bound(Bound bound) {
-    String timers =
-        bound.timers() == 0
-            ? "no timers"
-            : "up to "
-                + count(bound.timers(), "timer")
-                + (bound.earlyTimers() ? "" : " (fired only when no message is in flight)");
-    return "every schedule with "
-        + count(bound.nodes(), "node")
-        + ", up to "
-        + count(bound.values(), "value")
-        + ", "
-        + (bound.cuts() == 0 ? "no partitions" : "up to " + count(bound.cuts(), "partition"))
-        + " and "
-        + timers
-        + "; "
-        + (bound.overtaking()
-            ? "messages may overtake each other"
-            : "messages on a link keep their order");
+    boolean timersWait = bound.timers() > 0 && !bound.earlyTimers();
+    return "every order of events with %s and at most %s, %s and %s. %sMessages %s"
+        .formatted(
+            count(bound.nodes(), "node"),
+            count(bound.values(), "value"),
+            count(bound.cuts(), "partition"),
+            count(bound.timers(), "timer"),
+            timersWait ? "Timers wait until no message is in flight. " : "",
+            bound.overtaking() ? "may overtake each other" : "on a link stay in order");
   }
 
   /** The block of text, without the last line. */

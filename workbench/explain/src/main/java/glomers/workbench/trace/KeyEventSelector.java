@@ -178,8 +178,8 @@ final class KeyEventSelector {
   }
 
   /**
-   * Returns a suffix for the event's title, such as " (value 3 not sent to n2)". Returns "" if the
-   * event's handler never sends values to peers, because such a handler is not to blame.
+   * Returns a suffix for the event's title, such as "; value 3 is not sent to n2". Returns "" if
+   * the event's handler never sends values to peers, because such a handler is not to blame.
    */
   private String describeOmission(Execution execution, LostValue lost) {
     boolean sendsValues =
@@ -187,7 +187,7 @@ final class KeyEventSelector {
             .filter(effect -> Objects.equals(executionOf(effect).method, execution.method))
             .anyMatch(lost::isSpreadBy);
     String nodes = String.join(", ", lost.nodes());
-    return sendsValues ? " (value " + lost.value() + " not sent to " + nodes + ")" : "";
+    return sendsValues ? "; value " + lost.value() + " is not sent to " + nodes : "";
   }
 
   /** Whether the node sets a timer during or after the event, even a timer that never fires. */

@@ -7,8 +7,8 @@ import { FATES } from "glomers/run";
 const KINDS = [
   ["broadcast, ok", "broadcast"],
   ["read, ok", "read"],
-  ["broadcast, not ok", "failed-broadcast"],
-  ["read, not ok", "failed-read"],
+  ["unsuccessful broadcast", "failed-broadcast"],
+  ["unsuccessful read", "failed-read"],
 ];
 
 /** How long clients waited, by kind and outcome. */
@@ -54,7 +54,7 @@ export function stableLatency(run, selection) {
   const quantiles = run.results.workload["stable-latencies"] ?? {};
   return new Chart(run, selection, {
     id: "stable-latency",
-    title: "How long each value was missing",
+    title: "How long values were missing from reads",
     height: 130,
     legend: FATES.filter((fate, f) => rows.some((i) => columns.fate[i] === f)).map((fate) => [fate.replace(" ", "-"), fate]),
     label: () => `Stable latency of ${rows.length} values over time. No latency exceeds ${millis(most)}.`,

@@ -88,7 +88,7 @@ function heading(name, challenge, statuses, isBroken) {
   const [type, word] = isBroken
     ? ["invalid", "Does not run"]
     : next > statuses.length
-      ? ["valid", skipped > 0 ? "All steps that ran pass" : "All steps pass"]
+      ? ["valid", skipped > 0 ? "All steps pass or are skipped" : "All steps pass"]
       : statuses.includes("fails")
         ? ["invalid", `Step ${next} fails`]
         : ["unknown", statuses.includes("unknown") ? `Step ${next} is undecided` : "Starting the first attempt"];

@@ -122,16 +122,17 @@ function alikeText(alike, nodes) {
 
 function partText({ in: which, message, other }, names, runs, all) {
   const { nodes } = runs[which];
-  const from = (nodesOf) => `from ${nodes[message.src]} to ${list(nodesOf.map(({ dest }) => nodes[dest]))}`;
+  const differs = (group) =>
+    `in ${names[which]}, ${nodes[message.src]} ${message.nth > 1 ? "resends" : "sends"} the value to ${list(group.map(({ dest }) => nodes[dest]))}. In ${names[1 - which]}, ${nodes[message.src]} does not`;
   if (other !== undefined && isLater(other, message)) {
     const key = ({ src, dest, nth }) => `${src} ${dest} ${nth}`;
     const matches = new Map(all[1 - which].map((one) => [key(one), one]));
     const group = all[which].filter((one) => one.src === message.src && one.sent === message.sent && matches.has(key(one)) && isLater(matches.get(key(one)), one));
-    return `${names[which]} ${message.nth > 1 ? "resends" : "sends"} the value ${from(group)}, but ${names[1 - which]} does not do so until ${seconds(other.sent)}`;
+    return `${differs(group)} do so until ${seconds(other.sent)}`;
   }
   if (other !== undefined) {
     const texts = [message, other].map((one) => (one.lostBy !== null ? `is stopped by ${one.lostBy}` : one.arrived === Infinity ? "is still in flight at the end" : `arrives at ${seconds(one.arrived)}`));
-    return `in ${names[which]}, ${message.nth === 1 ? "the message" : "a retry"} ${from([message])} ${texts[0]}, but in ${names[1 - which]} it ${texts[1]}`;
+    return `in ${names[which]}, ${message.nth === 1 ? "the message" : "a retry"} from ${nodes[message.src]} to ${nodes[message.dest]} ${texts[0]}, but in ${names[1 - which]} it ${texts[1]}`;
   }
   const has = new Set(all[1 - which].map(({ src, dest, nth }) => `${src} ${dest} ${nth}`));
   const again = message.nth > 1;
@@ -139,8 +140,7 @@ function partText({ in: which, message, other }, names, runs, all) {
     (one) => one.src === message.src && one.sent === message.sent && one.nth > 1 === again && !has.has(`${one.src} ${one.dest} ${one.nth}`),
   );
   const until = runs[1 - which].followed ? ` by ${seconds(runs[1 - which].followed)} (later messages are not shown)` : "";
-  const rest = all[1 - which].length === 0 ? `${names[1 - which]} does not send it to any node${until}` : `${names[1 - which]} does not${until && ` do so${until}`}`;
-  return `${names[which]} ${again ? "resends" : "sends"} the value ${from(group)}, but ${rest}`;
+  return `${differs(group)}${all[1 - which].length === 0 ? " send the value at all" : until && " do so"}${until}`;
 }
 
 /** Which nodes have the value in their final reads, and since when if the page shows that. */

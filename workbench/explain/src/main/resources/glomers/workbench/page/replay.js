@@ -113,7 +113,7 @@ function choice(title, type, options, chosen, onChoice) {
 
 function beside(run, parts) {
   const entries = [
-    ["message", "a message, with its values or its type"],
+    ["message", "a message, labelled with its values or type"],
     ["reply", "a reply"],
     ["cross", "lost here"],
     ["cut", "a link that is cut"],

@@ -28,7 +28,7 @@ export function sameValue({ programs, scenarios }) {
   const parts = h("ul", { id: "parting" });
   const note = h("p", { class: "note" });
   const faults = h("p", { class: "note", id: "other-faults" });
-  const columns = h("div", { class: "columns journey-columns", tabindex: 0, role: "region", "aria-label": "The journey of the value through each program" });
+  const columns = h("div", { class: "columns journey-columns", tabindex: 0, role: "region", "aria-label": "How the value spreads in each program" });
   const pickValue = h("select", { id: "pick-value", class: "long", "aria-label": "Value", change: () => show({ value: Number(pickValue.value) }) });
   const pickScenario = h(
     "select",

@@ -6,11 +6,11 @@ import { verdictOf } from "glomers/verdict";
 export function scoreboard({ programs, scenarios }) {
   return section(
     "scoreboard",
-    "Right or wrong",
+    "Verdicts",
     h("p", { class: "hint" }, `Each row is a challenge, and each column is a program. The seed is ${scenarios[0].seed}.`),
     h(
       "div",
-      { class: "wide", tabindex: 0, role: "region", "aria-label": "The verdict on each program in each scenario" },
+      { class: "wide", tabindex: 0, role: "region", "aria-label": "The verdict for each program in each scenario" },
       h(
         "table",
         { class: "scoreboard" },

@@ -153,7 +153,7 @@ function logged({ lines, messages, isCut }, nodes) {
   return section(
     "inside",
     "What the nodes logged",
-    h("p", { class: "hint" }, `Messages and STDERR use separate pipes. Each column is in order, but a log line may have been written before or after the messages beside it.${isCut ? " Only the first lines and messages are shown." : ""}`),
+    h("p", { class: "hint" }, `Messages and STDERR use separate pipes. As a result, a log line may appear slightly too early or too late among the messages.${isCut ? " Only the first lines and messages are shown." : ""}`),
     choice(nodes, lines[0][0], showNode),
     list,
   );

@@ -195,7 +195,7 @@ class TracerTest {
                         85  true: !isClosed
                         87  sends broadcast 100 to n1 (lost)
                 > Outbox:5  outbox.values: [100] -> [] (via line 90)
-            0.600 s  n0: timer tick (33 times) (value 100 not sent to n1)
+            0.600 s  n0: timer tick (33 times); value 100 is not sent to n1
                         85  true: !isClosed
                         86  the loop has nothing to iterate over
             > Outbox:5  values.clear(); // clears

@@ -239,6 +239,6 @@ public final class LadderText {
     return Optional.of(failing.result())
         .filter(StepResult.Failed.class::isInstance)
         .flatMap(result -> ((StepResult.Failed) result).failure().page())
-        .map(file -> "The counterexample is on this page: " + file.toAbsolutePath().toUri());
+        .map(file -> "The failing run is shown on this page: " + file.toAbsolutePath().toUri());
   }
 }

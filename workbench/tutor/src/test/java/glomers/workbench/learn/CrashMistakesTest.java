@@ -118,7 +118,7 @@ class CrashMistakesTest {
     assertThat(last.step().id()).isEqualTo("safe");
     assertThat(text(last))
         .containsSubsequence(
-            "values that are never lost once a read has shown them",
+            "no value lost after a read has shown it",
             "n0 had shown it in the read at",
             "n0 had appended data to its disk without syncing: 100.")
         .doesNotContain("every acknowledged value");

@@ -76,9 +76,8 @@ class ProjectClimbTest {
         .containsOnly("passes", "you chose to skip the step \"duplicates\"");
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     assertThat(StandardStreams.capture(printed, printed, () -> result(climb()::replayLastFailure)))
-        .isEqualTo("there is no failing run to replay");
-    assertThat(printed.toString(StandardCharsets.UTF_8))
-        .contains("there is no failing run to replay");
+        .isEqualTo("no failure has been recorded");
+    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("no failure has been recorded");
   }
 
   @Tag("slow")

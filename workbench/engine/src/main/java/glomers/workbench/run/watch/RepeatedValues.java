@@ -9,8 +9,7 @@ import java.util.Set;
 /** Detects runs in which the only unanswered requests were broadcasts of a repeated value. */
 public final class RepeatedValues {
   /** The sentence added to a finding when {@link #aloneLackReplies} is true. */
-  static final String ALONE_LACK_REPLIES =
-      "Every unanswered broadcast repeated a value that a client had already broadcast.";
+  static final String ALONE_LACK_REPLIES = "Only broadcasts of duplicate values went unanswered.";
 
   private RepeatedValues() {}
 

@@ -124,7 +124,7 @@ class LaunchTest {
     assertThat(remark(script("in-container", "true")))
         .contains(
             "the workbench can't tell which program the script 'in-container' runs, or whether that"
-                + " program needs rebuilding.");
+                + " program needs rebuilding");
     project.file("node.py", 1, "");
     assertThat(remark(script("python", "true \"${0%/*}/node.py\""))).isEmpty();
   }

@@ -153,9 +153,7 @@ class AnswerMonitorTest {
   @Test
   void nothing_is_guessed_if_only_a_repeated_value_got_no_reply() {
     assertThat(afterBroadcasts(7, 7))
-        .endsWith(
-            "0.000 s. Every unanswered broadcast repeated a value that a client had already"
-                + " broadcast. Its last words.");
+        .endsWith("0.000 s. Only broadcasts of duplicate values went unanswered. Its last words.");
   }
 
   @Test
@@ -172,7 +170,7 @@ class AnswerMonitorTest {
     assertThat(texts())
         .singleElement()
         .asString()
-        .contains("0 of 1 requests within 5 s (not counting requests sent during a fault");
+        .contains("0 of 1 requests within 5 s (not counting requests that overlapped a fault");
   }
 
   /** The finding about a node that replied only to the first of two broadcasts. */

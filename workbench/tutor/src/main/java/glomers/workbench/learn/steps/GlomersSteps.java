@@ -102,7 +102,7 @@ final class GlomersSteps {
                   "This is the challenge itself: one node and ten requests per second. The last"
                       + " read must show every value that was acknowledged.",
                   List.of(
-                      "Your program passed the shorter runs. Does anything in it grow or change"
+                      "Your program passed the shorter runs. Does any of its state grow or change"
                           + " over time?",
                       "Run the \"to repeat it\" command. What is the first problem it reports?")),
               RealRun.of(Scenarios.shortly(Challenge.C3A, 5))),
@@ -297,7 +297,8 @@ final class GlomersSteps {
                       List.of(
                           "Does each value need its own message to each node, or can one message"
                               + " carry several values?",
-                          "The targets allow a one-second delay. How could a node use that time?",
+                          "The targets allow a one-second delay. How could a node use that time to"
+                              + " send fewer messages?",
                           PARTITION_HINT))
                   .withJavaHint("node.runLater runs a task after a delay.")));
 

@@ -173,8 +173,8 @@ public final class PrintedClimb implements Climb.Listener {
     double seconds = (System.currentTimeMillis() - startMillis) / 1e3;
     out.printf(
         Locale.ROOT,
-        "The test that failed last time %s (%.2f s). Running all steps:%n",
-        fails ? "still fails" : "no longer fails",
+        "Replayed the last failure, which %s (%.2f s). Running all steps:%n",
+        fails ? "occurred again" : "did not recur",
         seconds);
   }
 
@@ -206,8 +206,8 @@ public final class PrintedClimb implements Climb.Listener {
   private List<String> successLines(Optional<Costs> costs, boolean isSkipping) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "All %s pass. Attempts so far: %d."
-            .formatted(isSkipping ? "steps that ran" : "steps", progress.saves()));
+        "All steps pass%s. Attempts so far: %d."
+            .formatted(isSkipping ? " or are skipped" : "", progress.saves()));
     source.raceAdvice().map(Lines::wrapped).ifPresent(lines::add);
     if (ladder.missesSyncs()) {
       lines.add(

@@ -274,7 +274,7 @@ class LoopTest {
         .contains(
             "skips   shows each value once\n",
             "8 of 9 steps, 1 skipped, ",
-            "All steps that ran pass.")
+            "All steps pass or are skipped.")
         .doesNotContain("s skip this step");
     save("never stores");
     assertThat(screen.until(KEYS)).contains("An earlier attempt passed 8 steps.");
