@@ -175,7 +175,7 @@ class ComparisonPageTest {
                 + " and n4 at 0.520 s. Partition 1 stops all 4 messages. The programs first differ"
                 + " at 1.020 s: in program \"3c flood\", n2 resends the value to n0, n1, n3 and n4."
                 + " In program \"3b\", n2 does not. In program \"3b\", the value never reaches n0,"
-                + " n1, n3 and n4. In program \"3c flood\", all nodes have the value at 2.520 s.");
+                + " n1, n3 or n4. In program \"3c flood\", all nodes have the value at 2.520 s.");
     // All columns have the same place for the same time.
     assertThat(
             IntStream.range(0, PROGRAMS.size())

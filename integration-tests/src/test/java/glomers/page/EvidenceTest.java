@@ -78,6 +78,16 @@ class EvidenceTest {
   }
 
   @Test
+  void operations_that_failed_have_dots_in_the_chart() throws Exception {
+    try (Browser page = open("simulate crash-disk --seed 1")) {
+      page.see("operation-latency");
+      assertThat(page.one("#operation-latency path.failed-read").getDomAttribute("d")).isNotEmpty();
+      assertThat(page.one("#operation-latency path.failed-broadcast").getDomAttribute("d"))
+          .isNotEmpty();
+    }
+  }
+
+  @Test
   void nodes_that_nobody_reads_are_not_said_to_have_a_value() throws Exception {
     try (Browser page = open("simulate 3b --concurrency 2 --seed 1")) {
       assertThat(page.texts(".lines dd"))

@@ -218,7 +218,7 @@ public final class ComparisonTable {
 
   private static String repeated(RetransmissionCounter.Counts retries) {
     if (!retries.complete()) {
-      return ", and at least " + retries.repeated() + " resent";
+      return retries.repeated() == 0 ? "" : ", and at least " + retries.repeated() + " resent";
     }
     if (retries.repeated() == 0) {
       return " and never resent";

@@ -290,7 +290,7 @@ class AnalyzeCommandTest {
   @Test
   void a_malformed_line_is_named_and_exits_with_254() throws Exception {
     CommandLineRun run = analyze(GOOD + "{:type :ok}\n");
-    assertThat(run.err()).startsWith("glomers: history.edn:5: \"process\" must be");
+    assertThat(run.err()).startsWith("glomers: history.edn:5: \"process\" is missing; expected");
     assertThat(run.out()).isEmpty();
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }

@@ -149,7 +149,7 @@ class MaelstromCausesTest {
           Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 3, :src "", :dest "c1", :body {}} | wrong-src | with src set to "", which doesn't exist
           Assert failed: Invalid dest for message {:id 3, :src "n1", :dest "kv", :body {:a b c}} | invalid-dest | n1 sent a message to "kv"
           No such node in network: "c12" | silenced | n1 sent a message to c12, which had already disconnected
-          Node n1 printed a line to STDOUT which was not well-formed JSON:~No such node in network: "c1"~Did you mean | malformed-line | column 1): No such node
+          Node n1 printed a line to STDOUT which was not well-formed JSON:~No such node in network: "c1"~Did you mean | malformed-line | begins with 'No'): No such node
           nth not supported on this type: Character | malformed-line | encodes the message or its body as a JSON string instead of an object
           nobody expected this | malformed-line | this error: a.Error: nobody expected this
           """)

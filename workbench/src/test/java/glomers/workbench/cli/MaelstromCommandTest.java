@@ -227,7 +227,7 @@ class MaelstromCommandTest {
     "--exhaustive, Use the simulate command instead",
     "--real, which always runs real processes",
     "--time-limit=1.5, whole number of seconds",
-    "--time-limit=0, at least 1",
+    "--time-limit=0, must be a positive",
     "--workload=echo, --workload must be 'broadcast'",
     "--node-count=0, --node-count must be"
   })

@@ -87,7 +87,8 @@ class QuotedLogsTest {
     Files.writeString(run().resolve("node-logs/n1.log"), PANIC.formatted(1, 8));
     Files.writeString(run().resolve("node-logs/n2.log"), PANIC.formatted(25, 7));
     assertThat(analyze().out())
-        .containsSubsequence("log of n0", "main.go:7", "log of n1", "main.go:8", "as n0's: n2\n")
+        .containsSubsequence(
+            "log of n0", "main.go:7", "log of n1", "main.go:8", "n0's log also occurred on n2\n")
         .doesNotContain("index 25");
   }
 

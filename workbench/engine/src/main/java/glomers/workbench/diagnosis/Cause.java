@@ -102,7 +102,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
       }
     } else {
       String guess = "Perhaps it is stuck, does not read STDIN, or does not flush its replies.";
-      text += "kept running but wrote nothing. " + errorHint(observation).orElse(guess);
+      text += "kept running but did not reply. " + errorHint(observation).orElse(guess);
     }
     return new Cause(Kind.IDLE, text, delayIfIdle(observation));
   }

@@ -214,7 +214,11 @@ public enum FindingKind {
           "Delays add up: at each hop, a value may wait for a timeout and then for a retry."),
       STEP_ONLY),
   /** Like {@link #LOST}, for a value that appeared in a read but was never acknowledged. */
-  LOST_AFTER_READ(LOST.id, "no value lost after a read has shown it", STEP_ONLY, DEPENDS_ON_TIME),
+  LOST_AFTER_READ(
+      LOST.id,
+      "final reads that include every value from earlier reads",
+      STEP_ONLY,
+      DEPENDS_ON_TIME),
   REFUSED(
       "refused",
       "every client request answered without an error",

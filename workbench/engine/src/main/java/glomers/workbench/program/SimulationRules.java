@@ -26,7 +26,7 @@ import javax.lang.model.util.Types;
  */
 final class SimulationRules extends TreePathScanner<Void, Void> {
   private static final String THREAD =
-      "needs another thread, but simulated code can run only in handlers,"
+      "uses another thread or process, but simulated code can run only in handlers,"
           + " timers and callbacks\nTo do something later: node.runLater(delay, task)";
 
   private static final String WAITING =

@@ -87,7 +87,7 @@ class CauseTest {
           0   | READING                 | child                | Perhaps it is blocked waiting for a child process: sleep 8.
           0   | READING                 | ASKED_FIRST ENDED    | It is waiting for more input instead of replying.
           0   | READING                 | ENDED                | After its STDIN was closed, n0 exited without replying. Perhaps its replies were in a buffer
-          0   | READING                 | STARTED              | After its STDIN was closed, n0 kept running but wrote nothing. Perhaps it is stuck, does not read
+          0   | READING                 | STARTED              | After its STDIN was closed, n0 kept running but did not reply. Perhaps it is stuck, does not read
           """)
   void each_cause_has_its_sentence(long used, String looks, String facts, String sentence) {
     assertThat(Cause.of(seen(used, 0, looks, facts)).sentence()).startsWith(sentence);

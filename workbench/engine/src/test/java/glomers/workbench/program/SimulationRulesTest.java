@@ -17,12 +17,12 @@ class SimulationRulesTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "new Thread(() -> {}).start();                        | Thread.start needs another thread",
-        "new Thread() {}.run();                               | new Thread needs another thread",
+        "new Thread(() -> {}).start();                        | Thread.start uses another thread",
+        "new Thread() {}.run();                               | new Thread uses another thread",
         "Runnable r = Executors::newCachedThreadPool;         | Executors.newCachedThreadPool"
             + " starts",
         "new ForkJoinPool(2).submit(() -> 1);                 | ForkJoinPool.submit starts or uses",
-        "new Timer(true);                                     | new Timer needs another thread",
+        "new Timer(true);                                     | new Timer uses another thread",
         "CompletableFuture.runAsync(() -> {});                | CompletableFuture.runAsync starts",
         "values.parallelStream().count();                     | Collection.parallelStream starts",
         "values.stream().parallel().count();                  | BaseStream.parallel starts or uses",

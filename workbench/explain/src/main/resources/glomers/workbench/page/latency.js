@@ -7,8 +7,8 @@ import { FATES } from "glomers/run";
 const KINDS = [
   ["broadcast, ok", "broadcast"],
   ["read, ok", "read"],
-  ["unsuccessful broadcast", "failed-broadcast"],
-  ["unsuccessful read", "failed-read"],
+  ["broadcast, not ok", "failed-broadcast"],
+  ["read, not ok", "failed-read"],
 ];
 
 /** How long clients waited, by kind and outcome. */
@@ -73,7 +73,7 @@ export function stableLatency(run, selection) {
         dots(chart.plot, fate.replace(" ", "-"), points.map((i) => [chart.x(columns.known[i]), y(micros(i))]));
       });
       chart.note.textContent = rows.some((i) => FATES[columns.fate[i]] === "lost")
-        ? "A lost value's dot shows how long the value kept appearing in reads."
+        ? "For a lost value, the dot shows how long reads included it before it disappeared."
         : "";
       nearest(
         chart,

@@ -16,7 +16,7 @@ export function picker(run, selection) {
   const stale = run.values.withFate("stale").map((value) => [value, latency(value)]).sort((a, b) => b[1] - a[1]);
   const groups = [
     ["Lost", run.values.withFate("lost").map((value) => [value, `${value}`])],
-    ["In the last read, but missing on some nodes", run.values.withFate("missing").map((value) => [value, `${value}`])],
+    ["Missing from some nodes at the end", run.values.withFate("missing").map((value) => [value, `${value}`])],
     ["Stale (slowest first)", stale.map(([value, ms]) => [value, `${value}: stable latency ${ms} ms`])],
   ].filter(([, values]) => values.length > 0);
   const select = h(

@@ -118,7 +118,7 @@ class CrashMistakesTest {
     assertThat(last.step().id()).isEqualTo("safe");
     assertThat(text(last))
         .containsSubsequence(
-            "no value lost after a read has shown it",
+            "final reads that include every value from earlier reads",
             "n0 had shown it in the read at",
             "n0 had appended data to its disk without syncing: 100.")
         .doesNotContain("every acknowledged value");

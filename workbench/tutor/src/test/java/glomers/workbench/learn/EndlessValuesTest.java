@@ -55,7 +55,7 @@ class EndlessValuesTest {
   @Test
   void the_remark_has_the_rate_and_both_meanings() throws Exception {
     assertThat(remarks(Subjects.simulated("mine", () -> new Ticker("all"))).get(0).message())
-        .containsPattern("\\(2[34]\\.\\d messages per second")
+        .containsPattern("They sent 2[34]\\.\\d such messages per second")
         .contains("on purpose", "they should stop once acknowledged");
   }
 

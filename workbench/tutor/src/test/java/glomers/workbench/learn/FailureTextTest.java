@@ -61,7 +61,8 @@ class FailureTextTest {
         .anyMatch(line -> line.endsWith("n0 shows [100], n1 shows []"))
         .anyMatch(line -> line.contains("Mine.java:7 creates a hash table"))
         .noneMatch(line -> line.contains("lacked values"));
-    assertThat(failure.counterexample()).anyMatch(line -> line.contains("not-everywhere n1"));
+    assertThat(failure.counterexample())
+        .anyMatch(line -> line.contains("not-everywhere in the read at 10.000 s, n1"));
   }
 
   @Test

@@ -114,9 +114,9 @@ class FaithfulClimbTest {
       textBlock =
           """
           !node.peers().isEmpty() | IllegalStateException | handler threw IllegalStateException at Mine.java:20
-          !node.peers().isEmpty() | InternalError         | threw java.lang.InternalError while handling
+          !node.peers().isEmpty() | InternalError         | threw java.lang.InternalError while running its handlers
           value == 1128           | IllegalStateException | n0's handler threw IllegalStateException at Mine.java:20
-          value == 1128           | InternalError         | n0 threw java.lang.InternalError while handling
+          value == 1128           | InternalError         | n0 threw java.lang.InternalError while running its handlers
           """)
   void a_program_that_throws_only_in_a_check_of_threads_passes_with_one_remark(
       String condition, String thrown, String words) throws Exception {

@@ -76,8 +76,9 @@ class ProjectClimbTest {
         .containsOnly("passes", "you chose to skip the step \"duplicates\"");
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     assertThat(StandardStreams.capture(printed, printed, () -> result(climb()::replayLastFailure)))
-        .isEqualTo("no failure has been recorded");
-    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("no failure has been recorded");
+        .isEqualTo("the last attempt left no run to replay");
+    assertThat(printed.toString(StandardCharsets.UTF_8))
+        .contains("the last attempt left no run to replay");
   }
 
   @Tag("slow")

@@ -41,7 +41,7 @@ class RecordedSourcesTest {
     FixedSource source = source(binary, Optional.empty());
     assertThat(source.remark()).isEmpty();
     files.file("app/main.go", 3, "");
-    assertThat(source.remark()).get().asString().startsWith("node is older than " + main + ":");
+    assertThat(source.remark()).get().asString().startsWith("node is older than " + main + ",");
     assertThat(source.watched()).containsExactly(binary);
     assertThat(source.isBuiltHere()).isFalse();
   }
@@ -60,7 +60,7 @@ class RecordedSourcesTest {
     files.file("app/other/limits.go", 3, "package other\nconst Retries = 3\n");
     assertThat(source.remark().orElse("")).doesNotContain("older");
     files.file("app/" + name, 3, "\n" + code);
-    assertThat(source.remark()).get().asString().startsWith("node is older than " + name + ":");
+    assertThat(source.remark()).get().asString().startsWith("node is older than " + name + ",");
   }
 
   @Test
@@ -102,7 +102,7 @@ class RecordedSourcesTest {
     Path copiedMain = files.file("copy/main.go", 3, "");
     FixedSource source = built(goBinary("copy/node", main), "true", top.resolve("app"));
     assertThat(source.watched()).containsExactly(copiedModule, copiedMain);
-    assertThat(source.remark()).get().asString().startsWith("node is older than main.go:");
+    assertThat(source.remark()).get().asString().startsWith("node is older than main.go,");
   }
 
   @Test

@@ -116,8 +116,8 @@ final class GlomersSteps {
                               + " succession.",
                           List.of(
                               "Who are the other nodes? A node doesn't know their names until init"
-                                  + " arrives. Its neighbours in the topology are only some of the"
-                                  + " nodes.",
+                                  + " arrives. A node's neighbours in the topology may not include"
+                                  + " every other node.",
                               "What does a node do with a value that comes from another node?"))
                       .withJavaHint(
                           "node.peers() lists the other nodes, and node.send(name, body) sends a"

@@ -44,7 +44,7 @@ public final class OneClimb {
           .out()
           .printf(
               Locale.ROOT,
-              "from save to verdict: median %.2f s, fastest %.2f s, slowest %.2f s (%d runs)%n",
+              "time per attempt: median %.2f s, fastest %.2f s, slowest %.2f s (%d runs)%n",
               millis.get(times / 2) / 1e3,
               millis.get(0) / 1e3,
               millis.get(times - 1) / 1e3,

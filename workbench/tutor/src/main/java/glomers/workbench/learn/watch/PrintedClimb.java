@@ -173,8 +173,8 @@ public final class PrintedClimb implements Climb.Listener {
     double seconds = (System.currentTimeMillis() - startMillis) / 1e3;
     out.printf(
         Locale.ROOT,
-        "Replayed the last failure, which %s (%.2f s). Running all steps:%n",
-        fails ? "occurred again" : "did not recur",
+        "The test that failed last time %s (%.2f s). Running all steps:%n",
+        fails ? "still fails" : "did not fail this time",
         seconds);
   }
 

@@ -229,7 +229,9 @@ class LoopTest {
     keys.add('p');
     assertThat(screen.until("The result of each attempt is")).contains("Not shown.\n");
     keys.add('d');
-    assertThat(screen.until("Show it? y/n")).as("nothing failed").doesNotContain("counterexample");
+    assertThat(screen.until("Show it? y/n"))
+        .as("nothing failed")
+        .doesNotContain("counterexample", "The failing run is shown");
     keys.add('q');
     assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
   }
