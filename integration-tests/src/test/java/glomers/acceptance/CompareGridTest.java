@@ -64,7 +64,8 @@ class CompareGridTest {
     assertThat(run.status()).isEqualTo(1);
     assertThat(directory.resolve("store/comparison/latest/comparison.html"))
         .content(UTF_8)
-        .containsPattern("\"valid\\?\":false,\"text\":\"3c \\w+ fails its own challenge");
+        .containsPattern(
+            "\"valid\\?\":false,\"text\":\"Our program 3c \\w+ fails its own challenge");
     assertThat(launch(path, "compare", "--json", "--no-report").status()).isZero();
   }
 

@@ -264,7 +264,7 @@ class CompareTest {
   void a_valid_run_that_strict_would_fail_names_its_finding() throws Exception {
     CommandRun run = compare("3a", "3b", "--node-count", "1", "--repeat-values");
     assertThat(run.output())
-        .contains("lock   passes (findings: duplicate-in-read)\n", "once     passes\n");
+        .contains("lock   passes (findings: duplicate-in-read)\n", "once      passes\n");
     assertThat(run.status()).isZero();
     assertThat(compare("3a", "3b", "--node-count", "1", "--repeat-values", "--strict").output())
         .contains("lock   fails\n");
@@ -335,7 +335,7 @@ class CompareTest {
     CommandRun run =
         compare("--real", "--nemesis", "blackout", "--node-count", "1", "--time-limit", "0.5");
     assertThat(run.output())
-        .startsWith("5 tests ")
+        .startsWith("Running 5 tests ")
         .contains("\ndisk ", "Verdict for all programs: ");
   }
 

@@ -116,7 +116,7 @@ class MissingValuesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3c --nemesis crash, 1, not-everywhere n0",
+    "3c --nemesis crash, 1, 'not-everywhere in the read at 30.000 s, n0'",
     "3c --node-count 1, 2, vacuous",
     "3a --repeat-values --strict, 1, duplicate-in-read"
   })

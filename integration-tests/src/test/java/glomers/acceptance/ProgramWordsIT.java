@@ -53,7 +53,7 @@ class ProgramWordsIT {
     assertThat(run("simulate " + word + SHORT).output())
         .contains(
             word.equals("script")
-                ? "real processes: ./glomers test script"
+                ? "To test an executable file, run: ./glomers test script"
                 : "glomers simulate " + repeated + " ");
     assertThat(succeeds("learn " + word + " --challenge 3a --once")).startsWith(title);
     assertThat(succeeds("compare 3a " + word + SHORT)).containsPattern("\n" + label + " +valid ");

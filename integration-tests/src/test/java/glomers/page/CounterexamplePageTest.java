@@ -27,7 +27,9 @@ class CounterexamplePageTest {
       assertThat(page.texts("#diagram .steps li")).hasSize(steps.size() + 1).containsAll(steps);
       assertThat(page.texts("#diagram text.time")).hasSize(steps.size() + 1).endsWith("6.");
       assertThat(page.count("#diagram .message"))
-          .isEqualTo(count(steps, "sends broadcast 0 to n1") + count(steps, " to n2 (message 2)"));
+          .isEqualTo(
+              count(steps, "sends broadcast 0 to n1")
+                  + count(steps, "broadcast 0 to n2 (message 2)"));
       assertThat(page.count("#diagram .message.delivered")).isEqualTo(count(steps, " receives "));
       assertThat(page.count("#diagram .cross")).isEqualTo(count(steps, "the partition stops"));
       assertThat(page.count("#diagram rect.band"))

@@ -186,7 +186,7 @@ final class Envelope {
         case "in_reply_to" -> {
           inReplyTo = id(value, parser);
           boolean isUsual = inReplyTo.isPresent() || value == JsonToken.VALUE_NULL;
-          String what = value == JsonToken.VALUE_STRING ? "a string" : "not a whole number";
+          String what = value == JsonToken.VALUE_STRING ? "a string" : "not a 64-bit integer";
           oddInReplyTo = isUsual ? null : what;
         }
         default -> {

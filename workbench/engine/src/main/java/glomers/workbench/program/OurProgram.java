@@ -42,7 +42,7 @@ public record OurProgram(
           exercise(C3C, "antientropy", "sync values with a random peer"),
           exercise(C3C, "batch", "retry in batches"),
           exercise(CRASH, "disk", "retry, and keep values on a disk"),
-          exercise(CRASH, "group", "one disk sync for many values"));
+          exercise(CRASH, "group", "one sync for many writes"));
 
   /** The names of the programs in {@link #ALL}, in the same order. */
   public static final List<String> NAMES = ALL.stream().map(OurProgram::name).toList();

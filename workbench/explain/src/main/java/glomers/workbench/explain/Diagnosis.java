@@ -271,7 +271,7 @@ final class Diagnosis {
         .flatMap(holder -> dissemination.silentLinks(holder).stream())
         .sorted(Comparator.comparing(last -> !path.contains(last.link()))) // stable
         .limit(LINKS_REPORTED)
-        .forEach(last -> facts.add(messages -> messages.silence(last)));
+        .forEach(last -> facts.add(messages -> messages.silence(last, question.byThen())));
     Set<String> senders =
         links.stream()
             .map(link -> link.last().src())

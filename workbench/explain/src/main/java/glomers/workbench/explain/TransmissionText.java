@@ -64,12 +64,13 @@ final class TransmissionText {
   }
 
   /** The sentences about a link on which nothing was sent since a message was lost. */
-  String silence(Transmission last) {
+  String silence(Transmission last, String byThen) {
     String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "%s's latest message to %s was sent at %s (message %d%s), but %s. Perhaps %1$s was still waiting for a reply from %2$s."
+    return "%s's last message to %s%s was sent at %s (message %d%s), but %s. Perhaps %1$s was still waiting for a reply from %2$s."
         .formatted(
             last.src(),
             last.dest(),
+            byThen,
             seconds(last.sent()),
             last.id(),
             type,

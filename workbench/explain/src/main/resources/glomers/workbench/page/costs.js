@@ -6,8 +6,8 @@ import { legendOf } from "glomers/chart";
 const one = d3.format(",.1f");
 const whole = d3.format(",d");
 const KINDS = [
-  ["first", "sent for the first time"],
-  ["retry", "sent again"],
+  ["first", "first attempts"],
+  ["retry", "retries"],
   ["reply", "replies"],
 ];
 

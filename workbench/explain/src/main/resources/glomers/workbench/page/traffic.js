@@ -4,8 +4,8 @@ import { seconds } from "glomers/format";
 import { Chart } from "glomers/chart";
 
 const KINDS = [
-  ["first", "sent for the first time"],
-  ["retry", "sent again"],
+  ["first", "first attempts"],
+  ["retry", "retries"],
   ["reply", "replies between nodes"],
   ["client", "to or from clients"],
 ];

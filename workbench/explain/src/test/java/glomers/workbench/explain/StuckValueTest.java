@@ -147,9 +147,9 @@ class StuckValueTest {
         .containsExactly(
             "Nobody sent it to n0 before 3.000 s: it got no further than n2.",
             "n2 did not send it to any other node before 3.000 s.",
-            "n2's latest message to n1 was sent at 0.400 s (message 1, type sync), but partition 1"
-                + " stopped it (one: n2 | n0 n1, from 0.100 s to 5.000 s). Perhaps n2 was still"
-                + " waiting for a reply from n1.",
+            "n2's last message to n1 before 3.000 s was sent at 0.400 s (message 1, type sync), but"
+                + " partition 1 stopped it (one: n2 | n0 n1, from 0.100 s to 5.000 s). Perhaps n2"
+                + " was still waiting for a reply from n1.",
             "It finally reached n0 by this route: n2 -> n1 at 3.400 s, n1 -> n0 at 3.401 s.");
   }
 

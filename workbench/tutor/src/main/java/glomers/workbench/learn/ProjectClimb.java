@@ -161,7 +161,7 @@ public final class ProjectClimb {
     Optional<Step> failed =
         Ladder.all().stream().filter(step -> Files.exists(files().replay(step))).findFirst();
     if (failed.isEmpty()) {
-      String reason = "the last attempt left no run to replay";
+      String reason = "there is no run to replay";
       // Maven counts a skipped test, but does not print why it was skipped.
       System.out.println(
           "Skipped the replay: "

@@ -76,7 +76,7 @@ class MistakesTest {
           clears its list now and then            | challenge-3a | but not in the read
           tells nobody                            | peers        | n0 did not send it to any other node
           answers a client only once for each value | duplicates   | repeated a value that a client had already broadcast
-          compares with the last fifty values     | duplicates   | from both n1 and n2, and then listed it twice
+          compares with the last fifty values     | duplicates   | to both n1 and n2, and n0 listed it twice
           repeats what was acknowledged           | storm        | n0 resends the same message to n1 as soon as n1 replies
           sends on for ever, but not back         | storm        | passes on a value that it already had
           sends on for ever along the topology    | storm        | passes on a value that it already had

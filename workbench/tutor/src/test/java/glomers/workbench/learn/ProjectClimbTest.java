@@ -76,9 +76,8 @@ class ProjectClimbTest {
         .containsOnly("passes", "you chose to skip the step \"duplicates\"");
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     assertThat(StandardStreams.capture(printed, printed, () -> result(climb()::replayLastFailure)))
-        .isEqualTo("the last attempt left no run to replay");
-    assertThat(printed.toString(StandardCharsets.UTF_8))
-        .contains("the last attempt left no run to replay");
+        .isEqualTo("there is no run to replay");
+    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("there is no run to replay");
   }
 
   @Tag("slow")

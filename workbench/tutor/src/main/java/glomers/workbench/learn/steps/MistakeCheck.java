@@ -91,7 +91,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
         subject ->
             SameValues.shownTwice(subject.inProcess().orElseThrow(), subject.program().args())
                 .map(
-                    "n0 received value %d from both n1 and n2, and then listed it twice in a read"
+                    "a client sent value %d to both n1 and n2, and n0 listed it twice in a read"
                         ::formatted)
                 .map(got -> failure(FindingKind.DUPLICATE_IN_READ, got, List.of(), subject)),
         /* isAboutThreads= */ false);

@@ -173,8 +173,8 @@ public final class PrintedClimb implements Climb.Listener {
     double seconds = (System.currentTimeMillis() - startMillis) / 1e3;
     out.printf(
         Locale.ROOT,
-        "The test that failed last time %s (%.2f s). Running all steps:%n",
-        fails ? "still fails" : "did not fail this time",
+        "Reran the test that did not pass last time: %s (%.2f s). Running all steps:%n",
+        fails ? "it failed" : "no failure",
         seconds);
   }
 
