@@ -84,7 +84,7 @@ class SpaceTimeTest {
       assertThat(last).hasSize(5).allMatch(text -> text.endsWith(", 30.000 s"));
       List<String> drawn = page.texts("#diagram text.what.read");
       for (int node = 0; node < 5; node++) {
-        String shows = last.get(node).startsWith("with it") ? "shows" : "lacks";
+        String shows = last.get(node).startsWith("shows it") ? "shows" : "lacks";
         assertThat(drawn.subList(drawn.size() - 5, drawn.size()))
             .contains("client to n" + node + ": read " + shows + " value 1");
       }

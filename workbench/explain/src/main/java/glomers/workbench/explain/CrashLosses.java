@@ -176,7 +176,7 @@ final class CrashLosses {
             .map(
                 crash ->
                     Fact.of(
-                        "%s crashed at %s (%s), and then failed to send it."
+                        "%s crashed at %s (%s)."
                             .formatted(node, seconds(crash.begin()), crash.name())));
   }
 }

@@ -7,7 +7,7 @@ const one = d3.format(",.1f");
 const whole = d3.format(",d");
 const KINDS = [
   ["first", "first attempts"],
-  ["retry", "retries"],
+  ["retry", "repeats"],
   ["reply", "replies"],
 ];
 

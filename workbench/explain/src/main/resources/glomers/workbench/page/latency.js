@@ -73,7 +73,7 @@ export function stableLatency(run, selection) {
         dots(chart.plot, fate.replace(" ", "-"), points.map((i) => [chart.x(columns.known[i]), y(micros(i))]));
       });
       chart.note.textContent = rows.some((i) => FATES[columns.fate[i]] === "lost")
-        ? "For a lost value, the dot shows the time until the last read that included it."
+        ? "For a lost value, the dot shows the time until the last read that included it, or 0 if no read did."
         : "";
       nearest(
         chart,

@@ -5,7 +5,7 @@ import { Chart } from "glomers/chart";
 
 const KINDS = [
   ["first", "first attempts"],
-  ["retry", "retries"],
+  ["retry", "repeats"],
   ["reply", "replies between nodes"],
   ["client", "to or from clients"],
 ];

@@ -113,7 +113,7 @@ function table(run, value, nodes) {
           h("th", { scope: "row" }, each.name),
           h("td", {}, prose(hadText(run, value, each))),
           h("td", {}, each.tries.map((failed) => h("div", {}, prose(tryText(run, failed, each)))), prose(neverText(run, value, each) ?? "")),
-          h("td", {}, prose(each.lastRead === null ? "" : `${each.lastRead.shows ? "with it" : "without it"}, ${run.clock(each.lastRead.time)}`)),
+          h("td", {}, prose(each.lastRead === null ? "" : `${each.lastRead.shows ? "shows it" : "lacks it"} at ${run.clock(each.lastRead.time)}`)),
         ),
       ),
     ),

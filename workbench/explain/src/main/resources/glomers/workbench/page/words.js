@@ -13,7 +13,7 @@ export function textOf(run, events, value) {
     case "fault":
       return faultText(run, run.faults[event.i], false);
     case "repeats":
-      return `${count(event.i.count, "more message")} lost to ${event.i.cause} (the last was sent at ${run.clock(event.i.last)})`;
+      return `${event.i.count} more lost to ${event.i.cause}, up to ${run.clock(event.i.last)}`;
     case "heal":
       return faultText(run, run.faults[event.i], true);
     case "broadcast":

@@ -112,16 +112,14 @@ class CrashExplanationTest {
   @Test
   void a_node_that_still_had_to_send_it_did_not_after_its_crash() throws Exception {
     assertThat(why(Mistake.OFFERS_ONCE, "n0", CUT, crash("crash", "1 s", "1.2 s", "\"n0\"")))
-        .endsWith(
-            "Nobody sent it to n1 again.",
-            "n0 crashed at 1.000 s (crash 1), and then failed to send it.");
+        .endsWith("Nobody sent it to n1 again.", "n0 crashed at 1.000 s (crash 1).");
   }
 
   /** It had sent the value four times, which are too many to be told one by one. */
   @Test
   void a_node_that_had_sent_it_again_and_again_did_not_after_its_crash() throws Exception {
     assertThat(why(Mistake.OFFERS_ONCE, "n0", CUT, crash("crash", "1.9 s", "1.95 s", "\"n0\"")))
-        .endsWith("n0 crashed at 1.900 s (crash 1), and then failed to send it.");
+        .endsWith("n0 crashed at 1.900 s (crash 1).");
   }
 
   @Test

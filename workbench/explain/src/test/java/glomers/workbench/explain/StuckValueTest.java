@@ -226,8 +226,7 @@ class StuckValueTest {
             .end()
             .read("n0", 9000, 7L)
             .read("n1", 9000);
-    assertThat(test.why(7, directory))
-        .endsWith("n0 crashed at 2.000 s (crash 1), and then failed to send it.");
+    assertThat(test.why(7, directory)).endsWith("n0 crashed at 2.000 s (crash 1).");
   }
 
   /** A read of n1 lacks the value, which never comes there. */

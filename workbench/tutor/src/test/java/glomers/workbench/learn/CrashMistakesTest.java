@@ -50,7 +50,7 @@ class CrashMistakesTest {
           never syncs                              | restart  | n0 had appended data to its disk without syncing: 100.
           stores only what clients send            | received | n1 had it at that time.
           syncs only what clients send             | received | n0 had appended data to its disk without syncing: 100.
-          sends nothing again after a crash        | resend   | n1 crashed at 0.100 s (crash 1), and then failed to send it.
+          sends nothing again after a crash        | resend   | n1 crashed at 0.100 s (crash 1).
           sends its values once after a crash      | resend   | Nobody sent it to n0 again.
           syncs after a while                      | safe     | n0 had appended data to its disk without syncing: 100.
           replies before it syncs                  | safe     | in the middle of a handler (crash 1), and restarted without the value.
