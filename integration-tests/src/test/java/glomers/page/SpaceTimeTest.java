@@ -81,7 +81,7 @@ class SpaceTimeTest {
     try (Browser page = Browser.open(report.page())) {
       page.select("pick-value", 1);
       List<String> last = page.texts("#diagram .frontier td:last-child");
-      assertThat(last).hasSize(5).allMatch(text -> text.endsWith(", 30.000 s"));
+      assertThat(last).hasSize(5).allMatch(text -> text.endsWith(" at 30.000 s"));
       List<String> drawn = page.texts("#diagram text.what.read");
       for (int node = 0; node < 5; node++) {
         String shows = last.get(node).startsWith("shows it") ? "shows" : "lacks";

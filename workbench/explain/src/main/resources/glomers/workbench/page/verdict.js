@@ -109,7 +109,7 @@ function explanations(run, onValue, followed) {
   });
   const [{ outcome: worst }] = others;
   return worst !== "stale"
-    ? section("why", onValue === null ? "Why" : `Why other values were ${worst}`, explained, further(results, onValue !== null))
+    ? section("why", onValue === null ? "Why" : "What happened to other values", explained, further(results, onValue !== null))
     : h("details", { id: "why" }, h("summary", {}, "Why were values stale?"), explained);
 }
 

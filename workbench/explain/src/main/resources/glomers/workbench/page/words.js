@@ -1,6 +1,6 @@
 // What happened, in words: for the labels and tooltips of a space-time diagram.
 import { describe } from "glomers/bands";
-import { count, millis } from "glomers/format";
+import { millis } from "glomers/format";
 
 /** What a step of a diagram is about. */
 export function textOf(run, events, value) {
