@@ -47,7 +47,7 @@ final class ExhaustiveFlags {
   @Option(
       names = "--values",
       paramLabel = "N",
-      description = "How many values to broadcast, each at a different node (default: 2).")
+      description = "How many values to broadcast (default: 2).")
   private int values = Bound.DEFAULT.values();
 
   @Option(

@@ -135,7 +135,7 @@ final class LearnCommand implements Callable<Integer> {
   private int repeat = 1;
 
   @HelpSection.In(HelpSection.OUTPUT)
-  @Option(names = "--json", description = "With --once: print only a JSON object on STDOUT.")
+  @Option(names = "--json", description = "With --once: print only JSON on STDOUT.")
   private boolean json;
 
   @HelpSection.In(HelpSection.OUTPUT)

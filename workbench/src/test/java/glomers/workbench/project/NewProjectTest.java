@@ -257,7 +257,7 @@ class NewProjectTest {
             other + " does not compile:\n" + other.resolve("Mine.java") + ":1: ");
     Source.project(other, Source.program("", ""));
     assertThatThrownBy(() -> made.makeFrom(project))
-        .hasMessageStartingWith("Mine has no main method, so it can't run as a process. It needs")
+        .hasMessageStartingWith("Mine can't run as a process. It needs")
         .hasMessageContaining("StdioNode.main(Mine::new, args);");
     assertThat(directory.resolve("next")).doesNotExist();
   }

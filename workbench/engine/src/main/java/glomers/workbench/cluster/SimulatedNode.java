@@ -254,7 +254,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
           id,
           FindingKind.TIMER_STORM,
           id
-              + " ran more than "
+              + " ran "
               + MAX_TIMERS
               + " timer tasks within 1 ms. A timer that reschedules itself needs a delay");
     } else {

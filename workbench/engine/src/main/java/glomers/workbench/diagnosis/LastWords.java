@@ -86,7 +86,7 @@ public final class LastWords {
       return packet.inReplyTo().orElse(0) == 0 && type.endsWith("_ok")
           ? "It got a \""
               + type
-              + "\" that it did not ask for. Nodes should reply only to messages that have a"
+              + "\" that matches no request. Nodes should reply only to messages that have a"
               + " msg_id."
           : "It has no handler for \"" + type + "\", so its Maelstrom library stopped the process.";
     } catch (MalformedMessageException e) {

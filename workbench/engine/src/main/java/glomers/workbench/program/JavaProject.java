@@ -154,8 +154,8 @@ public record JavaProject(Path directory) {
         if (!Arrays.equals(bytes, TextFile.read(file).getBytes(StandardCharsets.UTF_8))) {
           return Optional.of(
               file
-                  + " begins with a byte order mark, which Maven rejects: save it as UTF-8 without"
-                  + " one");
+                  + " has an encoding that Maven rejects: save it as UTF-8 without a byte order"
+                  + " mark");
         }
       }
     } catch (IOException | ProgramException e) {

@@ -115,7 +115,7 @@ public final class ProgramProcess {
     if (!program.hasMain()) {
       throw new ProgramException(
           program.className()
-              + " has no main method, so it can't run as a process. It needs:\n"
+              + " can't run as a process. It needs:\n"
               + "  public static void main(String[] args) {\n"
               + "    glomers.common.io.StdioNode.main("
               + program.className()

@@ -90,9 +90,9 @@ public record Scenario(
         faults.isEmpty()
             || schedule.faults().isPresent()
             || timeLimitNanos / nemesisIntervalNanos <= MAX_FAULTS,
-        "--nemesis-interval is too short for this --time-limit: there would be more than "
+        "--nemesis-interval is too short for this --time-limit: the maximum is "
             + MAX_FAULTS
-            + " faults");
+            + " intervals");
     require(repeatShare >= 0 && repeatShare <= 1, "--repeat-values must be a fraction from 0 to 1");
     require(
         availability.isEmpty() || (availability.get() >= 0 && availability.get() <= 1),

@@ -137,7 +137,7 @@ class SimulatedNodeTest {
     assertThat(failures)
         .singleElement()
         .asString()
-        .startsWith("timer-storm: n0 ran more than 1000000 timer tasks within 1 ms");
+        .startsWith("timer-storm: n0 ran 1000000 timer tasks within 1 ms");
   }
 
   @Test

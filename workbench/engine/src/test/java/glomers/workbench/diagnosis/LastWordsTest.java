@@ -313,7 +313,7 @@ class LastWordsTest {
           """
           "type":"topology","msg_id":1       | It has no handler for "topology", so its Maelstrom library stopped the process.
           "message":1                        | It got a message whose body has no type, so its Maelstrom library stopped the process.
-          "type":"gossip_ok","in_reply_to":0 | It got a "gossip_ok" that it did not ask for. Nodes should reply only to messages that have a msg_id.
+          "type":"gossip_ok","in_reply_to":0 | It got a "gossip_ok" that matches no request. Nodes should reply only to messages that have a msg_id.
           """)
   void a_missing_handler_is_named(String body, String words) throws IOException {
     String line =

@@ -54,7 +54,7 @@ class JavaProjectTest {
     JavaProject project = JavaProject.of(directory);
     assertThatThrownBy(project::read)
         .isInstanceOf(ProgramException.class)
-        .hasMessageStartingWith(file + " can't be read: line 1 is not valid UTF-8");
+        .hasMessageStartingWith(file + " can't be read: line 1 can't be decoded");
   }
 
   @Test
@@ -64,7 +64,7 @@ class JavaProjectTest {
     assertThat(project.problemForMaven()).isEmpty();
     Files.writeString(file, "\uFEFFclass Mine {}");
     assertThat(project.problemForMaven().orElseThrow())
-        .startsWith(file + " begins with a byte order mark, which Maven rejects");
+        .startsWith(file + " has an encoding that Maven rejects");
     Files.writeString(directory.resolve("pom.xml"), "<release>999</release>");
     assertThat(project.problemForMaven().orElseThrow())
         .startsWith("pom.xml requires Java 999, but");

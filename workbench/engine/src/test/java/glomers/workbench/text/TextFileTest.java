@@ -39,7 +39,7 @@ class TextFileTest {
     Path file = write("class A {}\n" + TEXT, "windows-1252");
     assertThatThrownBy(() -> TextFile.read(file))
         .hasMessage(
-            "line 2 is not valid UTF-8. It contains the byte F6 (ö in Windows-1252). Save the file"
+            "line 2 can't be decoded. It contains the byte F6 (ö in Windows-1252). Save the file"
                 + " as UTF-8");
   }
 

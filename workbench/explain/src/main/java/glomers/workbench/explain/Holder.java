@@ -108,7 +108,7 @@ final class Holder {
     } else if (!acknowledged) {
       firstDelivery.ifPresent(message -> advice.add(Advice.lookAt(message)));
     } else if (reads.stream().filter(ClientCall::worked).allMatch(read -> read.shown().isEmpty())) {
-      addFact("Every read from " + node + " was empty.");
+      addFact(node + " never showed any value.");
     } else if (calls.isConcurrent(question.value())) {
       advice.add(Advice.UNLOCKED);
     }

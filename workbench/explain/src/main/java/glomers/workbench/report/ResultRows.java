@@ -152,7 +152,7 @@ public final class ResultRows {
     long maxMillis = lateness.quantileMillis(1);
     return String.format(
         Locale.ROOT,
-        "1%% of the messages arrived more than %d ms late (the worst by %s%d ms). This machine was"
+        "1%% of the messages arrived at least %d ms late (the worst by %s%d ms). This machine was"
             + " too busy, so the measurements are unreliable",
         lateness.quantileMillis(0.99),
         maxMillis == Lateness.MAX_MILLIS ? "at least " : "",

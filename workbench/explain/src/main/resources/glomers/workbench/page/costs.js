@@ -106,7 +106,7 @@ export function costliest({ runs, nodes }) {
   const sorted = runs.filter((run) => perValue(run) > 0).sort((a, b) => perValue(b) - perValue(a));
   const [most, next] = sorted;
   if (most === undefined) {
-    return "No messages are sent between nodes.";
+    return "No values are sent between nodes.";
   }
   const each = (kind) => most.messages[kind] / most.results.workload["attempt-count"];
   const enough = nodes - 1;

@@ -82,7 +82,7 @@ export function sentences(labels, runs, value) {
   if (isComparable && first) {
     texts.push(`The programs first differ at ${seconds(first.message.sent)}: ${partText(first, names, runs, all)}.`);
   } else if (!first && alike.length === 0) {
-    texts.push(`Neither ${names[0]} nor ${names[1]} sends the value to another node.`);
+    texts.push(`Neither ${names[0]} nor ${names[1]} is seen to send the value.`);
   }
   runs.forEach((run, r) => {
     if (run.messages.columns.unseen) {
@@ -140,7 +140,7 @@ function partText({ in: which, message, other }, names, runs, all) {
     (one) => one.src === message.src && one.sent === message.sent && one.nth > 1 === again && !has.has(`${one.src} ${one.dest} ${one.nth}`),
   );
   const until = runs[1 - which].followed ? ` by ${seconds(runs[1 - which].followed)} (later messages are not shown)` : "";
-  return `${differs(group)}${all[1 - which].length === 0 ? " send the value at all" : until && " do so"}${until}`;
+  return `${differs(group)}${all[1 - which].length === 0 ? " appear to send it" : until && " do so"}${until}`;
 }
 
 /** Which nodes have the value in their final reads, and since when if the page shows that. */

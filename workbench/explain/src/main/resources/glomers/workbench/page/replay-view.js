@@ -83,7 +83,7 @@ export class View {
       notes.push(`This page includes only ${whole(messages.count)} of the run's ${count(messages.total, "message")}.`);
     }
     if (values.count < values.total) {
-      notes.push(`The counts cover only ${whole(values.count)} of the ${count(values.total, "value")}.`);
+      notes.push(`Only ${whole(values.count)} of the ${count(values.total, "value")} are counted.`);
     }
     return notes.join(" ");
   }

@@ -101,7 +101,7 @@ function table(run, value, nodes) {
   return h(
     "table",
     { class: "frontier" },
-    h("caption", {}, `Which nodes had value ${value}, and what stopped it from spreading`),
+    h("caption", {}, `Which nodes had value ${value}`),
     h("thead", {}, h("tr", {}, ["Node", "Had it", "Undelivered messages", "Last read"].map((name) => h("th", { scope: "col" }, name)))),
     h(
       "tbody",

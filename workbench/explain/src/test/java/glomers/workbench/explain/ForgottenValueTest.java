@@ -24,7 +24,7 @@ class ForgottenValueTest {
             "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
             "At the end, no node showed it.",
             "n0 acknowledged it, but no read ever showed it.",
-            "Every read from n0 was empty.");
+            "n0 never showed any value.");
   }
 
   @ParameterizedTest

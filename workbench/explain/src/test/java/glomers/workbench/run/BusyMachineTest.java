@@ -39,7 +39,7 @@ class BusyMachineTest {
     Outcome outcome = runInRealTime(BUSY_NANOS);
     assertThat(outcome.latenciesInDoubt()).isTrue();
     assertThat(VerdictText.block(outcome, List.of()))
-        .containsPattern("delivery +1% of the messages arrived more than [0-9]+ ms late")
+        .containsPattern("delivery +1% of the messages arrived at least [0-9]+ ms late")
         .contains("This machine was too busy, so the measurements are unreliable");
   }
 

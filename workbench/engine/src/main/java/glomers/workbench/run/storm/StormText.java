@@ -113,7 +113,7 @@ record StormText(boolean realTime) {
   static String ofAnswers(RepeatedBody.OnLink answers, String message, double seconds) {
     return String.format(
         Locale.ROOT,
-        "%s sent %s at least %d messages in %.1f s, such as %s. %s answered each with" + " %s",
+        "%s sent %s about %d messages in %.1f s, such as %s. %s answered each with" + " %s",
         answers.dest,
         answers.src,
         answers.sent,

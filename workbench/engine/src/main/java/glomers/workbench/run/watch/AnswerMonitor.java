@@ -153,8 +153,7 @@ public final class AnswerMonitor implements Answers, Watcher {
       findings.add(
           answer.src(),
           FindingKind.ODD_REPLY,
-          "%s answered the topology request again, which is harmless: %s"
-              .formatted(answer.src(), answer.text()));
+          "%s sent an unexpected topology_ok: %s".formatted(answer.src(), answer.text()));
     } else if (!requestsAreForwarded
         && !disruptedSince.test(
             0)) { // after a fault, retries between nodes may cause a second reply

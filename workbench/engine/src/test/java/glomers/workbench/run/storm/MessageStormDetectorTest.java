@@ -181,7 +181,7 @@ class MessageStormDetectorTest {
     }
     assertThat(node).isEqualTo("n0");
     assertThat(storm.orElseThrow())
-        .startsWith("n0 sent n1 at least ")
+        .startsWith("n0 sent n1 about ")
         .contains("such as {\"type\":\"broadcast\",\"message\":")
         .endsWith("n1 answered each with {\"type\":\"broadcast_ok\"}");
   }

@@ -282,8 +282,7 @@ final class GlomersSteps {
                       + " and all of them within 600 ms."
                       + TARGETS_TASK,
                   List.of(
-                      "How many messages does one value cost? The minimum is 24, one for each"
-                          + " other node.",
+                      "How many messages does one value cost? It must reach 24 other nodes.",
                       "How many hops does a value need to reach the last node, and how long does"
                           + " each hop take?",
                       PARTITION_HINT))),

@@ -30,7 +30,7 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
   /** The guide for failures unrelated to the step's topic. Lost values use {@link #LOST}. */
   static final Guide OTHER =
       new Guide(
-          "The program failed because of a bug unrelated to what this step tests.",
+          "The failure may be unrelated to what this step tests.",
           List.of(
               "Compare \"expected\" with \"got\". Which line of your code causes the difference?"));
 

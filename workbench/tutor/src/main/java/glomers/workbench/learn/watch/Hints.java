@@ -65,9 +65,7 @@ public record Hints(String topic, List<String> texts) {
   private static Hints withChapter(String topic, List<String> texts, Step step) {
     List<String> all = new ArrayList<>(texts);
     all.add(
-        "Read the chapter: "
-            + Chapter.command(step.challenge())
-            + ". Our solution is in the section 'The code'.");
+        "Read the chapter: " + Chapter.command(step.challenge()) + ". It explains our solution.");
     return new Hints(topic, all);
   }
 }
