@@ -173,9 +173,9 @@ class ComparisonPageTest {
         .isEqualTo(
             "Programs \"3b\" and \"3c flood\" start the same way: n2 sends the value to n0, n1, n3"
                 + " and n4 at 0.520 s. Partition 1 stops all 4 messages. The programs first differ"
-                + " at 1.020 s: in program \"3c flood\", n2 resends the value to n0, n1, n3 and n4."
-                + " In program \"3b\", n2 does not. In program \"3b\", the value never reaches n0,"
-                + " n1, n3 or n4. In program \"3c flood\", all nodes have the value at 2.520 s.");
+                + " at 1.020 s: in \"3c flood\", n2 resends the value to n0, n1, n3 and n4."
+                + " In \"3b\", n2 does not. In \"3b\", the value never reaches n0,"
+                + " n1, n3 or n4. In \"3c flood\", all nodes have the value at 2.520 s.");
     // All columns have the same place for the same time.
     assertThat(
             IntStream.range(0, PROGRAMS.size())
@@ -285,7 +285,7 @@ class ComparisonPageTest {
           const run = (node) => ({ nodes: ["n0", "n1"], messages: from(node), values: { since: () => 5, columns: { unread: [] } }, showsArrival: () => true,
             operations: { count: 1, isRead: () => false, value: () => 7, node: () => node, begin: () => 20_000 } });
           const begin = (node) => sentences(["a", "b"], [run(0), run(node)], 7).slice(0, -1).join(" ");
-          if (begin(1) !== 'In program "a", a client sends the value to n0 at 0.020 s. In program "b", a client sends it to n1 at 0.020 s.') throw new Error(begin(1));
+          if (begin(1) !== 'In "a", a client sends the value to n0 at 0.020 s. In "b", a client sends it to n1 at 0.020 s.') throw new Error(begin(1));
           if (begin(0).includes("a client")) throw new Error(begin(0));
           """);
     }

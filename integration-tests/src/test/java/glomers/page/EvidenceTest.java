@@ -31,8 +31,8 @@ class EvidenceTest {
     try (Browser page = open("compare mine 3b --challenge 3b")) {
       assertThat(page.texts("#parting li").get(0))
           .contains(
-              "In program \"mine\", the value is missing from n0, n1, n2 and n4 at the end. In"
-                  + " program \"3b\", all nodes have the value at 0.340 s");
+              "In \"mine\", the value is missing from n0, n1, n2 and n4 at the end. In \"3b\", all"
+                  + " nodes have the value at 0.340 s");
       assertThat(page.count("[data-cost=all] td:first-child .fill")).isZero();
     }
   }
@@ -102,7 +102,7 @@ class EvidenceTest {
   void beyond_its_messages_a_page_gives_no_time_and_no_hops() throws Exception {
     try (Browser page = open("compare 3c --node-count 25 --nemesis partition --seed 6")) {
       assertThat(page.texts("#parting li").get(0))
-          .contains("In program \"3c flood\", all nodes have the value at the end");
+          .contains("In \"3c flood\", all nodes have the value at the end");
     }
     try (Browser page = open("simulate 3c --node-count 25 --nemesis none --seed 1")) {
       page.select("type-value", 0);

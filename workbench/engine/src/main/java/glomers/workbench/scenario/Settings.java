@@ -165,7 +165,9 @@ public final class Settings {
   public static final Setting<Long> NEMESIS_INTERVAL =
       setting("nemesis-interval", FAULTS, Format.SECONDS)
           .value(Scenario::nemesisIntervalNanos, ScenarioBuilder::intervalNanos)
-          .help("The mean gap between faults of one kind (default: 10).")
+          .help(
+              "The mean duration of faults, and of the gaps between them. Crashes are shorter"
+                  + " (default: 10).")
           .defaultIf(
               it ->
                   it.faults().isEmpty()

@@ -112,7 +112,7 @@ export function costliest({ runs, nodes }) {
   const enough = nodes - 1;
   const made = [
     each("first") > 0 ? `${one(each("first"))} are first attempts (${enough} would be enough to reach every node)` : null,
-    each("retry") > 0 ? `${one(each("retry"))} are retries` : null,
+    each("retry") > 0 ? `${one(each("retry"))} are repeats` : null,
     each("reply") > 0 ? `${one(each("reply"))} are replies` : null,
   ].filter((text) => text !== null);
   const times = next === undefined ? "" : `, ${one(perValue(most) / perValue(next))} times as many as "${next.node}"`;

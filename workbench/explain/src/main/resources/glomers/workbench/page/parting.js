@@ -65,7 +65,7 @@ function fate({ arrived, lostBy }) {
 
 /** Where two runs part, in sentences. */
 export function sentences(labels, runs, value) {
-  const names = labels.map((label) => `program "${label}"`);
+  const names = labels.map((label) => `"${label}"`);
   const all = runs.map((run) => sends(run, value));
   const { alike, first } = part(...all);
   const texts = [];
