@@ -453,8 +453,7 @@ class LauncherTest {
   private void skipSleeps() throws IOException {
     script(
         "bin/sleep",
-        "i=0; while [ -d slept$i ]; do i=$((i+1)); done; mkdir slept$i; [ $i -lt 50 ] || kill"
-            + " $PPID\n");
+        "i=0; while [ -d slept$i ]; do i=$((i+1)); done; mkdir slept$i; [ $i -lt 50 ] || kill $PPID\n");
   }
 
   private Run launch(String... words) throws IOException, InterruptedException {

@@ -296,9 +296,7 @@ class ComparisonPageTest {
     Path own =
         Files.createDirectories(directory.resolve("mine/src/main/java")).resolve("Mine.java");
     String main =
-        "public static void main(String[] args) { glomers.common.io.StdioNode.main(Mine::new,"
-            + " args); }\n"
-            + "}\n";
+        "public static void main(String[] args) { glomers.common.io.StdioNode.main(Mine::new, args); }\n}\n";
     Files.writeString(
         own,
         Files.readString(MULTI).replace("MultiNodeBroadcast", "Mine").replaceFirst("}\n$", main));

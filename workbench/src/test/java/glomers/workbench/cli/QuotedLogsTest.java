@@ -14,10 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code analyze} quotes the log of a node that went silent, if it ends with an error. */
 class QuotedLogsTest {
   private static final String PANIC =
-      "panic: index %d out of range\n\n"
-          + "goroutine 6 [running]:\n"
-          + "main.read()\n"
-          + "\t/src/main.go:%d +0x1a\n";
+      "panic: index %d out of range\n\ngoroutine 6 [running]:\nmain.read()\n\t/src/main.go:%d +0x1a\n";
 
   @TempDir private Path directory;
 

@@ -82,8 +82,7 @@ class LoadedProgramTest {
         "static final Object LOCK = new Object();",
         "enum Mode { FLOOD, ORIGIN } static final Mode MODE = Mode.FLOOD;",
         "enum Mode { ON(\"on\"); final String word; Mode(String word) { this.word = word; } }",
-        "enum Mode { ON } int of(Mode mode) { switch (mode) { case ON: return 1; default: return 0;"
-            + " } }",
+        "enum Mode { ON } int of(Mode mode) { switch (mode) { case ON: return 1; default: return 0; } }",
         "private record Entry(long value) {}"
       })
   void constants_are_shared_so_that_the_code_is_compiled_to_machine_code_once(String field)

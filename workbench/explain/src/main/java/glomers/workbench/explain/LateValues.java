@@ -97,7 +97,6 @@ public final class LateValues {
         "The value is just late: given more time, " + arrival + ".",
         "But the test allows only ten seconds for recovery, so the final reads began at %s."
             .formatted(seconds(end.began())),
-        "The usual cause is a wait that is too long: a growing backoff, a long timeout, a slow"
-            + " timer, or a slow link.");
+        "The usual cause is a wait that is too long: a growing backoff, a long timeout, a slow timer, or a slow link.");
   }
 }

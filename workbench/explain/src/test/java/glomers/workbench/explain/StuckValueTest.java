@@ -395,8 +395,8 @@ class StuckValueTest {
         .containsExactly(
             "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 4.001"
                 + " s.",
-            "n0 sent it to n1 at 1.500 s (message 1, type broadcast), but the network lost it (loss"
-                + " 1: 50% of the messages, from 0.500 s to 2.000 s).",
+            "n0 sent it to n1 at 1.500 s (message 1, type broadcast), but the network lost it (loss 1: 50% of"
+                + " the messages, from 0.500 s to 2.000 s).",
             "n1 got it at 4.001 s, from n0.");
   }
 

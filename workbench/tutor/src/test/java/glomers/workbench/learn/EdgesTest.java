@@ -129,10 +129,8 @@ class EdgesTest {
             })
         .extracting(run -> run.scenario().schedule().scheduledFaults().get(0).fault().detail())
         .containsExactly(
-            "n0 n1 n2 n3 n4 n5 n6 n7 n8 n9 n10 n11 | n12 n13 n14 n15 n16 n17 n18 n19 n20 n21 n22"
-                + " n23 n24",
-            "n0 n2 n4 n6 n8 n10 n12 n14 n16 n18 n20 n22 n24 | n1 n3 n5 n7 n9 n11 n13 n15 n17 n19"
-                + " n21 n23");
+            "n0 n1 n2 n3 n4 n5 n6 n7 n8 n9 n10 n11 | n12 n13 n14 n15 n16 n17 n18 n19 n20 n21 n22 n23 n24",
+            "n0 n2 n4 n6 n8 n10 n12 n14 n16 n18 n20 n22 n24 | n1 n3 n5 n7 n9 n11 n13 n15 n17 n19 n21 n23");
   }
 
   private StepResult edgesOf(String id, String mistake) throws Exception {

@@ -29,8 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FaithfulClimbTest {
   /** Its initializer throws only if it runs after a broadcast has begun. */
   private static final String PACE =
-      "static volatile int peers = 1; static class Pace { static final int MILLIS = 1000 / peers;"
-          + " }";
+      "static volatile int peers = 1; static class Pace { static final int MILLIS = 1000 / peers; }";
 
   @TempDir private Path directory;
 
@@ -46,8 +45,7 @@ class FaithfulClimbTest {
   @Test
   void an_initializer_that_would_not_end_if_it_ran_early_fails_no_step() throws Exception {
     String members =
-        "static volatile Node known; static class Late { static int tries; static { while (known =="
-            + " null) { tries = 1; } } }";
+        "static volatile Node known; static class Late { static int tries; static { while (known == null) { tries = 1; } } }";
     assertThat(climb("known = node; node.log(\"\" + Late.tries);", members))
         .allMatch(StepReport::passed)
         .allMatch(step -> step.remarks().isEmpty());
@@ -56,8 +54,7 @@ class FaithfulClimbTest {
   @Test
   void the_failure_that_is_shown_is_that_of_the_reference() throws Exception {
     String broadcast =
-        "if (value >= 0) { throw isPooled() ? new ArithmeticException() : new"
-            + " IllegalStateException(); }";
+        "if (value >= 0) { throw isPooled() ? new ArithmeticException() : new IllegalStateException(); }";
     assertThat(failure(climb(broadcast, Source.IS_POOLED)).got())
         .contains("threw IllegalStateException")
         .doesNotContain("threw ArithmeticException");
@@ -68,9 +65,8 @@ class FaithfulClimbTest {
   void neither_a_remark_nor_a_project_s_test_has_a_failure_of_only_pooled_classes()
       throws Exception {
     String broadcast =
-        "node.peers().stream().filter(any -> request.src().startsWith(\"c\")).forEach(peer ->"
-            + " node.send(peer, request.body())); if (isPooled()) { throw new"
-            + " IllegalStateException(); }";
+        "node.peers().stream().filter(any -> request.src().startsWith(\"c\")).forEach(peer -> node.send(peer, request.body()));"
+            + " if (isPooled()) { throw new IllegalStateException(); }";
     assertThat(Remark.findBeyond(Challenge.C3A, subject(broadcast, Source.IS_POOLED), directory))
         .isEmpty();
     ProjectSimulation.requireValid(
@@ -80,16 +76,14 @@ class FaithfulClimbTest {
   @Test
   void an_initializer_throws_the_error_of_the_jvm() throws Exception {
     String broadcast =
-        "peers = 0; try { node.log(\"\" + Pace.MILLIS); } catch (RuntimeException e) {"
-            + " node.log(\"no pace\"); }";
+        "peers = 0; try { node.log(\"\" + Pace.MILLIS); } catch (RuntimeException e) { node.log(\"no pace\"); }";
     assertThat(failure(climb(broadcast, PACE)).got()).contains("threw ExceptionInInitializerError");
   }
 
   @Test
   void a_class_whose_initializer_has_thrown_stays_broken() throws Exception {
     String broadcast =
-        "peers = 0; try { node.log(\"\" + Pace.MILLIS); } catch (ExceptionInInitializerError e) {"
-            + " node.log(\"\" + Pace.MILLIS); }";
+        "peers = 0; try { node.log(\"\" + Pace.MILLIS); } catch (ExceptionInInitializerError e) { node.log(\"\" + Pace.MILLIS); }";
     assertThat(failure(climb(broadcast, PACE)).got()).contains("threw NoClassDefFoundError");
   }
 
@@ -98,8 +92,7 @@ class FaithfulClimbTest {
   void a_program_that_asks_for_the_lock_of_its_class_has_its_race_found() throws Exception {
     String members =
         "static final Set<Long> ALL = new HashSet<>(); static synchronized void add(long value) {"
-            + " if (!Thread.holdsLock(Mine.class)) { throw new IllegalStateException(); }"
-            + " ALL.add(value); }";
+            + " if (!Thread.holdsLock(Mine.class)) { throw new IllegalStateException(); } ALL.add(value); }";
     StepFailure failure =
         failure(climb("add(value); node.log(List.copyOf(ALL).toString());", members));
     assertThat(failure.kind()).isEqualTo(FindingKind.RACE);

@@ -91,8 +91,7 @@ class ProjectClimbTest {
                 "Map<String, Object> last = new HashMap<>(); public String name")
             .replace(
                 "values.add(",
-                "if (node.peers().contains(request.src())) last.put(request.src(), request);"
-                    + " values.add(");
+                "if (node.peers().contains(request.src())) last.put(request.src(), request); values.add(");
     Files.writeString(directory.resolve("Mine.java"), racy);
     assertThat(rows(climb()).get(5))
         .contains("To skip the concurrency checks, pass \"concurrent\" to ProjectClimb.of.");

@@ -91,8 +91,7 @@ public final class Languages {
           Line.ERROR.is("(?i)Exception in thread .+|[\\w.$]*(Error|Exception)\\b.*"),
           Line.CAUSE.is("Caused by:(?: (?:[\\w.$]*[.$])?(?<name>\\w+))?.*"),
           shutdownError(
-              "InterruptedException|EOFException|No line found|column:? 0\\b|(?i:stream closed|pipe"
-                  + " closed)"),
+              "InterruptedException|EOFException|No line found|column:? 0\\b|(?i:stream closed|pipe closed)"),
           Line.TRACE.is("\\s+at .+|\\s+\\.\\.\\. \\d+ more"),
           Line.FRAME.is(
               "\\s+at (?:.*/)?(?<function>[\\w.$]+\\.[\\w$<>]+)"
@@ -122,8 +121,7 @@ public final class Languages {
           Line.ERROR.is("(?i)( +\\| )?[\\w.]*(Error|Exception)\\b.*"),
           Line.INTERRUPT.is("[ |]*KeyboardInterrupt.*"),
           shutdownError(
-              "after (interpreter )?shutdown|EOFError$|EOF when reading|\\(char 0\\)|: 0 bytes"
-                  + " read|on closed file|(?i:broken ?pipe)"),
+              "after (interpreter )?shutdown|EOFError$|EOF when reading|\\(char 0\\)|: 0 bytes read|on closed file|(?i:broken ?pipe)"),
           Line.PREAMBLE.is("(ERROR\\b|Exception ignored |future: <).*"),
           Line.ABOVE_ERROR.is(".*\", line .*"),
           Line.TRACE_HEADING.is("Traceback \\(most recent call last\\):"),

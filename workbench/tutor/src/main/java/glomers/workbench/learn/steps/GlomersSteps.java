@@ -151,8 +151,8 @@ final class GlomersSteps {
                               + " List it only once in a read, and don't send it back to its"
                               + " sender.",
                           List.of(
-                              "The same value can arrive twice: from a client that tries again, or"
-                                  + " from a network that delivers a message twice.",
+                              "The same value can arrive twice: from a client that tries again, or from a"
+                                  + " network that delivers a message twice.",
                               "What does your program do with a value that it already has?",
                               "Does the node that sent you a value need to get it back?"))
                       .withJavaHint("What does Set.add return? And what is request.src()?"),
@@ -229,8 +229,7 @@ final class GlomersSteps {
                           "When every node has every value, there is nothing left to send. Retries"
                               + " must then stop, even if replies take over a second.",
                           List.of(
-                              "When all nodes have all values, what do your nodes still send, and"
-                                  + " why?",
+                              "When all nodes have all values, what do your nodes still send, and why?",
                               "How could a node know that it can stop sending a value?",
                               "Does your node still accept a reply that arrives late?"))
                       .withJavaHint(
