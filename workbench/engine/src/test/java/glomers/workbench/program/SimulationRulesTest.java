@@ -20,12 +20,16 @@ class SimulationRulesTest {
         "new Thread(() -> {}).start();                        | Thread.start uses another thread",
         "new Thread() {}.run();                               | new Thread uses another thread",
         "Runnable r = Executors::newCachedThreadPool;         | Executors.newCachedThreadPool"
-            + " starts",
-        "new ForkJoinPool(2).submit(() -> 1);                 | ForkJoinPool.submit starts or uses",
+            + " uses another thread",
+        "new ForkJoinPool(2).submit(() -> 1);                 | ForkJoinPool.submit uses another"
+            + " thread",
         "new Timer(true);                                     | new Timer uses another thread",
-        "CompletableFuture.runAsync(() -> {});                | CompletableFuture.runAsync starts",
-        "values.parallelStream().count();                     | Collection.parallelStream starts",
-        "values.stream().parallel().count();                  | BaseStream.parallel starts or uses",
+        "CompletableFuture.runAsync(() -> {});                | CompletableFuture.runAsync uses"
+            + " another thread",
+        "values.parallelStream().count();                     | Collection.parallelStream uses"
+            + " another thread",
+        "values.stream().parallel().count();                  | BaseStream.parallel uses another"
+            + " thread",
         "try { Thread.sleep(5); } catch (Exception e) {}      | Thread.sleep blocks, which would",
         "try { TimeUnit.HOURS.sleep(5); } catch (Exception e) {} | TimeUnit.sleep blocks, which"
             + " would",

@@ -107,7 +107,7 @@ class FaithfulClimbTest {
       textBlock =
           """
           !node.peers().isEmpty() | IllegalStateException | handler threw IllegalStateException at Mine.java:20
-          !node.peers().isEmpty() | InternalError         | threw java.lang.InternalError while running its handlers
+          !node.peers().isEmpty() | InternalError         | threw java.lang.InternalError while handling
           value == 1128           | IllegalStateException | n0's handler threw IllegalStateException at Mine.java:20
           value == 1128           | InternalError         | n0 threw java.lang.InternalError while running its handlers
           """)

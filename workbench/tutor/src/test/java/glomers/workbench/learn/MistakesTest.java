@@ -75,7 +75,7 @@ class MistakesTest {
           keeps values for fifteen seconds        | challenge-3a | but not in the read
           clears its list now and then            | challenge-3a | but not in the read
           tells nobody                            | peers        | n0 did not send it to any other node
-          answers a client only once for each value | duplicates   | repeated a value that a client had already broadcast
+          answers a client only once for each value | duplicates   | Only broadcasts of duplicate values went unanswered
           compares with the last fifty values     | duplicates   | to both n1 and n2, and n0 listed it twice
           repeats what was acknowledged           | storm        | n0 resends the same message to n1 as soon as n1 replies
           sends on for ever, but not back         | storm        | passes on a value that it already had
