@@ -60,8 +60,7 @@ class CodePanesTest {
       assertThat(page.count(MARKS)).isZero();
       assertThat(page.texts(RIGHT + ".difference"))
           .containsExactly(
-              "The source is identical to that of 3c flood. This program runs with --relay"
-                  + " origin.");
+              "The source matches that of 3c flood. This program runs with --relay" + " origin.");
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -113,7 +112,7 @@ class CodePanesTest {
           .as("the diagram begins with a loss, whatever the order of the columns")
           .contains("lost in anna, ben, 3b, 3a");
       assertThat(page.texts(LEFT + ".difference"))
-          .containsExactly("The source is identical to that of 3b.");
+          .containsExactly("The source matches that of 3b.");
       page.select("pick-right", "3a");
       page.one("#show-differences").click();
       assertThat(page.count(MARKS)).isPositive();
@@ -121,7 +120,7 @@ class CodePanesTest {
       assertThat(page.count(MARKS)).isZero();
       assertThat(page.one("#show-differences").isDisplayed()).isTrue();
       assertThat(page.texts(RIGHT + ".difference"))
-          .containsExactly("The source shown here is identical to that of anna.");
+          .containsExactly("The source shown here matches that of anna.");
       assertThat(page.texts("#pick-left [label=Yours] option")).containsExactly("anna", "ben");
     }
   }

@@ -40,7 +40,7 @@ class CounterexamplePageTest {
       assertThat(page.texts("#diagram .frontier .lacked th")).containsExactly("n2");
       assertThat(page.texts("#diagram .frontier .lacked td:nth-of-type(2)"))
           .containsExactly(
-              "n0 sent the value once, at step 1. That message was stopped by partition 1.Nobody"
+              "n0 sent the value at step 1. That message was stopped by partition 1.Nobody"
                   + " sent the value to n2 after step 1, even though partition 1 ended at step 5.");
       assertThat(page.count("#diagram line.had")).isEqualTo(2);
       assertThat(page.count("#diagram .mark.with")).isEqualTo(2);

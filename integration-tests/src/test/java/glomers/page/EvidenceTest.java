@@ -91,7 +91,7 @@ class EvidenceTest {
   void nodes_that_nobody_reads_are_not_said_to_have_a_value() throws Exception {
     try (Browser page = open("simulate 3b --concurrency 2 --seed 1")) {
       assertThat(page.texts(".lines dd"))
-          .contains("97 of 97 values are on every node that answered a final read (2 of 5 nodes)");
+          .contains("97 of 97 values are on every node whose final read succeeded (2 of 5 nodes)");
     }
     try (Browser page = open("compare 3b 3c-origin --concurrency 3")) {
       assertThat(page.texts("#parting li").get(0)).contains("there is no final read for n3 and n4");

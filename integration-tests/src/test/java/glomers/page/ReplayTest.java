@@ -309,7 +309,7 @@ class ReplayTest {
           .isEqualTo(
               Arrays.asList(
                   "The message \"broadcast (value 0)\" from n4 to n2 is lost due to partition 1."
-                      + " 1 other message was lost just before this one.",
+                      + " 1 other message was lost earlier.",
                   null,
                   false));
     }

@@ -96,7 +96,7 @@ class ReportPageTest {
                   + " the end, some nodes lacked \\d+ of the stable values");
       assertThat(page.texts("#diagram .panel h3")).containsExactly("Why was value 0 lost?");
       assertThat(page.texts("#timeline .hint").get(0))
-          .contains("Clients stop broadcasting at 20.000 s");
+          .contains("Clients are scheduled to stop at 20.000 s");
       assertThat(page.count("#knowledge rect.band"))
           .isEqualTo(results.get("nemesis").get("faults").size());
       assertThat(page.complaints()).isEmpty();
@@ -208,7 +208,7 @@ class ReportPageTest {
       assertThat(run.status()).isEqualTo(1);
       assertThat(page.texts(".verdict .badge")).containsExactly("Invalid");
       assertThat(page.texts("#why summary")).containsExactly("Why was value 4 lost?");
-      assertThat(page.texts("#timeline .hint").get(0)).doesNotContain("Clients stop");
+      assertThat(page.texts("#timeline .hint").get(0)).doesNotContain("scheduled to stop");
       assertThat(page.count("#stable-latency rect.band")).isEqualTo(1);
       assertThat(marks(page, "#operation-latency path.dots")).isEqualTo(4);
       assertThat(page.count("#traffic, #knowledge, #diagram svg, #replay svg")).isZero();

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class SpaceTimeTest {
   private static final Pattern MATCHING =
-      Pattern.compile("(\\d[\\d\\u202f]*) (that match|messages that match)");
+      Pattern.compile("(\\d[\\d\\u202f]*)(\\. The diagram covers| messages that match)");
 
   @Test
   void a_lost_value_shows_its_messages_where_they_died_and_who_had_it() throws Exception {

@@ -81,7 +81,7 @@ final class LoadGenerator {
     TimedReply read = node.rpc(new Body.Read(), "read_ok");
     int shown = read.reply().shown().map(List::size).orElse(-1);
     if (shown != count) {
-      String got = (shown < 0 ? "no valid list" : shown) + ": " + read.reply().bodyText();
+      String got = (shown < 0 ? "an invalid reply" : shown) + ": " + read.reply().bodyText();
       throw node.failure("should have returned " + count + " values, but returned " + got);
     }
     return read.nanos();

@@ -26,8 +26,8 @@ record Metric(Group group, String key, String label, int decimals) {
     MEMORY("resident memory"),
     THROUGHPUT("broadcasts through one node"),
     LATENCY("round trip, one request at a time"),
-    READS("read after one new broadcast, by number of values stored"),
-    FIRST_READS("first read after a batch of broadcasts, by number of values stored");
+    READS("read latency after one new broadcast, by number of stored values"),
+    FIRST_READS("read latency after a batch of broadcasts, by number of stored values");
 
     private final String title;
 

@@ -19,8 +19,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Checks a stored run again, and explains it.",
       "For a run of the real Maelstrom, it also reads the recorded messages and logs to show why"
-          + " values were lost or stale. For a run of the workbench, it prints the stored verdict"
-          + " and explanations, and the path of the report."
+          + " values were lost or stale. For a workbench run, it prints the stored verdict, the explanations and the report's path."
     },
     customSynopsis = "glomers analyze HISTORY [--strict] [--json] [--open]",
     footerHeading = "%nExamples:%n",

@@ -33,7 +33,7 @@ final class ArgumentErrors {
           Map.entry("STEP", "the name of a step that can be skipped, such as storm"),
           Map.entry("PAGE", "a page of the manual, such as part-3a"),
           Map.entry("HISTORY", "a history file or its directory, such as store/latest"),
-          Map.entry("COMMAND", "a command, such as test"));
+          Map.entry("COMMAND", "a command, such as make"));
 
   /** A whole number, which an argument refuses only if it has no room for it. */
   private static final Pattern NUMBER = Pattern.compile("[-+]?\\d+n?");

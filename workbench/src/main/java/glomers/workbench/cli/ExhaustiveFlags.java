@@ -41,7 +41,7 @@ final class ExhaustiveFlags {
       names = EXHAUSTIVE,
       description =
           "Try every order of events in a small cluster, by default with 3 nodes. The other flags"
-              + " in this section limit the search.")
+              + " in this section tune the search.")
   private boolean exhaustive;
 
   @Option(

@@ -242,9 +242,9 @@ public final class Glomers implements Runnable {
     }
     if (isOutOfMemory(e)) {
       err.println(
-          "glomers: out of memory: this command needs more than the "
+          "glomers: out of memory: the workbench's heap is limited to "
               + (Runtime.getRuntime().maxMemory() >> 20)
-              + " MB that the workbench can use.\n"
+              + " MB.\n"
               + "Try fewer nodes, a lower --rate or a shorter --time-limit. "
               + HeapWatch.advice());
       return UserException.INTERNAL_ERROR;

@@ -122,9 +122,7 @@ final class LearnCommand implements Callable<Integer> {
   private List<String> skip = new ArrayList<>();
 
   @HelpSection.In(HelpSection.OUTPUT)
-  @Option(
-      names = "--once",
-      description = "Run the steps once, print plain text, and exit. Use this in scripts.")
+  @Option(names = "--once", description = "Run the steps once and exit. Use this in scripts.")
   private boolean once;
 
   @HelpSection.In(HelpSection.OUTPUT)
@@ -139,7 +137,7 @@ final class LearnCommand implements Callable<Integer> {
   private boolean json;
 
   @HelpSection.In(HelpSection.OUTPUT)
-  @Option(names = "--open", description = "Open a page that updates each time you save.")
+  @Option(names = "--open", description = "Open a page that shows the latest results.")
   private boolean open;
 
   @HelpSection.In(HelpSection.STEPS)

@@ -17,8 +17,7 @@ final class OwnProgramFlag {
   @Option(
       names = "--program",
       paramLabel = "DIR",
-      description =
-          "Test the Java source in this directory. To choose its challenge, add --challenge.")
+      description = "Test the Java source in this directory. Select a challenge with --challenge.")
   private Optional<Path> directory = Optional.empty();
 
   /** Whether the flag is given. */

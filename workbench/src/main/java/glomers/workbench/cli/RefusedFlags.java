@@ -57,7 +57,7 @@ final class RefusedFlags {
   private static final Map<String, String> ONLY_HERE =
       Map.ofEntries(
           Map.entry("--scenario", NOT_THERE + ", which always picks random operations and faults"),
-          Map.entry("--store", NOT_THERE + ", which writes its results to ./store"),
+          Map.entry("--store", NOT_THERE + ", which uses its own store directory"),
           Map.entry("--json", NOT_THERE + ", which writes EDN to store/latest/results.edn"),
           Map.entry("--seeds", NOT_THERE + ", which has no seeds"),
           Map.entry("--shard", NOT_THERE + ", which has no seeds"),

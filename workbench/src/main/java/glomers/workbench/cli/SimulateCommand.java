@@ -43,7 +43,7 @@ import picocli.CommandLine.ParentCommand;
     name = "simulate",
     description = {
       "Tests a Java program in virtual time.",
-      "The same seed and flags always give the same outcome. Our solutions run with their"
+      "To repeat a run, use the same seed and flags. Our solutions run with their"
           + " challenge's settings, including the faults. Flags override these settings."
     },
     customSynopsis = "glomers simulate PROGRAM [flags] [-- node args]",

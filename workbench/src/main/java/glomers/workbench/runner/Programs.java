@@ -100,7 +100,7 @@ public final class Programs {
       if (problem.isPresent()) {
         throw UserException.badArgument(
             problem.get().isOfArguments()
-                ? "invalid arguments after --: " + problem.get().text()
+                ? "invalid node arguments: " + problem.get().text()
                 : problem.get().text());
       }
     }

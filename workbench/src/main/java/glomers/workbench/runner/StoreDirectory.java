@@ -55,11 +55,7 @@ public final class StoreDirectory {
       return file;
     } catch (IOException e) {
       String why = FileError.text(e);
-      throw new UncheckedIOException(
-          "can't create a temporary file for the messages: "
-              + why
-              + ". Use --no-report to run without this file.",
-          e);
+      throw new UncheckedIOException("can't create a temporary file for the messages: " + why, e);
     }
   }
 }

@@ -99,7 +99,7 @@ class BenchTest {
           killed                | exit status 137 (signal 9)
           forgets-a-value       | should have returned 40 values, but returned 39
           wrong-reply-type      | should have replied with read_ok
-          read-without-messages | values, but returned no valid list
+          read-without-messages | values, but returned an invalid reply
           """)
   void a_program_at_fault_is_named_with_what_it_did(String fault, String words) {
     assertThatThrownBy(() -> bench(system("none"), system(fault)))

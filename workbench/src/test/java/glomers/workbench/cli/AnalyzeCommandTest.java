@@ -108,7 +108,7 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(GOOD + silent.formatted(0) + silent.formatted(1));
     assertThat(run.out())
         .contains(
-            "  no-answer     nodes sent no timely replies after 0.000 s: 2 operations timed"
+            "  no-answer     nodes seems to have stopped replying after 0.000 s: 2 operations timed"
                 + " out\n");
     assertThat(run.status()).isZero();
     assertThat(analyze(GOOD + silent.formatted(0) + GOOD).out()).doesNotContain("no-answer");

@@ -61,6 +61,7 @@ class ArgumentErrorsTest {
           test 3b --time-limit ''   | invalid value '' for --time-limit: expected a number of seconds, such as 20 or 0.5
           test 3b --time-limit      | --time-limit takes a number of seconds, such as 20 or 0.5, but got nothing
           test 3b --rate --seed 1   | --rate takes a number of operations per second, such as 10 or 0.5, but got nothing
+          learn 3a --build          | --build takes a command, such as make, but got nothing
           test 3b --rate fast       | invalid value 'fast' for --rate: expected a number of operations per second, such as 10 or 0.5
           test 3b --nemesis-interval x | invalid value 'x' for --nemesis-interval: expected a number of seconds, such as 20 or 0.5
           test 3b --node-count five | invalid value 'five' for --node-count: expected a whole number, such as 5

@@ -36,8 +36,8 @@ class MaelstromCausesTest {
           greeting          | 1 | malformed-line | : starting up
           null-id           | 0 | malformed-line | (id must be a whole number if it is present)
           unknown-dest      | 0 | invalid-dest   | n1 sent a message to "n3", which doesn't exist: n1 -> n3 {
-          late-reply        | 0 | silenced       | n1 sent a message to c7, which had already disconnected: n1 -> c7 {
-          silenced-one-node | 0 | silenced       | n1 sent a message to c16, which had already disconnected
+          late-reply        | 0 | silenced       | n1 sent a message to c7, which was not connected: n1 -> c7 {
+          silenced-one-node | 0 | silenced       | n1 sent a message to c16, which was not connected
           no-in-reply-to    | 1 | reply-without-in-reply-to | n0 -> c6 {"type":"broadcast_ok"}
           endless-retry     | 0 | not-quiet      | 853 messages per second until the test ended
           java-exception    | 1 | exception      | n0's RPC callback threw NullPointerException at BroadcastNode.java:85
@@ -73,9 +73,10 @@ class MaelstromCausesTest {
   @Test
   void only_the_nodes_that_stopped_replying_are_named() throws Exception {
     unpack("silenced-one-node");
-    assertThat(analyze().out().lines().filter(line -> line.matches(".*(replied|replies).*")))
+    assertThat(
+            analyze().out().lines().filter(line -> line.matches(".*(replied|replies|replying).*")))
         .containsExactly(
-            "  no-answer     n1 sent no timely replies after 2.505 s: 7 operations timed out");
+            "  no-answer     n1 seems to have stopped replying after 2.505 s: 7 operations timed out");
   }
 
   @Test
@@ -148,7 +149,7 @@ class MaelstromCausesTest {
           Malformed network message. Node n1 tried to send the following message via STDOUT:~~{:a b c}~~This is malformed | malformed-line | {:a b c}
           Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 3, :src "", :dest "c1", :body {}} | wrong-src | with src set to "", which doesn't exist
           Assert failed: Invalid dest for message {:id 3, :src "n1", :dest "kv", :body {:a b c}} | invalid-dest | n1 sent a message to "kv"
-          No such node in network: "c12" | silenced | n1 sent a message to c12, which had already disconnected
+          No such node in network: "c12" | silenced | n1 sent a message to c12, which was not connected
           Node n1 printed a line to STDOUT which was not well-formed JSON:~No such node in network: "c1"~Did you mean | malformed-line | begins with 'No'): No such node
           nth not supported on this type: Character | malformed-line | encodes the message or its body as a JSON string instead of an object
           nobody expected this | malformed-line | this error: a.Error: nobody expected this

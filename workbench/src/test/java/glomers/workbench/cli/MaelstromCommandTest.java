@@ -219,7 +219,7 @@ class MaelstromCommandTest {
     "--latency-dist=exponential, needs a --latency of 1 or more",
     "--latency-dist=uniform, needs a --latency of 1 or more",
     "--scenario=x.json, --scenario is not supported by the real Maelstrom",
-    "--store=there, which writes its results to ./store",
+    "--store=there, which uses its own store directory",
     "--json, which writes EDN",
     "--seeds=5, which has no seeds",
     "--shard=0/2, which has no seeds",

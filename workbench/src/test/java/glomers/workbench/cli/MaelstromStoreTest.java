@@ -122,7 +122,7 @@ class MaelstromStoreTest {
     "missing, net-journal does not exist",
     "empty, net-journal has no init message",
     "cut, net-journal/12.fressian ends in the middle of an event",
-    "one file less, net-journal skips or repeats an event near number",
+    "one file less, Maelstrom's message log (net-journal) is incomplete or damaged near entry",
     "another run, net-journal does not match the operations in this history",
     "another clock, net-journal does not match the operations in this history",
     "text, 12.fressian is not a valid Maelstrom journal",

@@ -190,7 +190,7 @@ class OwnProgramTest {
   void bad_directories_and_arguments_are_bad_arguments() throws Exception {
     assertError("glomers: --program: none does not exist\n", "simulate", "--program", "none");
     assertError(
-        "glomers: invalid arguments after --: mine takes no arguments\n",
+        "glomers: invalid node arguments: mine takes no arguments\n",
         "simulate",
         "--program",
         "mine",

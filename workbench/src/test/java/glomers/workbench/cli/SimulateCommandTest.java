@@ -112,6 +112,15 @@ class SimulateCommandTest {
         .contains("3c-batch");
   }
 
+  @Test
+  void a_sum_of_affected_nodes_says_that_it_counts_nodes_again() throws Exception {
+    String flags = "relay --seed 1 --time-limit 20 --nemesis partition,crash,blackout";
+    assertThat(simulate(flags.split(" ")).out())
+        .containsPattern("partition +2 in total, affecting \\d+ messages\n")
+        .contains("1 in total, affecting 2 nodes\n")
+        .contains("2 in total, affecting 10 nodes (a node counts each time)\n");
+  }
+
   private CommandLineRun simulate(String... words) throws Exception {
     String[] all = new String[words.length + 1];
     all[0] = "simulate";

@@ -118,8 +118,8 @@ public final class Reasons {
         (node, count) -> {
           String last =
               lastReply.containsKey(node)
-                  ? "sent no timely replies after " + lastReply.get(node).seconds() + " s"
-                  : "never replied in time";
+                  ? "seems to have stopped replying after " + lastReply.get(node).seconds() + " s"
+                  : "seems not to have replied";
           nodes.add("%s %s: %s timed out".formatted(node, last, Phrases.count(count, "operation")));
         });
     boolean isMany = unanswered.values().stream().mapToInt(Integer::intValue).sum() > 1;

@@ -43,7 +43,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
           observation.wasIdle() && !observation.slept() && !observation.has(REPLY_WITH_OPEN_INPUT);
       return awaitedInput
           ? heldBack(observation)
-          : slow("It replied eventually, so it is just slow.");
+          : slow("It replied eventually, so it may be slow.");
     }
     if (observation.wasBusy() && !observation.has(SPOKE)) {
       String loop = blockedLoopHint(observation).orElse("Perhaps it is stuck in an infinite loop.");
@@ -55,7 +55,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
       return slow("Perhaps it was still starting up.");
     }
     if (observation.wasDelayed()) {
-      return slow("Perhaps it is just slow: it was waiting for CPU time or disk I/O.");
+      return slow("Perhaps it is just slow, or waiting for CPU time or disk I/O.");
     }
     if (!observation.peer().isEmpty()) {
       return new Cause(Kind.AWAITS_PEER, describeLocation(observation), Excuse.NOTICEABLE);
@@ -129,7 +129,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
 
   private static Optional<String> blockedLoopHint(Observation observation) {
     String text =
-        "Its event loop was blocked, perhaps by an infinite loop. %s runs only one task at a time.";
+        "Perhaps an infinite loop blocked its event loop. %s runs only one task at a time.";
     return observation
         .language()
         .filter(language -> language.has(Quirk.ONE_THREAD) && observation.has(STARTED))

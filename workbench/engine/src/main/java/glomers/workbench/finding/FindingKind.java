@@ -93,7 +93,7 @@ public enum FindingKind {
   ROUNDED_ID("rounded-id", REPLY_TO_NO_REQUEST.due),
   WRONG_REPLY_TYPE("wrong-reply-type", "the matching reply type, such as read_ok for read"),
   MALFORMED_REPLY("malformed-reply", "a reply with exactly the fields that the protocol specifies"),
-  MALFORMED_ERROR("malformed-error", "an error whose code is a whole number"),
+  MALFORMED_ERROR("malformed-error", "an error with a valid code and text"),
   READ_WITHOUT_MESSAGES("read-without-messages", "a list of whole numbers in \"messages\""),
   MESSAGES_LEFT_OUT("messages-left-out", "a \"messages\" list in every read_ok", HABIT),
   NEVER_OK_BROADCAST(
@@ -235,7 +235,7 @@ public enum FindingKind {
       "unlocked",
       "a final read that contains every acknowledged value",
       List.of(
-          "Two handlers run at the same time. What can one of them change while the other is"
+          "Two threads run at the same time. What can one of them change while the other is"
               + " halfway through?",
           "Checking the state and changing it are two steps. How can you make them atomic?"),
       STEP_ONLY),

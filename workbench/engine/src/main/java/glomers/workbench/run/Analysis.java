@@ -9,7 +9,6 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
-import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
@@ -47,7 +46,7 @@ public record Analysis(Scenario scenario, Findings findings) {
   private static String unnoticed(List<Packet> repeated) {
     Packet packet = repeated.get(0);
     return repeated.stream().anyMatch(one -> one.msgId().isPresent() || one.hasOddMsgId())
-        ? "Each new value adds to this traffic. Once a value is acknowledged, stop sending it"
+        ? "New values may add to this traffic. Once a value is acknowledged, stop sending it"
         : "These messages have no msg_id, so %s does not have to reply. %s may be resending them because it gets no acknowledgement, or forwarding values that it has already seen"
             .formatted(packet.dest(), packet.src());
   }
@@ -105,7 +104,7 @@ public record Analysis(Scenario scenario, Findings findings) {
     for (List<LoggedException> thrown : alike.values()) {
       LoggedException first = thrown.get(0);
       int more = thrown.size() - 1; // perhaps of other code
-      String others = more == 0 ? "" : ". The node threw " + Phrases.count(more, "more exception");
+      String others = more == 0 ? "" : ". The node threw at least " + more + " more";
       Finding finding =
           new Finding(first.kind(), Optional.of(first.node()), first.words() + others);
       findings.add(finding.withError(first.likeness()));

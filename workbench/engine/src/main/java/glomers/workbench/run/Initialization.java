@@ -126,7 +126,7 @@ final class Initialization implements Watcher {
                 .formatted(Phrases.some(silent, NAMED), which, type, seconds),
             silence.cause(),
             silence.guess(),
-            mayStart ? "Since no node replied, the program may simply need longer to start." : "",
+            mayStart ? "The program may simply need longer to start." : "",
             silence.lastWords());
     Excuse excuse = Excuse.anyTime(silence.isCertain() ? Excuse.NEVER : Excuse.UNSEEN);
     return new Finding(kind(), Optional.of(silent.get(0)), text, excuse);

@@ -249,7 +249,7 @@ final class Watchers implements Cluster.Listener {
    * missing reply is not a failure, but the stuck code may explain other findings.
    */
   private void reportWaiting(String node, Packet request, Silence silence) {
-    String text = "%s never answered a request that overlapped a fault: %s. The node %s";
+    String text = "%s never answered a request: %s. The node %s";
     silence
         .where()
         .map(where -> text.formatted(node, request.bodyText(), where))

@@ -75,13 +75,13 @@ class CauseTest {
       textBlock =
           """
           0   | READING                 | reply                | n0 replied only after its STDIN was closed.
-          0   | SLEEPING                | reply                | It replied eventually, so it is just slow.
+          0   | SLEEPING                | reply                | It replied eventually, so it may be slow.
           30  | READING                 | node.py              | Perhaps it was still starting up.
-          0   | RUNNING RUNNING RUNNING | STARTED              | Perhaps it is just slow:
+          0   | RUNNING RUNNING RUNNING | STARTED              | Perhaps it is just slow, or waiting
           400 | RUNNING                 | STARTED where        | It was busy, and sent nothing. It is waiting at main.go:4. Perhaps it is stuck in an infinite loop
-          400 | RUNNING                 | STARTED node.js      | It was busy, and sent nothing. Its event loop was blocked, perhaps by an infinite loop. JavaScript
+          400 | RUNNING                 | STARTED node.js      | It was busy, and sent nothing. Perhaps an infinite loop blocked its event loop. JavaScript
           400 | RUNNING                 | node.js              | It was busy, and sent nothing. Perhaps it is stuck in an infinite loop
-          0   | SLEEPING                | STARTED node.js      | Its event loop was blocked, perhaps by an infinite loop.
+          0   | SLEEPING                | STARTED node.js      | Perhaps an infinite loop blocked its event loop.
           0   | SLEEPING                | STARTED LOGGED_ERROR | It was sleeping or waiting for a lock instead of reading its STDIN. Perhaps an exception
           0   | READING                 | where peer           | It is waiting at main.go:4.
           0   | READING                 | child                | Perhaps it is blocked waiting for a child process: sleep 8.

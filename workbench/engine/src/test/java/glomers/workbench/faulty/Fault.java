@@ -17,13 +17,13 @@ public record Fault(String name, String kind, String words, String step) {
       init-echoed            | no-init-ok                | n0 answered init with a message of type "init" (expected "init_ok"): {"type":"init","in_reply_to":1} | init
       init-answers-nothing   | no-init-ok                | matches no request | init
       init-refused           | no-init-ok                | n0 answered init with error 13: not today | init
-      answers-init-twice     | silenced                  | n0 sent a message to c0, which had already disconnected | -
+      answers-init-twice     | silenced                  | n0 sent a message to c0, which was not connected | -
       silent-at-topology     | no-topology-ok            | did not answer topology within | topology
       topology-refused       | no-topology-ok            | n0 answered topology with error 10: what? | topology
       topology-with-more     | no-topology-ok            | has the extra key "peers", which Maelstrom rejects | topology
       answers-no-operation   | no-answer                 | answered 0 of | stores
       answers-no-operation   | never-ok-read             | did not reply in time | -
-      waits-for-answers      | no-answer                 | is waiting for n | -
+      waits-for-answers      | no-answer                 | still lacks n | -
       one-answer-late        | late-answer               | n0 took 2.5 s to answer {"type":"broadcast", | -
       answers-twice          | answered-again            | that had already been answered | -
       wrong-in-reply-to      | reply-to-no-request       | }. Copy the request's src into dest | stores
@@ -35,7 +35,7 @@ public record Fault(String name, String kind, String words, String step) {
       reply-with-messages    | malformed-reply           | has the extra key "messages", which Maelstrom rejects | -
       reply-with-text-id     | malformed-reply           | whose msg_id is not a whole number | -
       read-without-messages  | read-without-messages     | body.messages must be a list | -
-      omits-empty-lists      | messages-left-out         | had no values yet | -
+      omits-empty-lists      | messages-left-out         | had shown no values | -
       reads-an-object        | read-without-messages     | but is {"values":[ | stores
       reads-null             | forgotten-value           | but not in the read | peers
       reads-text             | unexpected-value          | ", which nobody had broadcast (values must be whole numbers) | stores

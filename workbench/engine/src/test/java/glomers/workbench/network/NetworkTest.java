@@ -172,7 +172,7 @@ class NetworkTest {
     network.send(large);
     assertThat(network.overload().orElseThrow())
         .isEqualTo(
-            "64 messages (64 MiB in total) are in flight between nodes, more than the workbench can"
+            "64 messages (64 MiB or more) are in flight between nodes, more than the workbench can"
                 + " hold");
     loop.run();
     assertThat(network.overload()).isEmpty();

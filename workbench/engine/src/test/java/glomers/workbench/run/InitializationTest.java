@@ -41,7 +41,7 @@ class InitializationTest {
     assertThat(reason.message())
         .isEqualTo(
             "n0, n1, n2, n3, n4 and 2 more (7 of 7 nodes) did not answer init within 10 s. It is"
-                + " slow. It may wait. Since no node replied, the program may simply need longer to"
+                + " slow. It may wait. The program may simply need longer to"
                 + " start. Its log.");
     assertThat(outcome.isInDoubt(reason)).as("nobody sees what delays a start").isTrue();
   }

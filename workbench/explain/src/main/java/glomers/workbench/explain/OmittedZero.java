@@ -15,9 +15,8 @@ import java.util.stream.LongStream;
  */
 final class OmittedZero {
   private static final String SENTENCE =
-      "No message between nodes contained the value 0. Perhaps the program omits fields that are 0,"
-          + " as Go does with omitempty. If so, the following message was the last attempt to send"
-          + " the value:";
+      "No message between nodes had contained the value 0. Perhaps the program omits fields that are 0,"
+          + " as Go does with omitempty. If so, the following message was an attempt to send the value:";
 
   private final Set<String> typesWithValues = new LinkedHashSet<>();
   // Message types that can't stand for 0, such as heartbeats. A type is added when a node that has

@@ -66,7 +66,7 @@ final class TransmissionText {
   /** The sentences about a link on which nothing was sent since a message was lost. */
   String silence(Transmission last, String byThen) {
     String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "%s's last message to %s%s was sent at %s (message %d%s), but %s. Perhaps %1$s was still waiting for a reply from %2$s."
+    return "One of %s's last messages to %s%s was sent at %s (message %d%s), but %s. Perhaps %1$s was still waiting for a reply."
         .formatted(
             last.src(),
             last.dest(),
@@ -108,7 +108,7 @@ final class TransmissionText {
 
   private String lost(Transmission message, String name, String what) {
     if (name.equals(Journal.UNREAD_INPUT)) {
-      return "%s was not reading STDIN, so the message was dropped at %s"
+      return "it was dropped at %2$s because %1$s's STDIN was full or closed"
           .formatted(message.dest(), seconds(message.arrived()));
     }
     if (name.equals(Journal.NO_RECEIPT)) {

@@ -73,7 +73,9 @@ final class NetJournal {
       for (long number = 0; !queue.isEmpty(); number++) {
         NetJournal first = queue.remove();
         if (first.event.number != number) {
-          throw new IOException("net-journal skips or repeats an event near number " + number);
+          throw new IOException(
+              "Maelstrom's message log (net-journal) is incomplete or damaged near entry "
+                  + number);
         }
         action.accept(first.event);
         first.advance(queue);

@@ -12,6 +12,7 @@ import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Recovery;
 import glomers.workbench.run.TargetsResult;
 import glomers.workbench.scenario.Fault;
+import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Targets;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -142,10 +143,11 @@ public final class ResultRows {
   private static String fault(Outcome outcome, Fault.Kind fault) {
     List<InjectedFault> injected =
         outcome.injectedFaults().stream().filter(candidate -> candidate.is(fault)).toList();
-    return injected.size()
-        + " in total, affecting "
-        + Phrases.count(
-            injected.stream().mapToLong(InjectedFault::affected).sum(), fault.touches());
+    long affected = injected.stream().mapToLong(InjectedFault::affected).sum();
+    String text =
+        injected.size() + " in total, affecting " + Phrases.count(affected, fault.touches());
+    boolean mayRepeat = fault.target() == FaultKind.Target.NODES && injected.size() > 1;
+    return mayRepeat ? text + " (a node counts each time)" : text;
   }
 
   static String lateness(Lateness lateness) {
@@ -164,7 +166,7 @@ public final class ResultRows {
     return switch (result.status()) {
       case MET -> "met: " + targets(outcome.scenario().targets().orElseThrow());
       case MISSED -> "missed: " + reasons;
-      case IN_DOUBT -> "in doubt, because messages arrived late: " + reasons;
+      case IN_DOUBT -> "in doubt, because this machine delivered messages late. Missed: " + reasons;
       case NOT_JUDGED -> "not judged, because these are not the challenge's settings: " + reasons;
     };
   }

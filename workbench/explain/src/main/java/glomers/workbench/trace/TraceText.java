@@ -157,7 +157,7 @@ final class TraceText {
                   Lines.wrapped(mark.sentence() + caveat, 2, width).indent(2).lines().toList());
             });
     if (rows.stream().filter(row -> row.rank() == Rank.LOG).count() < logRowCount) {
-      lines.add("To see all log lines, open the report or use --log-stderr.");
+      lines.add("To see more log lines, open the report or use --log-stderr.");
     }
     return lines;
   }

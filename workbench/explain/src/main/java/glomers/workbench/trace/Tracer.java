@@ -29,7 +29,7 @@ public final class Tracer {
   /** The limit for all experiments combined, in executed probes. */
   private static final long MAX_EXPERIMENT_WORK = 1_000_000;
 
-  private static final String REPLAY_DIFFERS = "the program behaved differently when replayed";
+  private static final String REPLAY_DIFFERS = "the replay differed from the original run";
 
   private final ProbedProgram program;
   private final Outcome failure;

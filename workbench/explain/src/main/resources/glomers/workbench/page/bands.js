@@ -33,7 +33,7 @@ function rects(group, faults, x, type) {
 export function describe(fault) {
   const title = fault.detail ? `${fault.name}: ${fault.detail}` : fault.name;
   if (fault.down.length > 0) {
-    const end = fault.open ? "did not restart" : `${fault.back.length < fault.down.length ? "stayed down until" : "restarted at"} ${seconds(fault.end)}`;
+    const end = fault.open ? "did not restart" : `${fault.back.length < fault.down.length ? "stayed down until at least" : "restarted at"} ${seconds(fault.end)}`;
     return [title, `crashed at ${seconds(fault.begin)} and ${end}`];
   }
   return [title, `lasted from ${seconds(fault.begin)} to ${fault.open ? "the end" : seconds(fault.end)}${fault.affected === undefined ? "" : ` and affected ${count(fault.affected, fault.touched)}`}`];

@@ -108,7 +108,7 @@ function difference(older, newer, changes, rows) {
   const isWhole = Boolean(newer.lines?.at(-1)?.[1]); // a long listing ends with a note on what is left out
   if (isWhole && (changes ? changes.length === 0 : JSON.stringify(older.lines) === JSON.stringify(newer.lines))) {
     // The user's programs may differ in files that are not listed, such as those that a script starts.
-    return `The source${older.isOurs ? "" : " shown here"} is identical to that of ${older.label}.${startedWith(newer)}`;
+    return `The source${older.isOurs ? "" : " shown here"} matches that of ${older.label}.${startedWith(newer)}`;
   }
   if (rows === null) {
     return "";

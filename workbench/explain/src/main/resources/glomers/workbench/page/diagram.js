@@ -97,7 +97,7 @@ function noteOf(run, { messages, matching, repeats, stretch }, { skip }) {
   }
   const more = d3.sum(repeats, (alike) => alike.count);
   const drawn = messages.length < matching
-    ? `Showing messages ${whole(skip + 1)} to ${whole(skip + messages.length)} of the ${whole(matching)} that match. The diagram covers ${run.clock(stretch[0])} to ${run.clock(stretch[1])}. At most ${MOST_MESSAGES} messages are drawn at once.`
+    ? `Showing messages ${whole(skip + 1)} to ${whole(skip + messages.length)} of ${whole(matching)}. The diagram covers ${run.clock(stretch[0])} to ${run.clock(stretch[1])}. At most ${MOST_MESSAGES} messages are drawn at once.`
     : more > 0
       ? `Showing ${whole(matching)} of the ${whole(matching + more)} messages that match. Repeated losses on the same link are hidden.${run.steps ? "" : ' To see them, set Spacing to "to scale".'}`
       : matching > 1 ? `Showing all ${whole(matching)} messages that match.` : matching === 1 ? "Showing the only message that matches." : "No messages match.";

@@ -65,9 +65,9 @@ function tries(run, value, { node, had }) {
   return [...bySource.values()];
 }
 
-/** Tries on one link in words: such as "n4 sent the value once, at 0.179 s. That message was stopped by partition 1.". Several are counted until the node had it. */
+/** Tries on one link in words: such as "n4 sent the value at 0.179 s. That message was stopped by partition 1.". Several are counted until the node had it. */
 export function tryText(run, { from, count: times, first, last, stoppedBy }, { name, had }) {
-  const when = times === 1 ? `once, at ${run.clock(first)}` : `${times} times between ${run.clock(first)} and ${run.clock(last)}${had === Infinity ? "" : `, before ${name} had it`}`;
+  const when = times === 1 ? `at ${run.clock(first)}` : `${times} times between ${run.clock(first)} and ${run.clock(last)}${had === Infinity ? "" : `, before ${name} had it`}`;
   const causes = [...stoppedBy].map(
     ([by, number]) => `${stoppedBy.size > 1 ? count(number, "message") : times === 1 ? "That message" : "Those messages"} ${number === 1 ? "was" : "were"} ${by === null ? "still in flight when the run ended" : `stopped by ${by}${during(run, by)}`}`,
   );

@@ -91,7 +91,7 @@ function heading(name, challenge, statuses, isBroken) {
       ? ["valid", skipped > 0 ? "All steps pass or are skipped" : "All steps pass"]
       : statuses.includes("fails")
         ? ["invalid", `Step ${next} fails`]
-        : ["unknown", statuses.includes("unknown") ? `Step ${next} is undecided` : "Starting the first attempt"];
+        : ["unknown", statuses.includes("unknown") ? `Step ${next} is undecided` : "Starting an attempt"];
   return [
     h(
       "header",

@@ -82,11 +82,11 @@ export function sentences(labels, runs, value) {
   if (isComparable && first) {
     texts.push(`The programs first differ at ${seconds(first.message.sent)}: ${partText(first, names, runs, all)}.`);
   } else if (!first && alike.length === 0) {
-    texts.push(`Neither ${names[0]} nor ${names[1]} is seen to send the value.`);
+    texts.push(`Neither ${names[0]} nor ${names[1]} appears to send the value.`);
   }
   runs.forEach((run, r) => {
     if (run.messages.columns.unseen) {
-      texts.push(`For ${names[r]}, the workbench can't always tell which values a message carries.`);
+      texts.push(`For ${names[r]}, the workbench can't always tell how a value reached a node.`);
     }
   });
   const ends = runs.map((run) => ending(run, value));

@@ -33,7 +33,7 @@ export class Stage {
     const { nodes } = this.run;
     const has = nodes.map((node, n) => (value === null ? `${node} has ${cursor.has[n]} value${cursor.has[n] === 1 ? "" : "s"}` : `${node} ${cursor.has[n] ? "has" : "lacks"} value ${value}`));
     const most = 12;
-    return `${has.slice(0, most).join(", ")}${has.length > most ? ", …" : ""}; ${cursor.inFlight.size} messages in flight`;
+    return `${has.slice(0, most).join(", ")}${has.length > most ? ", …" : ""}; messages in flight: ${cursor.inFlight.size}`;
   }
 
   #measure() {

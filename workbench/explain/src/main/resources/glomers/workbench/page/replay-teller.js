@@ -27,7 +27,7 @@ export class Teller {
     if (lost.length === 0) {
       return cursor.position > first ? when(events, cursor, time) + sentence(events, cursor.lastStep()) : sentence(events, []);
     }
-    const more = lost.length > 1 ? ` ${count(lost.length - 1, "other message")} ${lost.length === 2 ? "was" : "were"} lost just before this one.` : "";
+    const more = lost.length > 1 ? ` ${count(lost.length - 1, "other message")} ${lost.length === 2 ? "was" : "were"} lost earlier.` : "";
     return sentence(events, lost.slice(-1)) + more;
   }
 }

@@ -71,7 +71,7 @@ export class View {
   #note({ skips, events }) {
     const { messages, values } = this.run;
     const notes = [
-      `Playback is not to scale. At normal speed, events play at least ${SLOW_MOTION} times slower than in the run. It shows each message for at least ${SHORTEST_FLIGHT / 1000} s.` +
+      `Playback is not to scale. At normal speed, events play at least ${SLOW_MOTION} times slower than in the run, and a message takes at least ${SHORTEST_FLIGHT / 1000} s.` +
         `${skips ? " Quiet stretches are skipped." : ""} A lost message is marked with a cross halfway between the two nodes.`,
     ];
     if (events.value !== null) {

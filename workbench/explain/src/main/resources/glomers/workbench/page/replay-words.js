@@ -44,7 +44,7 @@ function arrival(events, k, i) {
   const gained = gains.map((g) => events.gainValue[g]);
   const isHeld = (value) => run.values.held(messages.dest(i), value).some(([from, until]) => from <= messages.arrived(i) && messages.arrived(i) <= until);
   const isKnown = !messages.isReply(i) && messages.values(i).length > 0 && messages.values(i).every(isHeld);
-  const news = gained.length > 0 ? `, and now has ${valueList(gained)}` : isKnown ? ", but learns nothing new" : "";
+  const news = gained.length > 0 ? `, and now has ${valueList(gained)}` : isKnown ? `, but ${events.value === null ? "learns nothing new" : `already has value ${events.value}`}` : "";
   return `${nodes[messages.dest(i)]} receives ${what} from ${nodes[messages.src(i)]}${news}.`;
 }
 

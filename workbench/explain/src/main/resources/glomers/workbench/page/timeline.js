@@ -43,7 +43,7 @@ export function timeline(run, selection) {
 /** Why the charts may be longer than the run was asked to be. A stored history does not say when clients stopped. */
 function lastReads({ workloadEnd, operations }) {
   const last = operations.count > 0 ? operations.begin(operations.count - 1) : 0;
-  return workloadEnd > 0 && last > workloadEnd ? ` Clients stop broadcasting at ${seconds(workloadEnd)}. Later reads show what each node has at the end.` : "";
+  return workloadEnd > 0 && last > workloadEnd ? ` Clients are scheduled to stop at ${seconds(workloadEnd)}. Final reads show what each node has at the end.` : "";
 }
 
 /** The faults as buttons, so that the stretch of time of each can be chosen without a pointer. */

@@ -83,7 +83,7 @@ function explanation(run, value, fate) {
   parts.push(table(run, value, nodes));
   if (run.messages && !run.messages.hasAllOf(value)) {
     parts.push(h("p", { class: "note" }, run.messages.columns.unseen
-      ? "The workbench can't always tell which values a message carries, so other messages may have carried this value too."
+      ? "The workbench can't always tell how a value reached a node, so other messages may have carried this value too."
       : `This page includes only ${run.messages.count} of the run's ${run.messages.total} messages, so other messages may have carried this value too.`));
   }
   return parts;

@@ -47,7 +47,7 @@ function everywhere({ nodes, values, faults, isAborted }) {
     return [];
   }
   const reached = values.columns.value.filter((value) => read.every((n) => values.since(n, value) < Infinity)).length;
-  const where = read.length === nodes.length ? "at the end" : `that answered a final read (${read.length} of ${nodes.length} nodes)`;
+  const where = read.length === nodes.length ? "at the end" : `whose final read succeeded (${read.length} of ${nodes.length} nodes)`;
   const isKept = read.length === nodes.length && reached === values.count && faults.every((fault) => fault.down.length === 0);
   const what = isKept ? "reached every node" : `are on every node ${where}`;
   return [["everywhere", `${reached} of ${values.count} values ${what}${values.count < values.total ? `; the run's other values are not counted here (${values.total} were broadcast)` : ""}`]];

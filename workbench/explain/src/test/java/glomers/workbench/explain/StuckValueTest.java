@@ -147,9 +147,9 @@ class StuckValueTest {
         .containsExactly(
             "Nobody sent it to n0 before 3.000 s: it got no further than n2.",
             "n2 did not send it to any other node before 3.000 s.",
-            "n2's last message to n1 before 3.000 s was sent at 0.400 s (message 1, type sync), but"
+            "One of n2's last messages to n1 before 3.000 s was sent at 0.400 s (message 1, type sync), but"
                 + " partition 1 stopped it (one: n2 | n0 n1, from 0.100 s to 5.000 s). Perhaps n2"
-                + " was still waiting for a reply from n1.",
+                + " was still waiting for a reply.",
             "It finally reached n0 by this route: n2 -> n1 at 3.400 s, n1 -> n0 at 3.401 s.");
   }
 
@@ -332,8 +332,7 @@ class StuckValueTest {
         .containsExactly(
             "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but the network lost it (loss"
                 + " 1: 20% of the messages, from 0.500 s to 2.000 s).",
-            "n0 sent it to n1 at 1.200 s (message 1, type broadcast), but n1 was not reading STDIN,"
-                + " so the message was dropped at 1.200 s.",
+            "n0 sent it to n1 at 1.200 s (message 1, type broadcast), but it was dropped at 1.200 s because n1's STDIN was full or closed.",
             "n0 sent it to n1 at 8.999 s (message 2, type broadcast), and it was still in flight"
                 + " when the test ended.");
   }

@@ -445,8 +445,7 @@ class TracerTest {
 
   @Test
   void a_replay_that_differs_from_the_failure_is_not_shown() throws Exception {
-    assertThat(text("differs"))
-        .isEqualTo("No trace: the program behaved differently when replayed.");
+    assertThat(text("differs")).isEqualTo("No trace: the replay differed from the original run.");
   }
 
   private static String text(String mistake) throws Exception {

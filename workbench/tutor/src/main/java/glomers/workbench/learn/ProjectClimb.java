@@ -166,7 +166,7 @@ public final class ProjectClimb {
       System.out.println(
           "Skipped the replay: "
               + reason
-              + ". You can replay a run after it fails in `glomers learn` or in these tests.");
+              + ". You can replay a simulated run after it fails in `glomers learn` or in these tests.");
       skip.accept(reason);
       return;
     }

@@ -42,8 +42,7 @@ final class SideBySide implements AutoCloseable {
   private static final long CANCELLATION_MILLIS = 400;
 
   private static final String TOO_BUSY =
-      "Other programs are keeping the processors busy, so your program may not be to blame. Try"
-          + " again when they have finished.\n";
+      "The processors are busy or throttled, so your program may not be to blame. Try again when the machine is less busy.\n";
 
   private final Ladder ladder;
   private final Subject subject;

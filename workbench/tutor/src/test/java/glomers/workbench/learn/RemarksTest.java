@@ -53,9 +53,9 @@ class RemarksTest {
           answers-twice    | stores | answered-again            | that had already been answered
           sends-to-itself  | peers  | sends-to-itself           | sent itself a message
           sends-back       | duplicates | echo                  | back to n0, the node it came from
-          omits-empty-lists | stores | messages-left-out        | had no values yet
+          omits-empty-lists | stores | messages-left-out        | had shown no values
           greets-clients   | stores | reply-without-in-reply-to | without in_reply_to
-          answers-too-much | stores | reply-to-no-request       | never made
+          answers-too-much | stores | reply-to-no-request       | matches no request from
           """)
   void a_process_passes_with_one_remark(String habit, String step, String kind, String words)
       throws Exception {

@@ -175,7 +175,7 @@ public final class AnswerMonitor implements Answers, Watcher {
       findings.add(
           node,
           FindingKind.REPLY_TO_NO_REQUEST,
-          "%s answered a request that %s never made: %s. %s"
+          "%s sent a reply that matches no request from %s: %s. %s"
               .formatted(
                   node, answer.dest(), answer.text(), NodeAnswers.due(answer, "the request")));
     } else {

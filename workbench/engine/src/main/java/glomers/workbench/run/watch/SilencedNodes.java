@@ -90,8 +90,7 @@ public final class SilencedNodes implements Watcher {
 
   /** Describes a message to a client that was closed. */
   public static String ofGoneClient(String node, String client, String message) {
-    return "%s sent a message to %s, which had already disconnected: %s"
-        .formatted(node, client, message);
+    return "%s sent a message to %s, which was not connected: %s".formatted(node, client, message);
   }
 
   private void silence(String node, String why) {

@@ -58,12 +58,12 @@ public final class WaitingNodes implements Watcher {
             .map(entry -> text(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(". "));
     return who
-        + ". Each waiting node has been silent since it sent its request. Perhaps a node stops"
+        + ". Each such node has been silent since it sent its request. Perhaps a node stops"
         + " handling messages while it waits, or holds a lock that its other handlers need.";
   }
 
   private static String text(String node, Packet request) {
     String whose = request.dest().equals(node) ? "its own" : request.dest() + "'s";
-    return "%s is waiting for %s reply to %s".formatted(node, whose, request.bodyText());
+    return "%s still lacks %s reply to %s".formatted(node, whose, request.bodyText());
   }
 }

@@ -31,7 +31,8 @@ class EndlessAnswersTest {
     }
     assertThat(storms).hasSize(1);
     assertThat(storms.get(0))
-        .startsWith("n0: n0 and n1 keep replying to each other's replies. n0 got 0 requests")
+        .startsWith(
+            "n0: n0 and n1 keep replying to each other's replies. n1 sent 0 requests, but n0 sent back")
         .contains(
             "{\"type\":\"error\",\"in_reply_to\":1,\"code\":10,\"text\":\"error?\",\"msg_id\":1}");
   }

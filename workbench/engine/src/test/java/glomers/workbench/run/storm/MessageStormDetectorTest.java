@@ -120,7 +120,7 @@ class MessageStormDetectorTest {
       }
     }
     assertThat(storm.orElseThrow())
-        .contains(" s, after receiving that message only " + words + ": {");
+        .contains(" s, while receiving that message only " + words + ": {");
   }
 
   @Test

@@ -18,7 +18,7 @@ final class CrashSteps {
               new Guide(
                       "A node that crashes loses its memory, restarts, and receives the init and"
                           + " topology messages again. Only its disk survives. In Java, use"
-                          + " node.disk(). In any language, you can write files to the directory"
+                          + " node.disk(). In other languages, write files to the directory"
                           + " $GLOMERS_DISK.",
                       List.of(
                           "Which parts of your program's state must survive a crash?",
@@ -107,7 +107,7 @@ final class CrashSteps {
               new Guide(
                   "This is the challenge itself: " + Challenge.CRASH.task(),
                   List.of(
-                      "Your program copes with a few values and a few crashes, but not with many."
+                      "Can your program cope with many values and many crashes?"
                           + " Does anything grow with each value or each crash?",
                       "Run the \"to repeat it\" command. What happened to the first lost value?")),
               RealRun.of(Scenarios.challenge(Challenge.CRASH, 5))));

@@ -35,7 +35,7 @@ final class GlomersSteps {
                           "A reply goes to the src of the request, and its in_reply_to is the"
                               + " request's msg_id.",
                           "Pipe an init into your program by hand, and check its output carefully."
-                              + " It must print exactly one line, ending with a newline."))
+                              + " The reply must be one line, ending with a newline."))
                   .withJavaHint("StdioNode.main answers init for you. Does your main call it?"),
               new ConversationCheck("topology")),
           new Step(
@@ -199,7 +199,7 @@ final class GlomersSteps {
                   "This is the challenge itself: five nodes and ten requests per second. At the"
                       + " end, every node must show every value that was acknowledged.",
                   List.of(
-                      "Your program works with a few values, but not with many. Does anything limit"
+                      "Can your program cope with many values? Does anything limit"
                           + " the size of a value, or the number of values in a message?",
                       "Run the \"to repeat it\" command. What happened to the first lost value?")),
               RealRun.of(Scenarios.shortly(Challenge.C3B, 5))),
@@ -224,7 +224,7 @@ final class GlomersSteps {
           new Step(
                   "quiet",
                   Challenge.C3C,
-                  "stops retrying when nothing is new",
+                  "stops retrying once all values have arrived",
                   new Guide(
                           "When every node has every value, there is nothing left to send. Retries"
                               + " must then stop, even if replies take over a second.",

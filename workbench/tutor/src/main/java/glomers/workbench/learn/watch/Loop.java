@@ -203,7 +203,7 @@ public final class Loop {
     if (failing.isEmpty()) {
       out.println(
           last.isEmpty()
-              ? "There is no hint because no step ran. The lines above say why."
+              ? "There is no hint for this attempt. The lines above say why."
               : "There is no hint because no step is failing.");
       return;
     }

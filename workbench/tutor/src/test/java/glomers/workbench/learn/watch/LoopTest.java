@@ -77,7 +77,7 @@ class LoopTest {
         .contains("line 1: what is this?")
         .doesNotContain("passes", "watching");
     keys.add('h');
-    assertThat(screen.until("\n")).startsWith("There is no hint because no step ran.");
+    assertThat(screen.until("\n")).startsWith("There is no hint for this attempt.");
     save("none");
     assertThat(screen.until(KEYS))
         .contains(
