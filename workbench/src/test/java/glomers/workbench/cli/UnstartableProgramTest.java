@@ -29,6 +29,7 @@ class UnstartableProgramTest {
     script("gone", "#!/no/such/interpreter -u\n");
     script("unknown", "#!/usr/bin/env no-such-interpreter\n");
     script("marked", "\ufeff#!/bin/sh\n");
+    script("accented", "#!/no/such/café/sh\n");
     script("nested", "#!" + directory.resolve("gone") + "\n");
   }
 
@@ -42,6 +43,7 @@ class UnstartableProgramTest {
     "nothing, its first line names no interpreter",
     "gone, its first line names an interpreter that is missing or not executable:"
         + " /no/such/interpreter",
+    "accented, /no/such/café/sh",
     "unknown, its first line names an interpreter that is not on the PATH: no-such-interpreter",
     "nested, can't be started: "
   })

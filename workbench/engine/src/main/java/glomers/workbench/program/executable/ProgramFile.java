@@ -144,8 +144,11 @@ public final class ProgramFile {
       return Optional.of(
           "its first line has a Windows line ending (CRLF). Save it with Unix line endings (LF)");
     }
+    // The line has one character per byte, but paths are in UTF-8.
+    String line =
+        new String(firstLine.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     List<String> words =
-        Stream.of(firstLine.substring(2).strip().split("\\s+")).filter(w -> !w.isEmpty()).toList();
+        Stream.of(line.substring(2).strip().split("\\s+")).filter(w -> !w.isEmpty()).toList();
     if (words.isEmpty()) {
       return Optional.of("its first line names no interpreter after #!");
     }
