@@ -75,7 +75,7 @@ public enum FindingKind {
    */
   HELD_BACK(
       "held-back",
-      "a reply to each request without waiting for more input",
+      "a reply to each request, even if no more input arrives",
       List.of(
           "Does your program flush STDOUT after each message?",
           "Does your program handle all buffered input lines before it waits for more?")),

@@ -115,7 +115,7 @@ function difference(older, newer, changes, rows) {
   }
   const isCode = (/** @type {Line|undefined} */ line) => line && !line[0] && line[1] > 0 && line[2].trim() !== "";
   const [gone, added] = [0, 1].map((age) => rows.filter((row) => row.isChanged && isCode(row.lines[age])).length);
-  return `Compared with ${older.label}: ${count(added, "line")} of code added, ${gone} removed.${startedWith(newer)}`;
+  return `Compared with ${older.label}${isWhole ? "" : ", in the lines shown"}: ${count(added, "line")} of code added, ${gone} removed.${startedWith(newer)}`;
 }
 
 /** @param {Program} program */

@@ -128,7 +128,7 @@ function partText({ in: which, message, other }, names, runs, all) {
     const key = ({ src, dest, nth }) => `${src} ${dest} ${nth}`;
     const matches = new Map(all[1 - which].map((one) => [key(one), one]));
     const group = all[which].filter((one) => one.src === message.src && one.sent === message.sent && matches.has(key(one)) && isLater(matches.get(key(one)), one));
-    return `${differs(group)} do so until ${seconds(other.sent)}`;
+    return `${differs(group)} ${runs[1 - which].messages.columns.unseen ? "appear to " : ""}do so until ${seconds(other.sent)}`;
   }
   if (other !== undefined) {
     const texts = [message, other].map((one) => (one.lostBy !== null ? `is stopped by ${one.lostBy}` : one.arrived === Infinity ? "is still in flight at the end" : `arrives at ${seconds(one.arrived)}`));
@@ -139,8 +139,8 @@ function partText({ in: which, message, other }, names, runs, all) {
   const group = all[which].filter(
     (one) => one.src === message.src && one.sent === message.sent && one.nth > 1 === again && !has.has(`${one.src} ${one.dest} ${one.nth}`),
   );
-  const until = runs[1 - which].followed ? ` by ${seconds(runs[1 - which].followed)} (later messages are not shown)` : "";
-  return `${differs(group)}${all[1 - which].length === 0 ? " appear to send it" : until && " do so"}${until}`;
+  const until = runs[1 - which].followed ? ` in the messages shown (up to ${seconds(runs[1 - which].followed)})` : "";
+  return `${differs(group)}${all[1 - which].length === 0 || runs[1 - which].messages.columns.unseen ? " appear to send it" : until && " do so"}${until}`;
 }
 
 /** Which nodes have the value in their final reads, and since when if the page shows that. */
