@@ -421,7 +421,7 @@ class TracerTest {
     assertThat(trace.mark()).isEmpty();
     assertThat(String.join("\n", trace.lines(80)))
         .containsSubsequence("\"first\"", "\"second\"", "\"INFO: third\"", "\"fourth\"")
-        .doesNotContain("all log lines");
+        .doesNotContain("more log lines");
   }
 
   @Test
