@@ -61,6 +61,16 @@ class SolutionsTest {
     assertThat(costs.get(1).replace("ours ", "yours")).isEqualTo(costs.get(0));
   }
 
+  @Test
+  void the_costs_name_our_program_if_it_may_miss_the_targets() throws Exception {
+    Path batch =
+        Path.of("../docs/exercises/src/main/java/glomers/exercises/batch/BatchBroadcast.java");
+    Files.copy(batch, directory.resolve("BatchBroadcast.java"));
+    CommandRun run =
+        CommandRun.of(directory, "learn", directory.toString(), "--challenge", "3e", "--once");
+    assertThat(run.output()).contains("\n  yours ", "\n  3c-origin ");
+  }
+
   private static String until(BufferedReader screen, String begin) throws IOException {
     String line = screen.readLine();
     while (line != null && !line.startsWith(begin)) {

@@ -103,13 +103,14 @@ record Costs(List<Program> programs, Optional<String> problem) {
     List<Program> programs = new ArrayList<>(List.of(program(label, outcome)));
     Challenge part = challenge.solved();
     List<OurProgram> variants = OurProgram.solving(part).variants();
-    List<String> args =
-        challenge.targets().isPresent() ? variants.get(variants.size() - 1).args() : List.of();
+    boolean hasTargets = challenge.targets().isPresent();
+    OurProgram other = hasTargets ? variants.get(variants.size() - 1) : OurProgram.solving(part);
+    List<String> args = other.args();
     Optional<Supplier<NodeProgram>> ours =
         SystemUnderTest.part(part.id(), Path.of(part.id()), args)
             .inProcess()
             .or(() -> solution.flatMap(Solution::program));
-    String solutionLabel = exercise.isPresent() ? part.id() : "ours";
+    String solutionLabel = exercise.isPresent() || hasTargets ? other.name() : "ours";
     ours.map(program -> program(solutionLabel, Simulation.run(scenario, program, args)))
         .ifPresent(programs::add);
     return Optional.of(new Costs(programs, Optional.empty()));
