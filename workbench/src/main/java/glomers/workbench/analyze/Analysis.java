@@ -108,7 +108,8 @@ public record Analysis(Path file, boolean strict, Output output) {
       output.open(page);
       return run;
     } catch (IOException | UncheckedIOException e) {
-      throw new UserException(e.getMessage() + " To skip the report, use --no-report.");
+      String advice = output.wantsPage() ? " To skip the report, use `analyze --no-report`." : "";
+      throw new UserException(e.getMessage() + advice);
     }
   }
 

@@ -87,8 +87,13 @@ public record ProgramWord(String word, Path directory) {
 
   /** Returns the error message for an argument that matches no program. */
   public static String unknown(String word) {
+    return unknown(word, KINDS);
+  }
+
+  /** Returns that error message for a command that accepts only the given kinds of program. */
+  static String unknown(String word, String kinds) {
     return "there is no program '%s'. Specify %s: %s%s"
-        .formatted(word, KINDS, String.join(", ", OurProgram.NAMES), hint(word));
+        .formatted(word, kinds, String.join(", ", OurProgram.NAMES), hint(word));
   }
 
   /**

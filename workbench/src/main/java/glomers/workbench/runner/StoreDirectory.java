@@ -39,7 +39,7 @@ public final class StoreDirectory {
     try {
       Path temporary = Files.createTempDirectory("glomers-store");
       System.err.println(
-          "glomers: can't write to %s, so the results are in %s. To choose another directory, use --store DIR."
+          "glomers: can't write to %s, so the results are in %s"
               .formatted(directory.toAbsolutePath().normalize(), temporary));
       return temporary;
     } catch (IOException e) {

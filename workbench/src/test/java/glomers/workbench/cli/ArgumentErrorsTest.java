@@ -44,6 +44,7 @@ class ArgumentErrorsTest {
           test 3d                   | there is no program '3d'. Specify {kinds}: {ours}. To run our 3c program in challenge 3d, use `3c --challenge 3d`
           test ''                   | there is no program ''. Specify {kinds}: {ours}
           test                      | specify a program to test: {kinds}, such as 3a, 3b or 3c
+          simulate 3bb              | there is no program '3bb'. Specify a directory with Java source, or one of our programs: {ours}. Did you mean 3b?
           test 3b 3c                | unexpected argument: '3c'
           compare 3b 3c-bacth       | there is no program '3c-bacth'. Specify {kinds}: {ours}. Did you mean 3c-batch?
           analyze a b               | unexpected argument: 'b'
@@ -206,7 +207,7 @@ class ArgumentErrorsTest {
     assertThat(run.err())
         .isEqualTo(
             "glomers: can't save the results in 'file/store': file is a file. To choose another"
-                + " directory, use --store DIR.\n");
+                + " directory, use --store DIR if the command supports it.\n");
     assertThat(run.out()).isEmpty();
     assertThat(run.status()).isEqualTo(UserException.INTERNAL_ERROR);
   }

@@ -26,11 +26,11 @@ import javax.lang.model.util.Types;
  */
 final class SimulationRules extends TreePathScanner<Void, Void> {
   private static final String THREAD =
-      "uses another thread or process, but simulated code can run only in handlers,"
-          + " timers and callbacks\nTo do something later: node.runLater(delay, task)";
+      "can use another thread or process, but simulated code must run in handlers,"
+          + " timers or callbacks\nTo do something later: node.runLater(delay, task)";
 
   private static final String WAITING =
-      "blocks, which would freeze all nodes and the clock in a simulation\n"
+      "can pause the thread, which would freeze all nodes and the clock in a simulation\n"
           + "To do something later: node.runLater(delay, task)";
 
   private static final String CLOCK =

@@ -17,25 +17,25 @@ class SimulationRulesTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "new Thread(() -> {}).start();                        | Thread.start uses another thread",
-        "new Thread() {}.run();                               | new Thread uses another thread",
+        "new Thread(() -> {}).start();                        | Thread.start can use another thread",
+        "new Thread() {}.run();                               | new Thread can use another thread",
         "Runnable r = Executors::newCachedThreadPool;         | Executors.newCachedThreadPool"
-            + " uses another thread",
-        "new ForkJoinPool(2).submit(() -> 1);                 | ForkJoinPool.submit uses another"
+            + " can use another thread",
+        "new ForkJoinPool(2).submit(() -> 1);                 | ForkJoinPool.submit can use another"
             + " thread",
-        "new Timer(true);                                     | new Timer uses another thread",
-        "CompletableFuture.runAsync(() -> {});                | CompletableFuture.runAsync uses"
+        "new Timer(true);                                     | new Timer can use another thread",
+        "CompletableFuture.runAsync(() -> {});                | CompletableFuture.runAsync can use"
             + " another thread",
-        "values.parallelStream().count();                     | Collection.parallelStream uses"
+        "values.parallelStream().count();                     | Collection.parallelStream can use"
             + " another thread",
-        "values.stream().parallel().count();                  | BaseStream.parallel uses another"
+        "values.stream().parallel().count();                  | BaseStream.parallel can use another"
             + " thread",
-        "try { Thread.sleep(5); } catch (Exception e) {}      | Thread.sleep blocks, which would",
-        "try { TimeUnit.HOURS.sleep(5); } catch (Exception e) {} | TimeUnit.sleep blocks, which"
-            + " would",
-        "try { values.wait(5); } catch (Exception e) {}       | Object.wait blocks, which would",
+        "try { Thread.sleep(5); } catch (Exception e) {}      | Thread.sleep can pause the thread",
+        "try { TimeUnit.HOURS.sleep(5); } catch (Exception e) {} | TimeUnit.sleep can pause the"
+            + " thread",
+        "try { values.wait(5); } catch (Exception e) {}       | Object.wait can pause the thread",
         "try { new CompletableFuture<Long>().get(5, TimeUnit.HOURS); } catch (Exception e) {} |"
-            + " CompletableFuture.get blocks",
+            + " CompletableFuture.get can pause the thread",
         "System.currentTimeMillis();                          | System.currentTimeMillis reads the",
         "java.time.Instant.now();                             | Instant.now reads the machine's"
             + " clock",

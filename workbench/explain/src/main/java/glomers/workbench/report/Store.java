@@ -69,7 +69,7 @@ public record Store(Path root, Path directory) {
 
   private static IOException unwritable(Path root, IOException e) {
     return new IOException(
-        "can't save the results in '%s': %s. To choose another directory, use --store DIR."
+        "can't save the results in '%s': %s. To choose another directory, use --store DIR if the command supports it."
             .formatted(root, why(root, e)),
         e);
   }

@@ -84,9 +84,9 @@ final class CompiledProgram {
       return Optional.empty();
     }
     return Optional.of(
-        fits
-            ? "it is compiled for " + target + ", but this machine runs " + system
-            : "it is compiled for " + machine + ", but this machine's processor is " + processor);
+        target.equals(system)
+            ? "it is compiled for " + machine + ", but this machine's processor is " + processor
+            : "it is compiled for " + target + ", but this machine runs " + system);
   }
 
   private static Optional<String> processor(byte[] elf) {

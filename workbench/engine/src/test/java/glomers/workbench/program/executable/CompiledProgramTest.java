@@ -15,6 +15,7 @@ class CompiledProgramTest {
     "02003e00, Linux, aarch64, 'it is compiled for amd64, but this machine''s processor is"
         + " aarch64'",
     "02003e00, Mac OS X, amd64, 'it is compiled for Linux, but this machine runs Mac OS X'",
+    "02003e00, Mac OS X, x86_64, 'it is compiled for Linux, but this machine runs Mac OS X'",
     "02003e00, Linux, amd64, ''",
     "02000300, Linux, amd64, ''", // a processor runs programs for its predecessor
     "0200ff00, Linux, amd64, ''" // an unknown processor: nothing can be said
