@@ -30,6 +30,8 @@ class UnstartableProgramTest {
     script("unknown", "#!/usr/bin/env no-such-interpreter\n");
     script("marked", "\ufeff#!/bin/sh\n");
     script("accented", "#!/no/such/café/sh\n");
+    script("wide", "#!/usr/bin/env sh\u3000\n");
+    script("pasted", "#!/usr/bin/env\u00a0sh\n");
     script("nested", "#!" + directory.resolve("gone") + "\n");
   }
 
@@ -45,6 +47,8 @@ class UnstartableProgramTest {
         + " /no/such/interpreter",
     "accented, /no/such/café/sh",
     "unknown, its first line names an interpreter that is not on the PATH: no-such-interpreter",
+    "wide, not on the PATH: sh<invisible character>",
+    "pasted, /usr/bin/env<invisible character>sh",
     "nested, can't be started: "
   })
   void it_is_refused_in_a_line_that_says_why_and_nothing_is_stored(String file, String why)

@@ -148,20 +148,26 @@ public final class ProgramFile {
     String line =
         new String(firstLine.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     List<String> words =
-        Stream.of(line.substring(2).strip().split("\\s+")).filter(w -> !w.isEmpty()).toList();
+        Stream.of(line.substring(2).split("\\s+")).filter(w -> !w.isEmpty()).toList();
     if (words.isEmpty()) {
       return Optional.of("its first line names no interpreter after #!");
     }
     if (!isProgram(words.get(0))) {
       return Optional.of(
-          "its first line names an interpreter that is missing or not executable: " + words.get(0));
+          "its first line names an interpreter that is missing or not executable: "
+              + visible(words.get(0)));
     }
     boolean byPath = words.get(0).endsWith("/env") && words.size() > 1;
     if (byPath && words.get(1).matches("[^-=][^=]*") && !isOnPath(words.get(1))) {
       return Optional.of(
-          "its first line names an interpreter that is not on the PATH: " + words.get(1));
+          "its first line names an interpreter that is not on the PATH: " + visible(words.get(1)));
     }
     return Optional.empty();
+  }
+
+  /** Marks characters such as a no-break space, which make a wrong name look right. */
+  private static String visible(String name) {
+    return name.replaceAll("[\\p{Z}\\p{Cf}]", "<invisible character>");
   }
 
   /** Whether a line is from a script, and not from a compiled program. */
