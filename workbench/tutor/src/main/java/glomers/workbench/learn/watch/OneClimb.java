@@ -45,7 +45,7 @@ public final class OneClimb {
           .printf(
               Locale.ROOT,
               "time per attempt: median %.2f s, fastest %.2f s, slowest %.2f s (%d runs)%n",
-              millis.get(times / 2) / 1e3,
+              (millis.get((times - 1) / 2) + millis.get(times / 2)) / 2e3,
               millis.get(0) / 1e3,
               millis.get(times - 1) / 1e3,
               times);
