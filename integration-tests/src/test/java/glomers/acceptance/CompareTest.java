@@ -254,7 +254,7 @@ class CompareTest {
     assertThat(run.output())
         .containsIgnoringWhitespaces(
             "a valid valid 35 missing valid",
-            "a fails in 3c. The verdict ignores this, because the program's pom.xml names challenge"
+            "a fails in 3c. The verdict ignores this, because the program's pom.xml is set to challenge"
                 + " 3a. For a verdict on 3c, add --challenge 3c.\n",
             "1 of 1 run valid");
     assertThat(run.status()).isZero();

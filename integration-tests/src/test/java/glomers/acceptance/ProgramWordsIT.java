@@ -69,8 +69,9 @@ class ProgramWordsIT {
     assertThat(run.status()).isEqualTo(254);
     assertThat(run.output())
         .startsWith(
-            "glomers: there is no program 'my-3b'. Specify a directory with Java source, an"
-                + " executable file, or one of our programs: 3a, ")
+            "glomers: there is no program 'my-3b'. Specify a directory with Java source,"
+                + (command.equals("simulate") ? "" : " an executable file,")
+                + " or one of our programs: 3a, ")
         .contains(", crash-group\n");
     assertThat(run(command + " batch").output()).contains("Did you mean 3c-batch?");
     assertThat(run(command + " 3d").output()).contains("3c --challenge 3d");

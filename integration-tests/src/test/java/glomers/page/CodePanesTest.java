@@ -136,7 +136,7 @@ class CodePanesTest {
           .hasSize(2)
           .last()
           .asString()
-          .contains("pom.xml names challenge 3a", "--challenge 3c");
+          .contains("pom.xml is set to challenge 3a", "--challenge 3c");
       assertThat(page.texts(".scoreboard td:has(.note) .badge"))
           .containsExactly("Invalid", "Invalid");
       assertThat(page.count(MARKS + ", optgroup")).isZero();

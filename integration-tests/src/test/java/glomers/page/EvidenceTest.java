@@ -25,7 +25,8 @@ class EvidenceTest {
       assertThat(page.count("#diagram line.had")).isEqualTo(1);
       assertThat(page.texts(".frontier .lacked"))
           .hasSize(4)
-          .allMatch(row -> row.contains("not in any read") && !row.contains("Nobody sent"));
+          .allMatch(
+              row -> row.contains("unknown (not in any read)") && !row.contains("Nobody sent"));
       assertThat(page.complaints()).isEmpty();
     }
     try (Browser page = open("compare mine 3b --challenge 3b")) {
@@ -107,9 +108,9 @@ class EvidenceTest {
     try (Browser page = open("simulate 3c --node-count 25 --nemesis none --seed 1")) {
       page.select("type-value", 0);
       assertThat(page.texts(".spread").get(0))
-          .contains("The value reached 25 of 25 nodes within 0 ms, in at most 1 hop.");
+          .contains("The value spread to 25 of 25 nodes within 0 ms, in at most 1 hop.");
       page.select("type-value", 96);
-      assertThat(page.texts(".spread").get(0)).contains("The value reached 25 of 25 nodes.");
+      assertThat(page.texts(".spread").get(0)).contains("The value spread to 25 of 25 nodes.");
       assertThat(page.texts(".frontier td")).filteredOn("an unknown time"::equals).hasSize(24);
       assertThat(page.texts("#knowledge .note").get(0)).contains("later arrival times are unknown");
     }

@@ -35,7 +35,7 @@ class SpaceTimeControlsTest {
           .contains("message " + lost.get("id"))
           .contains(lost.get("src").asString() + " → " + lost.get("dest").asString())
           .contains("broadcast")
-          .contains("sent at 0.179 s, lost to " + lost.get("by").asString() + " at 0.179 s")
+          .contains("sent at 0.179 s, stopped by " + lost.get("by").asString() + " at 0.179 s")
           .contains(lost.get("body").toString());
     }
   }
@@ -119,8 +119,8 @@ class SpaceTimeControlsTest {
     try (Browser page = Browser.open(report.page())) {
       page.select("type-value", value);
       assertThat(page.texts("#diagram .panel .spread").get(0))
-          .contains("The value reached 5 of 5 nodes")
-          .contains(with.size() + " messages carried the value: 4 delivered it to a new node")
+          .contains("The value spread to 5 of 5 nodes")
+          .contains(with.size() + " messages carried the value: 4 spread it to a new node")
           .containsPattern("and " + lost + " (was|were) lost");
       assertThat(page.count("#diagram line.had")).isEqualTo(5);
       page.select("type-value", 123456789);

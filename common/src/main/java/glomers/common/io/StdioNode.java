@@ -43,7 +43,10 @@ public final class StdioNode {
     this.log = log;
     this.out =
         new LineWriter(
-            out, e -> log.println("STDOUT is closed, so all messages are lost: " + e.getMessage()));
+            out,
+            e ->
+                log.println(
+                    "STDOUT can't be written, so no more messages are sent: " + e.getMessage()));
     this.stripes = new StripedExecutor(STRIPES);
     this.node = new NodeRuntime(new ProcessEnvironment(codec, this.out, log));
   }

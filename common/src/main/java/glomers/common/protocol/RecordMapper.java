@@ -74,7 +74,7 @@ public final class RecordMapper {
   public static void prepare(Class<? extends Body> type) {
     BodyFormat.require(
         !BodyFormat.OF_STORES.containsKey(BodyFormat.type(type)),
-        type.getSimpleName() + " is a key-value store message, so a node can't handle it");
+        type.getSimpleName() + " is a key-value store message, so it can't have a handler");
     read(new Unbound("", Map.of()), type); // most records can't be read without fields
   }
 

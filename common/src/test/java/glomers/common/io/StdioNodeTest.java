@@ -359,7 +359,8 @@ class StdioNodeTest {
             END_MILLIS);
     assertThat(status).isEqualTo(1);
     Threads.await(logged);
-    assertThat(log.toString(UTF_8)).startsWith("STDOUT is closed, so all messages are lost: ");
+    assertThat(log.toString(UTF_8))
+        .startsWith("STDOUT can't be written, so no more messages are sent: ");
   }
 
   @Test

@@ -267,7 +267,7 @@ class OwnMessageTest {
   void a_node_can_not_handle_them() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> RecordMapper.prepare(OfStore.Read.class))
-        .withMessage("Read is a key-value store message, so a node can't handle it");
+        .withMessage("Read is a key-value store message, so it can't have a handler");
   }
 
   private interface Shape {}

@@ -87,9 +87,10 @@ public record BenchResult(
     return String.format(
         Locale.ROOT,
         "%s%sRatios are relative to %s.%nStart times are medians (%d rounds with one node, %s with"
-            + " %d nodes at once).%nMemory, throughput and round trips are medians of %s. Later"
-            + " reads are medians of %d requests.%nFor throughput, a new process gets two batches"
-            + " of %,d broadcasts, with up to %,d in flight.%n\"filled MB\" is measured after the"
+            + " %d nodes at once).%nMemory, throughput and round trips are medians of %s.%nRead"
+            + " latency after one new broadcast is the median of %d reads.%nFor throughput, a new"
+            + " process gets two batches of %,d broadcasts, with up to %,d in flight.%n"
+            + "\"filled MB\" is measured after the"
             + " first batch. Peak memory and CPU time cover both batches.%nMachine: %d cores, load"
             + " %s before the run, %s%nJava: %s%n",
         quick,

@@ -24,7 +24,7 @@ record Metric(Group group, String key, String label, int decimals) {
   enum Group {
     START("start"),
     MEMORY("resident memory"),
-    THROUGHPUT("broadcasts through one node"),
+    THROUGHPUT("broadcast throughput of one node"),
     LATENCY("round trip, one request at a time"),
     READS("read latency after one new broadcast, by number of stored values"),
     FIRST_READS("read latency after a batch of broadcasts, by number of stored values");

@@ -33,8 +33,8 @@ import picocli.CommandLine.ParentCommand;
     name = "bench",
     description = {
       "Measures the speed and memory use of programs.",
-      "Without --growth, programs run as real processes and take turns, so that other load affects"
-          + " them equally. By default, bench measures our solutions to 3a, 3b and 3c.",
+      "Without --growth, programs run as real processes and take turns, so that background load"
+          + " affects them equally. By default, bench measures our solutions to 3a, 3b and 3c.",
       "The exit status is 1 if a program dies, does not reply, or replies incorrectly."
     },
     customSynopsis = "glomers bench [PROGRAM]... [flags] [-- node args]",

@@ -53,7 +53,7 @@ final class ExhaustiveFlags {
   @Option(
       names = "--cuts",
       paramLabel = "N",
-      description = "How many times to split the network (default: 1).")
+      description = "The maximum number of partitions per run (default: 1).")
   private int cuts = Bound.DEFAULT.cuts();
 
   @Option(

@@ -109,7 +109,7 @@ final class LearnCommand implements Callable<Integer> {
       paramLabel = "ID",
       completionCandidates = Completions.Challenges.class,
       description =
-          "The challenge to work on (default: the one in the program's pom.xml, or"
+          "The challenge to work on (default: the program's own challenge, or"
               + " ${bundle:last-part}).")
   private Optional<String> challenge = Optional.empty();
 

@@ -34,7 +34,7 @@ final class ManualCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "PAGE",
-      description = "The page to open, such as part-3a (default: the contents).")
+      description = "A page's name, such as part-3a (default: the table of contents).")
   private Optional<String> page = Optional.empty();
 
   @Override

@@ -48,7 +48,7 @@ final class OwnProgramFlag {
             challenge ->
                 System.err.println(
                     Lines.wrapped(
-                        "warning: this run has no faults, unlike the project's challenge. To add"
+                        "warning: the project's challenge has faults, but this run has none. To add"
                             + " faults, use --challenge "
                             + challenge.id())));
   }

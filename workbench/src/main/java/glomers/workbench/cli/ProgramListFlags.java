@@ -33,13 +33,13 @@ final class ProgramListFlags {
   @Option(
       names = "--bin",
       paramLabel = "FILE",
-      description = "Add an executable file. Can be repeated.")
+      description = "An executable file to run. Can be repeated.")
   private List<Path> bins = List.of();
 
   @Option(
       names = "--program",
       paramLabel = "DIR",
-      description = "Add a directory with Java source. Can be repeated.")
+      description = "A directory with Java source to run. Can be repeated.")
   private List<Path> directories = List.of();
 
   /** Returns the programs from both positional arguments and flags, in command-line order. */

@@ -96,7 +96,9 @@ final class SimulateCommand implements Callable<Integer> {
     if (races.wanted()) {
       NamedProgram program =
           named.orElseThrow(
-              () -> new UsageException(word.map(ProgramWord::unknown).orElse(NO_PROGRAM)));
+              () ->
+                  new UsageException(
+                      word.map(ProgramWord::unknownInSimulation).orElse(NO_PROGRAM)));
       String name =
           program instanceof Ours ? program.name() : new JavaProject(program.path()).name();
       return ThreadReport.of(program, glomers.nodeArgs()).print(name, output);

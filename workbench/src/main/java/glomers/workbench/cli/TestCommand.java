@@ -20,7 +20,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "test",
     description = {
-      "Tests a program as real processes, in real time.",
+      "Tests a program in real time, with one process per node.",
       "Our solutions run with their challenge's settings, including the faults. Flags override"
           + " these settings."
     },

@@ -212,7 +212,9 @@ public record Comparison(
   /** Names the runs that the verdict covers. */
   private String about(List<ComparedProgram> judged) {
     if (judged.isEmpty()) {
-      return isOneScenario ? "all programs" : "our programs in their own challenges";
+      return isOneScenario
+          ? "all programs"
+          : "our programs, each in the challenge it is written for";
     }
     boolean isOne = judged.size() == 1;
     if (judged.get(0).isOurs()) {

@@ -38,7 +38,7 @@ public final class ComparisonTable {
       """
       %s; retries: messages sent again
       %s
-      ms to quiet: how long nodes kept sending after the last request or fault
+      ms to quiet: how long nodes kept sending after the workload and faults ended
       met, missed: whether the run met the challenge's targets
 
       """

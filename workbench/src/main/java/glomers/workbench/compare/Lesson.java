@@ -33,7 +33,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
 
   private static final String EXCUSED =
       "%s is missing values in challenge 3d. The verdict ignores that run, because even a correct"
-          + " program may not reach all 25 nodes in time. To include the run, add --challenge 3d.";
+          + " program may not get every value to all 25 nodes in time. To include the run, add --challenge 3d.";
 
   /** Formats each program's result in a single scenario, followed by any {@link #notes}. */
   static String text(List<Lesson> lessons) {
@@ -165,7 +165,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
     List<String> failed = uncountedFailures();
     String all = String.join(", ", failed).replaceFirst(", (\\w+)$", " and $1");
     String text =
-        "%s fails in %s. The verdict ignores this, because the program's pom.xml names challenge"
+        "%s fails in %s. The verdict ignores this, because the program's pom.xml is set to challenge"
             + " %s. For a verdict on %s, add --challenge %4$s.";
     return failed.stream()
         .findFirst()

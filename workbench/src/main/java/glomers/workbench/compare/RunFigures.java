@@ -20,7 +20,7 @@ public record RunFigures(
     int missing, double halfMillis, double allMillis, double messagesPerValue, boolean completed) {
   static final String MISSING = "missing: values that some node lacks at the end";
   static final String DELAY =
-      "delay: how long acknowledged values were missing from reads (0: under 1 ms)";
+      "delay: how long acknowledged values were missing from reads (0 if under 1 ms)";
 
   public static RunFigures of(Outcome outcome) {
     int missing = outcome.verdict() == Verdict.VALID ? 0 : MissingValues.of(outcome).size();

@@ -11,7 +11,7 @@ public final class SweepTable {
 
   private static final String LEGEND =
       """
-      Delays and message counts (between nodes) are medians over all runs.
+      Delays and node-to-node message counts are medians over all runs.
       %s
       never: values were missing at the end
       """

@@ -42,7 +42,9 @@ public record PictureRequest(Optional<Path> svg, Optional<Long> value) {
             .anyMatch(op -> op.isBroadcast() && op.broadcastValue() == wanted);
     if (!broadcast) {
       throw new UsageException(
-          "--svg-value " + wanted + " can't be drawn: no client broadcast that value in this run");
+          "--svg-value "
+              + wanted
+              + " has nothing to draw: no client broadcast that value in this run");
     }
   }
 }

@@ -87,11 +87,15 @@ public record ProgramWord(String word, Path directory) {
 
   /** Returns the error message for an argument that matches no program. */
   public static String unknown(String word) {
-    return unknown(word, KINDS);
+    return noSuchProgram(word, KINDS);
   }
 
-  /** Returns that error message for a command that accepts only the given kinds of program. */
-  static String unknown(String word, String kinds) {
+  /** Like {@link #unknown(String)}, for a simulation, which can't run an executable file. */
+  public static String unknownInSimulation(String word) {
+    return noSuchProgram(word, "a directory with Java source, or one of our programs");
+  }
+
+  private static String noSuchProgram(String word, String kinds) {
     return "there is no program '%s'. Specify %s: %s%s"
         .formatted(word, kinds, String.join(", ", OurProgram.NAMES), hint(word));
   }

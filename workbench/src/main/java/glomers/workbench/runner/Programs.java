@@ -111,7 +111,7 @@ public final class Programs {
         ? "there is no program '"
             + name
             + "' on the class path: start the workbench with the glomers script"
-        : ProgramWord.unknown(name, "a directory with Java source, or one of our programs");
+        : ProgramWord.unknownInSimulation(name);
   }
 
   /**

@@ -96,7 +96,7 @@ public final class StopSignal {
     }
     try {
       if (!ended.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        System.err.println("glomers: stopped; some results could not be stored");
+        System.err.println("glomers: stopped; some results may not have been stored");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -45,6 +45,7 @@ class ArgumentErrorsTest {
           test ''                   | there is no program ''. Specify {kinds}: {ours}
           test                      | specify a program to test: {kinds}, such as 3a, 3b or 3c
           simulate 3bb              | there is no program '3bb'. Specify a directory with Java source, or one of our programs: {ours}. Did you mean 3b?
+          simulate nope --races     | there is no program 'nope'. Specify a directory with Java source, or one of our programs: {ours}
           test 3b 3c                | unexpected argument: '3c'
           compare 3b 3c-bacth       | there is no program '3c-bacth'. Specify {kinds}: {ours}. Did you mean 3c-batch?
           analyze a b               | unexpected argument: 'b'

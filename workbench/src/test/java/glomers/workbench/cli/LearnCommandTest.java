@@ -402,7 +402,7 @@ class LearnCommandTest {
     assertThat(run.out())
         .contains(
             "passes  acknowledges topology", "fails   stores", "4711", "./glomers test --program")
-        .containsOnlyOnce("not traced or checked for races");
+        .containsOnlyOnce("not traced line by line or checked for races");
     assertThat(run.status()).isEqualTo(1);
   }
 

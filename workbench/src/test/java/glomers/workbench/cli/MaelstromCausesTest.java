@@ -133,7 +133,7 @@ class MaelstromCausesTest {
         .contains("n0 did not send it to any other");
     writeLog(HEAD.formatted("n0 stdout") + "Error!\njava.lang.Error: odd\n");
     assertThat(results().at("/explanations/0/text").toString())
-        .contains("Maelstrom stopped reading the output of n0, which had the value.")
+        .contains("n0 had the value, but Maelstrom stopped reading the output of that node.")
         .doesNotContain("any other node", "Nobody sent");
   }
 

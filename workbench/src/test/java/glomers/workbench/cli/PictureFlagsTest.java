@@ -41,7 +41,7 @@ class PictureFlagsTest {
     CommandLineRun run = simulate("--seed", "1", "--svg-value", "9999");
     assertThat(run.status()).isEqualTo(254);
     assertThat(run.err())
-        .contains("--svg-value 9999 can't be drawn: no client broadcast that value");
+        .contains("--svg-value 9999 has nothing to draw: no client broadcast that value");
   }
 
   private CommandLineRun simulate(String... more) throws Exception {

@@ -118,7 +118,7 @@ class SimulateCommandTest {
     assertThat(simulate(flags.split(" ")).out())
         .containsPattern("partition +2 in total, affecting \\d+ messages\n")
         .contains("1 in total, affecting 2 nodes\n")
-        .contains("2 in total, affecting 10 nodes (a node counts each time)\n");
+        .contains("2 in total, affecting 10 nodes (counting a node once per fault)\n");
   }
 
   private CommandLineRun simulate(String... words) throws Exception {

@@ -43,7 +43,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
           observation.wasIdle() && !observation.slept() && !observation.has(REPLY_WITH_OPEN_INPUT);
       return awaitedInput
           ? heldBack(observation)
-          : slow("It replied eventually, so it may be slow.");
+          : slow("It replied eventually, so it may just be slow.");
     }
     if (observation.wasBusy() && !observation.has(SPOKE)) {
       String loop = blockedLoopHint(observation).orElse("Perhaps it is stuck in an infinite loop.");

@@ -33,7 +33,7 @@ final class HeldBack {
         Phrases.sentences(
             "%s held back %s until its STDIN was closed. Its first reply after that was %s."
                 .formatted(observation.node(), replies, observation.replies().get(0).text()),
-            neverFlushes ? "Until then its output sat in a buffer." : "",
+            neverFlushes ? "Its output was stuck in a buffer." : "",
             includeAdvice ? advice(observation.language(), neverFlushes) : "");
     FindingKind kind = neverFlushes ? FindingKind.NOT_FLUSHED : FindingKind.HELD_BACK;
     return new Finding(
@@ -47,11 +47,11 @@ final class HeldBack {
             ? language.get().get(Buffer.class).map(buffer -> FLUSH + ": " + buffer.flush() + ".")
             : Optional.of(FLUSH + "." + allLanguages);
     String either =
-        "If the program already flushes STDOUT, it must have %s Without a flush, replies stay in an"
+        "If the program already flushes STDOUT, it may have %s Without a flush, replies stay in an"
             + " output buffer. %s";
     return flushAdvice
         .map(text -> neverFlushes ? text : either.formatted(WAITED, text))
-        .orElse("The program " + WAITED);
+        .orElse("The program may have " + WAITED);
   }
 
   private static String row(Language language) {

@@ -80,14 +80,14 @@ public final class LastWords {
       Packet packet = Packet.parse(event.line().group("message").getBytes(StandardCharsets.UTF_8));
       String type = packet.type();
       if (type.isEmpty()) {
-        return "It got a message whose body has no type, which is fatal in Maelstrom's Go library.";
+        return "It got a message whose body has no type. Maelstrom's Go library treats that as fatal.";
       }
       return packet.inReplyTo().orElse(0) == 0 && type.endsWith("_ok")
           ? "It got a \""
               + type
               + "\" that matches no request. Nodes should reply only to messages that have a"
               + " msg_id."
-          : "It has no handler for \"" + type + "\", which is fatal in Maelstrom's Go library.";
+          : "It has no handler for \"" + type + "\". Maelstrom's Go library treats that as fatal.";
     } catch (MalformedMessageException e) {
       return ""; // the logged message can't be parsed, perhaps because it was truncated
     }

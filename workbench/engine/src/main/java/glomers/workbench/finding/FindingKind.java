@@ -41,7 +41,7 @@ public enum FindingKind {
   UNKNOWN_KEY("unknown-key", "messages with src, dest and body, and no other keys", ENDS),
   WRONG_SRC("wrong-src", "messages whose src is the node's own name", INVALID),
   SENDS_AS_ANOTHER("sends-as-another", STRICT),
-  INVALID_DEST("invalid-dest", "messages to nodes and clients that exist", ENDS),
+  INVALID_DEST("invalid-dest", "messages only to nodes, clients and services that exist", ENDS),
   UNKNOWN_REQUEST("unknown-request", "requests that the service supports"),
   SENDS_TO_ITSELF("sends-to-itself", "no messages from a node to itself", HABIT),
 
@@ -236,7 +236,7 @@ public enum FindingKind {
       "a final read that contains every acknowledged value",
       List.of(
           "Two threads run at the same time. What can one of them change while the other is"
-              + " halfway through?",
+              + " in the middle of an update?",
           "Checking the state and changing it are two steps. How can you make them atomic?"),
       STEP_ONLY),
   ADDED_BY_TWO_HANDLERS("added-by-two-handlers", DUPLICATE_IN_READ.due, UNLOCKED.hints, STEP_ONLY);

@@ -153,7 +153,11 @@ final class OperationParser {
 
   /** Restores a read that {@link HistoryWriter} stored as a difference from an earlier one. */
   private LongList sum(Map<?, ?> difference) throws MalformedHistoryException {
-    long of = number(HistoryWriter.OF, "the index of a read", difference.get(HistoryWriter.OF));
+    long of =
+        number(
+            HistoryWriter.OF,
+            "the index of the earlier read that this one is based on",
+            difference.get(HistoryWriter.OF));
     ReadSnapshot before = reads.get(of);
     if (before == null) {
       throw wrong(HistoryWriter.OF, "the index of an earlier successful read", of);

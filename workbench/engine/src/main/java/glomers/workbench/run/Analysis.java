@@ -46,8 +46,8 @@ public record Analysis(Scenario scenario, Findings findings) {
   private static String unnoticed(List<Packet> repeated) {
     Packet packet = repeated.get(0);
     return repeated.stream().anyMatch(one -> one.msgId().isPresent() || one.hasOddMsgId())
-        ? "New values may add to this traffic. Once a value is acknowledged, stop sending it"
-        : "These messages have no msg_id, so %s does not have to reply. %s may be resending them because it gets no acknowledgement, or forwarding values that it has already seen"
+        ? "This traffic may grow with each new value. Once a value is acknowledged, stop sending it"
+        : "These messages have no msg_id, so %s does not have to reply. Perhaps %s resends them because it gets no acknowledgement, or perhaps it forwards values that it has already seen"
             .formatted(packet.dest(), packet.src());
   }
 

@@ -27,7 +27,7 @@ public enum Challenge {
       scenario -> scenario.nodes(5).seconds(20).rate(10)),
   C3C(
       "3c",
-      "several nodes on a network that loses messages for seconds at a time. Once it heals, every"
+      "several nodes on a network that loses messages for seconds at a time. Once the network heals, every"
           + " value must still reach all nodes.",
       scenario -> scenario.nodes(5).seconds(20).rate(10).faults(FaultKind.PARTITION)),
   C3D("3d", "", scenario -> scenario.nodes(25).seconds(20).rate(100).latency(100)),

@@ -90,7 +90,7 @@ public record Scenario(
         faults.isEmpty()
             || schedule.faults().isPresent()
             || timeLimitNanos / nemesisIntervalNanos <= MAX_FAULTS,
-        "--nemesis-interval is too short for this --time-limit: the maximum is "
+        "--nemesis-interval is too short for this --time-limit: a test can have at most "
             + MAX_FAULTS
             + " intervals");
     require(repeatShare >= 0 && repeatShare <= 1, "--repeat-values must be a fraction from 0 to 1");

@@ -166,8 +166,8 @@ public final class Settings {
       setting("nemesis-interval", FAULTS, Format.SECONDS)
           .value(Scenario::nemesisIntervalNanos, ScenarioBuilder::intervalNanos)
           .help(
-              "The mean duration of faults, and of the gaps between them. Crashes are shorter"
-                  + " (default: 10).")
+              "The mean duration of faults, and of the gaps between them (default: 10)."
+                  + " Crashes are shorter.")
           .defaultIf(
               it ->
                   it.faults().isEmpty()

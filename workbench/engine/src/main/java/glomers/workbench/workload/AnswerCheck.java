@@ -64,7 +64,7 @@ public final class AnswerCheck {
     return isLeftOut
         ? new Violation(
             FindingKind.MESSAGES_LEFT_OUT,
-            "had shown no values, and sent a read_ok without a \"messages\" field (in Go, omitempty"
+            "had shown no values yet when it sent a read_ok without a \"messages\" field (in Go, omitempty"
                 + " causes this). Maelstrom treats the result of such a read as unknown, so the"
                 + " test can still pass. The reply was "
                 + answer.bodyText())

@@ -75,7 +75,7 @@ class CauseTest {
       textBlock =
           """
           0   | READING                 | reply                | n0 replied only after its STDIN was closed.
-          0   | SLEEPING                | reply                | It replied eventually, so it may be slow.
+          0   | SLEEPING                | reply                | It replied eventually, so it may just be slow.
           30  | READING                 | node.py              | Perhaps it was still starting up.
           0   | RUNNING RUNNING RUNNING | STARTED              | Perhaps it is just slow, or waiting
           400 | RUNNING                 | STARTED where        | It was busy, and sent nothing. It is waiting at main.go:4. Perhaps it is stuck in an infinite loop
@@ -105,9 +105,9 @@ class CauseTest {
       delimiter = '|',
       textBlock =
           """
-          node.py NEVER_FLUSHES | NOT_FLUSHED | Until then its output sat in a buffer. Flush STDOUT after each message: print(..., flush=True).
+          node.py NEVER_FLUSHES | NOT_FLUSHED | Its output was stuck in a buffer. Flush STDOUT after each message: print(..., flush=True).
           node.rb               | HELD_BACK   | Without a flush, replies stay in an output buffer. Flush STDOUT after each message: $stdout.sync = true.
-          node.js               | HELD_BACK   | }. The program read the requests but then slept or waited
+          node.js               | HELD_BACK   | }. The program may have read the requests but then slept or waited
           STARTED               | HELD_BACK   | Go          Flush() on a bufio.Writer
           """)
   void the_advice_about_a_buffer_fits_the_language_and_the_source(

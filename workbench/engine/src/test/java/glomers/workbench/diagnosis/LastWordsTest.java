@@ -311,8 +311,8 @@ class LastWordsTest {
       delimiter = '|',
       textBlock =
           """
-          "type":"topology","msg_id":1       | It has no handler for "topology", which is fatal in Maelstrom's Go library.
-          "message":1                        | It got a message whose body has no type, which is fatal in Maelstrom's Go library.
+          "type":"topology","msg_id":1       | It has no handler for "topology". Maelstrom's Go library treats that as fatal.
+          "message":1                        | It got a message whose body has no type. Maelstrom's Go library treats that as fatal.
           "type":"gossip_ok","in_reply_to":0 | It got a "gossip_ok" that matches no request. Nodes should reply only to messages that have a msg_id.
           """)
   void a_missing_handler_is_named(String body, String words) throws IOException {

@@ -23,7 +23,7 @@ public record Fault(String name, String kind, String words, String step) {
       topology-with-more     | no-topology-ok            | has the extra key "peers", which Maelstrom rejects | topology
       answers-no-operation   | no-answer                 | answered 0 of | stores
       answers-no-operation   | never-ok-read             | did not reply in time | -
-      waits-for-answers      | no-answer                 | still lacks n | -
+      waits-for-answers      | no-answer                 | has not received n | -
       one-answer-late        | late-answer               | n0 took 2.5 s to answer {"type":"broadcast", | -
       answers-twice          | answered-again            | that had already been answered | -
       wrong-in-reply-to      | reply-to-no-request       | }. Copy the request's src into dest | stores

@@ -212,7 +212,7 @@ class FaultyProgramsTest {
         """;
     Outcome outcome = run(List.of("sh", "-c", late), PATIENCE);
     assertThat(outcome.findings()).hasSize(1);
-    assertNamed(outcome, "no-init-ok", "It replied eventually, so it may be slow");
+    assertNamed(outcome, "no-init-ok", "It replied eventually, so it may just be slow");
   }
 
   @Test

@@ -54,7 +54,7 @@ class SilencedNodesTest {
         .startsWith("late-answer", "silenced")
         .doesNotContain("no-answer");
     assertThat(outcome.reason().orElseThrow().message())
-        .startsWith("n0 answered {\"type\":\"broadcast\",")
+        .startsWith("n0 answered the request {\"type\":\"broadcast\",")
         .contains("\"message\":0,\"msg_id\":1} after 6.0 s, but client c")
         .endsWith(
             "had already timed out and disconnected. Like Maelstrom, the workbench then ignores all"

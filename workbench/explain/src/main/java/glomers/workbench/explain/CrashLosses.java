@@ -68,9 +68,9 @@ final class CrashLosses {
           boolean noOtherHadIt =
               others.stream().allMatch(node -> dissemination.hadAt(node) > crash.begin());
           if (!mayArriveUnseen && !holders.isEmpty()) {
-            facts.add(Fact.of(names(holders) + " had it at that time."));
+            facts.add(Fact.of(names(holders) + " had the value at the time of the crash."));
           } else if (!mayArriveUnseen && noOtherHadIt && !others.isEmpty()) {
-            facts.add(Fact.of("No other node had it at that time."));
+            facts.add(Fact.of("No other node had the value at the time of the crash."));
           }
           facts.addAll(sentAgain(crash, crashed, mayArriveUnseen || noOtherHadIt));
         });

@@ -102,7 +102,7 @@ final class Diagnosis {
     }
     if (!unread.isEmpty() && tried.size() + untried.size() > 0) {
       say(
-          "Maelstrom stopped reading the output of %s, which had the value. There is no record of what %s sent afterwards."
+          "%s had the value, but Maelstrom stopped reading the output of %s. Any later output was not recorded."
               .formatted(names(unread), unread.size() == 1 ? "that node" : "these nodes"));
     }
     suspects.stream()

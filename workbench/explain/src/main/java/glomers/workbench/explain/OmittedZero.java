@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
  */
 final class OmittedZero {
   private static final String SENTENCE =
-      "No message between nodes had contained the value 0. Perhaps the program omits fields that are 0,"
+      "The value 0 had not appeared in any message between nodes. Perhaps the program omits fields that are 0,"
           + " as Go does with omitempty. If so, the following message was an attempt to send the value:";
 
   private final Set<String> typesWithValues = new LinkedHashSet<>();

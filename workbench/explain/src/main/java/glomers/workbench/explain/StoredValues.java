@@ -184,7 +184,7 @@ final class StoredValues {
             read ->
                 List.of(
                     replaced,
-                    "%s had read the key at %s, and the reply lacked the value. If a key changes after a node reads it, a plain write overwrites the change, whereas a cas (compare-and-set) fails."
+                    "%s had read the key at %s, and the reply lacked the value. A plain write overwrites any change made since the read; a cas (compare-and-set) would fail instead."
                         .formatted(read.node, seconds(read.time))))
         .orElse(List.of(replaced));
   }

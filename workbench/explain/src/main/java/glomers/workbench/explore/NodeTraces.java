@@ -159,7 +159,7 @@ final class NodeTraces {
   private GivenUpException notDeterministic(String difference) {
     return new GivenUpException(
         bound.nodeIds().get(index)
-            + " is not deterministic: given the same messages and timers again, "
+            + " is not deterministic: when rerun with the same messages and timers, "
             + difference
             + ". Avoid threads and mutable static fields, and use node.nanoTime() for the time and"
             + " node.random() for random numbers");

@@ -212,7 +212,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       usual = Math.max(usual, run(calls, ThreadSchedule.of(first), Mode.PROLONGED).timers());
     }
     String text =
-        "%s, but there would be %d if the threads had run one after another"
+        "%s, compared with %d when the threads run one after another"
             .formatted(
                 repeating == 1 ? "1 timer keeps repeating" : repeating + " timers keep repeating",
                 usual);

@@ -24,7 +24,7 @@ public final class ExplorationText {
   /** The bound, in a few sentences. */
   public static String bound(Bound bound) {
     boolean timersWait = bound.timers() > 0 && !bound.earlyTimers();
-    return "every order of events with %s and at most %s, %s and %s. %sMessages %s"
+    return "exploring every order of events on %s, with at most %s, %s and %s. %sMessages %s"
         .formatted(
             count(bound.nodes(), "node"),
             count(bound.values(), "value"),

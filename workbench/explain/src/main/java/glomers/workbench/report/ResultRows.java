@@ -147,7 +147,7 @@ public final class ResultRows {
     String text =
         injected.size() + " in total, affecting " + Phrases.count(affected, fault.touches());
     boolean mayRepeat = fault.target() == FaultKind.Target.NODES && injected.size() > 1;
-    return mayRepeat ? text + " (a node counts each time)" : text;
+    return mayRepeat ? text + " (counting a node once per fault)" : text;
   }
 
   static String lateness(Lateness lateness) {
@@ -186,7 +186,7 @@ public final class ResultRows {
           + " another retry";
     }
     return quiescence.quiet()
-        ? quiescence.afterMillis() + " ms after the last request and fault"
+        ? quiescence.afterMillis() + " ms after the workload and faults ended"
         : String.format(
             Locale.ROOT,
             quiescence.rate() < 10

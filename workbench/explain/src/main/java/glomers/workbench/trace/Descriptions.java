@@ -162,7 +162,7 @@ final class Descriptions {
             changed.action() instanceof Action.Condition
                 ? "condition is reversed"
                 : "line is skipped",
-            isPermanent ? "in this and all later " + kind + " events" : "just this once",
+            isPermanent ? "here and on every later " + kind : "just this once",
             others + loss.nodes().get(last),
             last == 0 ? "gets" : "get",
             loss.value());

@@ -48,7 +48,7 @@ export function costs({ programs, scenarios }) {
       { class: "hint" },
       "All bars in a row use the same scale. Only messages between nodes are counted. ",
       "Delay (stable latency) is how long an acknowledged value was still missing from reads. ",
-      '"Time to quiet" is how long nodes kept sending each other messages after the last request or fault.',
+      '"Time to quiet" is how long nodes kept sending each other messages after the workload and faults ended.',
     ),
     legendOf([...KINDS, ["goal", "the challenge's target"]]),
     h("div", { class: "blocks" }, scenarios.map((scenario) => block(scenario, programs))),

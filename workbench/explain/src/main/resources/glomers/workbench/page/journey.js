@@ -116,8 +116,8 @@ export function spreadText(run, value, nodes) {
     const lost = all.filter((i) => m.lostBy(i) !== null).length;
     const hops = Math.max(...nodes.map((each) => each.hops));
     const isTraced = holders.every(({ from }) => from === "a client" || (from !== null && nodes[from].had < Infinity));
-    parts.push(`The value reached ${holders.length} of ${nodes.length} nodes${isTraced ? ` ${within}, in at most ${count(hops, "hop")}` : ""}.`);
-    parts.push(`${count(all.length, "message")}${m.hasAllOf(value) ? "" : " on this page"} carried the value: ${brought} delivered it to a new node, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
+    parts.push(`The value spread to ${holders.length} of ${nodes.length} nodes${isTraced ? ` ${within}, in at most ${count(hops, "hop")}` : ""}.`);
+    parts.push(`${count(all.length, "message")}${m.hasAllOf(value) ? "" : " on this page"} carried the value: ${brought} spread it to a new node, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
   }
   return parts.join(" ");
 }

@@ -19,7 +19,7 @@ export function knowledge(run, selection) {
     title: "Who knows what, and when",
     height: Math.max(2, nodes.length) * ROW,
     followsValue: true,
-    label: () => "Chart of how many values each node lacks over time, compared with the other nodes.",
+    label: () => "Chart of how far each node lags behind the others over time, measured in values.",
     draw(chart) {
       const y = d3.scaleBand(nodes, [0, nodes.length * ROW]).paddingInner(0.35);
       chart.y(y, (node) => node);

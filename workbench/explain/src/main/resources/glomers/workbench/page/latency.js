@@ -1,6 +1,6 @@
 // Two charts of latencies: of the clients' operations, and of values until they are in all reads.
 import { tooltip } from "glomers/dom";
-import { millis, seconds } from "glomers/format";
+import { count, millis, seconds } from "glomers/format";
 import { Chart, dots } from "glomers/chart";
 import { FATES } from "glomers/run";
 
@@ -22,7 +22,7 @@ export function operationLatency(run, selection) {
     title: "How long clients waited for a reply",
     height: 130,
     legend: KINDS.filter(([kind]) => present.has(kind)).map(([kind, type]) => [type, kind]),
-    label: () => `Latency of ${operations.count} operations over time. The maximum is ${millis(most)}.`,
+    label: () => `Latency of ${count(operations.count, "operation")} over time. The maximum is ${millis(most)}.`,
     draw(chart) {
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
@@ -57,7 +57,7 @@ export function stableLatency(run, selection) {
     title: "How long values were missing from reads",
     height: 130,
     legend: FATES.filter((fate, f) => rows.some((i) => columns.fate[i] === f)).map((fate) => [fate.replace(" ", "-"), fate]),
-    label: () => `Stable latency of ${rows.length} values over time. No latency exceeds ${millis(most)}.`,
+    label: () => `Stable latency of ${count(rows.length, "value")} over time. No latency exceeds ${millis(most)}.`,
     draw(chart) {
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
@@ -73,7 +73,7 @@ export function stableLatency(run, selection) {
         dots(chart.plot, fate.replace(" ", "-"), points.map((i) => [chart.x(columns.known[i]), y(micros(i))]));
       });
       chart.note.textContent = rows.some((i) => FATES[columns.fate[i]] === "lost")
-        ? "For a lost value, the dot shows the time until the last read that included it, or 0 if no read did."
+        ? "For a lost value, the dot shows how long the value still appeared in reads, or 0 if it never appeared."
         : "";
       nearest(
         chart,

@@ -77,7 +77,7 @@ export function sentences(labels, runs, value) {
     texts.push(`In ${names[0]}, a client sends the value ${begun[0]}. In ${names[1]}, a client sends it ${begun[1]}.`);
   }
   if (isComparable && alike.length > 0) {
-    texts.push(`Programs "${labels[0]}" and "${labels[1]}" ${first ? "start the same way" : "behave the same way"}: ${alikeText(alike, runs[0].nodes)}.`);
+    texts.push(`Programs "${labels[0]}" and "${labels[1]}" ${first ? "start the same way" : "spread this value the same way"}: ${alikeText(alike, runs[0].nodes)}.`);
   }
   if (isComparable && first) {
     texts.push(`The programs first differ at ${seconds(first.message.sent)}: ${partText(first, names, runs, all)}.`);

@@ -42,7 +42,7 @@ export function replay(run, selection) {
   const element = section(
     "replay",
     "Replay",
-    h("p", { class: "hint" }, "Use the left and right arrow keys to step. Click the replay, then press Space to play or pause, and Home or End to jump to the start or the end."),
+    h("p", { class: "hint" }, "Click the replay to use the keyboard: Space plays or pauses, the left and right arrow keys step, and Home and End jump to the start and the end."),
     h(
       "div",
       { class: "replay", tabindex: 0, role: "group", "aria-label": "Replay", keydown: (event) => press(event, player, parts) },

@@ -132,5 +132,5 @@ function about(run, value, pick) {
 function noteOf(toScale, tooMany) {
   return toScale
     ? `All columns have the same time scale.${tooMany ? ` ${TOO_MANY}` : ""}`
-    : "Time is not to scale, but events in one row happened at about the same time.";
+    : "Time is not to scale, but events in the same row happened at about the same time.";
 }

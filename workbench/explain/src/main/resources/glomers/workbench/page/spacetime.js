@@ -2,6 +2,7 @@
 import { h } from "glomers/dom";
 import { choose } from "glomers/choose";
 import { byNumber, byStep, byTime, eventsOf, LINE, numbered, roomOf, Steps } from "glomers/events";
+import { count } from "glomers/format";
 import { arrows, faultBands, operationMarks } from "glomers/marks";
 import { textOf } from "glomers/words";
 
@@ -162,5 +163,5 @@ function drawCutOff(svg, time, top, right) {
 function labelOf(run, chosen, value) {
   const lost = chosen.messages.filter((i) => run.messages.lostBy(i) !== null).length;
   const of = value === null ? "" : ` with value ${value}`;
-  return `Space-time diagram of ${run.nodes.length} nodes: ${chosen.messages.length} messages${of}, ${lost} of them lost.`;
+  return `Space-time diagram of ${count(run.nodes.length, "node")}: ${count(chosen.messages.length, "message")}${of}, ${lost} of them lost.`;
 }

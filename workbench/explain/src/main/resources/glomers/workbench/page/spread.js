@@ -21,7 +21,7 @@ const SCATTER = [0.7549, 0.5698];
 /** @type {(names: string[], sweeps: Sweep[], settings: string, title: string) => HTMLElement} */
 export function spread(names, sweeps, settings, title) {
   const { runs, all } = sweeps[0];
-  const some = `Each strip shows ${all.dots.length} of ${runs} runs, including the extremes and the first failures. The medians use all runs.`;
+  const some = `Each row shows ${all.dots.length} of ${runs} runs, including the extremes and the first failures. The medians use all runs.`;
   return section(
     "spread",
     title,

@@ -8,9 +8,9 @@ const TERMS = [
   ["lost", "The value is missing from the last successful read, although it was acknowledged or seen before that read began."],
   ["missing", "The value is lost, or only some nodes show it in their final reads."],
   ["never read", "The value is neither stable nor lost. Either it was never acknowledged, or no successful read began after the acknowledgement."],
-  ["nodes quiet", "How long nodes kept sending each other messages after the last request and the last fault."],
+  ["nodes quiet", "How long nodes kept sending each other messages after the workload and faults ended."],
   ["fault", "A network or node failure that the test causes on purpose. A fault affects a message by stopping, delaying or duplicating it."],
-  ["partition", "A fault that cuts the links between some nodes. Its description may start with a name that says how the network is split. For example, the partition \"one\" cuts off one node, and \"majorities-ring\" lets each node hear from a different majority of the nodes."],
+  ["partition", "A fault that cuts the links between some nodes. Some kinds of partition have names: for example, \"one\" isolates a single node, and \"majorities-ring\" lets each node hear from a different majority of the nodes."],
   ["targets", "The limits that challenges 3d and 3e set on the number of messages and on stable latency."],
 ];
 

@@ -83,7 +83,7 @@ function traced({ sentence, sources, events }, nodes) {
     "inside",
     "Inside the program",
     marked ? h("p", {}, "Look at ", h("mark", {}, `${marked[0]}:${marked[1]}`), `, which ran on ${decisive?.[0]}. ${sentence}`) : null,
-    h("p", { class: "hint" }, `${marked ? "The bug may also be in earlier code, or in code that is missing. " : ""}Click an event to highlight the lines that it ran. Click a line number to jump to that line.`),
+    h("p", { class: "hint" }, `${marked ? "The bug may also be in earlier code, or in code that is missing. " : ""}Click an event to highlight the code that handled it. Click a line number to jump to that line.`),
     choice([STORY, ...nodes, ALL], STORY, showEvents),
     h("div", { class: "with-source" }, list, source.element),
   );

@@ -42,7 +42,7 @@ export function traffic(run, selection) {
         chart.plot.append("path").attr("class", "lost-count").attr("d", line(lost));
       }
       quiet(chart, run);
-      chart.note.textContent = `Messages sent during setup are not counted.${run.traffic.complete ? "" : " There were too many distinct messages to track, so some retries may be counted as first attempts."}`;
+      chart.note.textContent = `Messages sent during setup are not counted.${run.traffic.complete ? "" : " There were too many distinct messages to track, so some repeats may be counted as first attempts."}`;
       chart.hover((event) => {
         const i = Math.floor(chart.x.invert(d3.pointer(event)[0]) / interval);
         if (i >= 0 && i < intervals.length) {

@@ -122,7 +122,7 @@ function table(run, value, nodes) {
 
 function hadText(run, value, { node, had, from }) {
   if (had === Infinity) {
-    return neverGot(run, node, value) ? "never" : "not in any read";
+    return neverGot(run, node, value) ? "never" : "unknown (not in any read)";
   }
   const source = from === null ? "" : ` (sent by ${typeof from === "number" ? run.nodes[from] : from})`;
   return heldText(run, node, value, source);

@@ -50,7 +50,7 @@ function everywhere({ nodes, values, faults, isAborted }) {
   const where = read.length === nodes.length ? "at the end" : `whose final read succeeded (${read.length} of ${nodes.length} nodes)`;
   const isKept = read.length === nodes.length && reached === values.count && faults.every((fault) => fault.down.length === 0);
   const what = isKept ? "reached every node" : `are on every node ${where}`;
-  return [["everywhere", `${reached} of ${values.count} values ${what}${values.count < values.total ? `; the run's other values are not counted here (${values.total} were broadcast)` : ""}`]];
+  return [["everywhere", `${reached} of ${values.count} values ${what}${values.count < values.total ? `; this count covers only some of the run's ${values.total} values` : ""}`]];
 }
 
 function status(run) {

@@ -38,7 +38,7 @@ class CrashExplanationTest {
         .containsExactly(
             "n0 crashed at 1.000 s (crash 1), and restarted without the value.",
             "n0 had appended data to its disk without syncing: 7.",
-            "n1 had it at that time.",
+            "n1 had the value at the time of the crash.",
             "Nobody sent it to n0 again.");
   }
 
@@ -63,7 +63,7 @@ class CrashExplanationTest {
         .containsExactly(
             "n1 crashed at 0.500 s (crash 1), and restarted without the value.",
             "n1 had appended data to its disk without syncing: 7.",
-            "n0 had it at that time.",
+            "n0 had the value at the time of the crash.",
             "Nobody sent it to n1 again.",
             "n0 crashed at 1.000 s (crash 2), and restarted without the value.",
             "n0 had appended data to its disk without syncing: 7.",
@@ -76,7 +76,7 @@ class CrashExplanationTest {
         .startsWith(
             "n0 crashed at 1.000 s (crash 1), and restarted without the value.",
             "n0 had appended data to its disk without syncing: 7.",
-            "No other node had it at that time.");
+            "No other node had the value at the time of the crash.");
   }
 
   /** Output 1 is the reply, and 2 the sync. */
@@ -88,7 +88,7 @@ class CrashExplanationTest {
             "n0 crashed at 0.000 s, in the middle of a handler (crash 1), and restarted without the"
                 + " value.",
             "n0 had appended data to its disk without syncing: 7.",
-            "No other node had it at that time.",
+            "No other node had the value at the time of the crash.",
             "Nobody sent it to n1: it got no further than n0.",
             "n0 did not send it to any other node.");
   }

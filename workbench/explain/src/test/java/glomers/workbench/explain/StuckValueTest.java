@@ -74,7 +74,7 @@ class StuckValueTest {
       assertThat(String.join("\n", test.why(value, directory)))
           .matches(
               value == 0
-                  ? "No message .* omitempty.*\nn0 sent it to n1 at 1.001 s.*"
+                  ? "The value 0 had not appeared in any message .* omitempty.*\nn0 sent it to n1 at 1.001 s.*"
                   : "Nobody sent it to n1.*\nn0 did not send it to any other node.");
     }
   }
@@ -212,7 +212,7 @@ class StuckValueTest {
     assertThat(test.why(7, directory))
         .last()
         .asString()
-        .contains("the same msg_id, 1, and n1 replied to that one");
+        .contains("the same msg_id, 1, and n1 replied to it.");
   }
 
   /** The workbench reads the last line of a process only after it has killed the process. */

@@ -141,7 +141,7 @@ class ExplorationTest {
     ExplorationResult explored =
         Exploration.of(() -> new Toy(moody)).values(3).cuts(0).timers(0).run();
     assertThat(explored.unfinished())
-        .contains(" is not deterministic: given the same messages and timers again, it ")
+        .contains(" is not deterministic: when rerun with the same messages and timers, it ")
         .contains(
             switch (how) {
               case "sends" -> "it sent {\"type\":\"broadcast\",\"message\":2} to n0, ";

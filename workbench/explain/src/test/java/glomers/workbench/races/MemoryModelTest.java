@@ -63,7 +63,7 @@ class MemoryModelTest {
           an endless loop | a thread is stuck in a loop at Mine.java:21 while handling broadcast 1128 | final AtomicLong last = new AtomicLong(); | long old = last.get(); while (!last.compareAndSet(old, value)) {} | ;
           a deadlock in compute | the threads are deadlocked: one waits at Mine.java:21 while handling broadcast 1128, and another at Mine.java:29 while handling read | final Map<Long, Long> map = new ConcurrentHashMap<>(); | map.compute(0L, (key, old) -> { synchronized (this) { return value; } }); | synchronized (this) { map.put(0L, 0L); }
           an error in one order | n0 threw java.lang.InternalError | final AtomicInteger inside = new AtomicInteger(); | if (inside.incrementAndGet() > 1) { throw new InternalError(); } inside.set(0); | ;
-          a second endless timer | 2 timers keep repeating, but there would be 1 | volatile boolean started; void tick() { node.runLater(Duration.ofSeconds(1), this::tick); } | if (!started) { started = true; tick(); } | ;
+          a second endless timer | 2 timers keep repeating, compared with 1 | volatile boolean started; void tick() { node.runLater(Duration.ofSeconds(1), this::tick); } | if (!started) { started = true; tick(); } | ;
           """)
   void a_mistake_is_named(String name, String text, String state, String broadcast, String read)
       throws Exception {

@@ -48,13 +48,13 @@ class CrashMistakesTest {
           """
           keeps its values in memory               | restart  | n0 crashed at 0.100 s (crash 1), and restarted without the value.
           never syncs                              | restart  | n0 had appended data to its disk without syncing: 100.
-          stores only what clients send            | received | n1 had it at that time.
+          stores only what clients send            | received | n1 had the value at the time of the crash.
           syncs only what clients send             | received | n0 had appended data to its disk without syncing: 100.
           sends nothing again after a crash        | resend   | n1 crashed at 0.100 s (crash 1).
           sends its values once after a crash      | resend   | Nobody sent it to n0 again.
           syncs after a while                      | safe     | n0 had appended data to its disk without syncing: 100.
           replies before it syncs                  | safe     | in the middle of a handler (crash 1), and restarted without the value.
-          replies before it tells anybody, and asks its peers | safe | No other node had it at that time.
+          replies before it tells anybody, and asks its peers | safe | No other node had the value at the time of the crash.
           numbers its requests from 1              | replies  | Nobody sent it to n0 again.
           numbers the requests to each peer from 1 | replies  | Nobody sent it to n0 again.
           asks its peers                           | blackout | n0, n1 crashed
@@ -143,7 +143,7 @@ class CrashMistakesTest {
     assertThat(last.step().id()).isEqualTo("safe");
     assertThat(text(last))
         .containsSubsequence(
-            "n0 sent it to n1", "n0 crashed", "to its disk without syncing:", "n1 had it");
+            "n0 sent it to n1", "n0 crashed", "to its disk without syncing:", "n1 had the value");
   }
 
   @Tag("slow")

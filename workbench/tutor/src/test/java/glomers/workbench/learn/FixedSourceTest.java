@@ -200,7 +200,7 @@ class FixedSourceTest {
     Attempt.Broken attempt = (Attempt.Broken) source(program, Optional.of(other)).attempt();
     assertThat(attempt.status()).isEqualTo(Status.REFUSED);
     assertThat(attempt.lines().get(0))
-        .startsWith("late is older than main.go, but the build command");
+        .startsWith("late is older than main.go, but was not updated by the build command");
   }
 
   @ParameterizedTest

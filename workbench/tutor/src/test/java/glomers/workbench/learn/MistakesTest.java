@@ -132,7 +132,7 @@ class MistakesTest {
           fails when it starts        | init      | no_such_module
           ends no line                | init      | without a newline
           does not flush              | init      | in a buffer that it did not flush
-          answers late                | stores    | It replied eventually, so it may be slow
+          answers late                | stores    | It replied eventually, so it may just be slow
           exits                       | stores    | n0 died: exit status 0
           fails                       | stores    | KeyError
           loses its thread            | stores    | thread threw RuntimeError (dictionary changed

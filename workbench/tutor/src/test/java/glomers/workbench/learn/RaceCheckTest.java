@@ -72,7 +72,7 @@ class RaceCheckTest {
             "BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet())"
                 + " {",
             "",
-            "The program fails when its threads interleave as shown below: two threads use one"
+            "The thread interleaving shown below causes this failure: two threads use one"
                 + " HashMap at the same time, and no lock protects it",
             "| broadcast 1128                                         | broadcast 1120",
             "1 | 47  if (values.add(value)) {  // add: true             |",

@@ -171,7 +171,7 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
     }
     List<String> left = process.left();
     String text =
-        "the workbench stopped %s, but a process that the node started still has the node's STDOUT or STDERR open%s. Maelstrom would wait for that process, perhaps forever. A launcher script should exec the program, and start any helper processes with >/dev/null 2>&1"
+        "the workbench stopped %s, but a process started by the node still has the node's STDOUT or STDERR open%s. Maelstrom would wait for that process, perhaps forever. A launcher script should exec the program, and start any helper processes with >/dev/null 2>&1"
             .formatted(
                 id,
                 left.isEmpty() ? "" : " (still running: " + Phrases.some(left, MOST_NAMED) + ")");

@@ -113,9 +113,11 @@ public record BuildCommand(String line, Path directory, Path store) {
     }
     List<String> lines = new ArrayList<>();
     lines.add(
-        built.olderThanMessage(newer.get()) + ", but the build command did not update it: " + line);
+        built.olderThanMessage(newer.get())
+            + ", but was not updated by the build command: "
+            + line);
     lines.add(
-        "Nothing was tested. To check that the command builds this file, move the file aside and"
+        "Nothing was tested. To check that the command builds the program, move the old file aside and"
             + " run learn again:");
     lines.add(
         "  mv %s %s"

@@ -35,7 +35,7 @@ record StormText(boolean realTime) {
         busiest.dest,
         busiest.sent,
         seconds,
-        received == 0 ? "" : ", while receiving that message only " + times,
+        received == 0 ? "" : ", and received that message itself at least " + times,
         body.text);
   }
 

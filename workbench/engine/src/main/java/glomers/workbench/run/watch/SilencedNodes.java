@@ -75,7 +75,7 @@ public final class SilencedNodes implements Watcher {
           node,
           String.format(
               Locale.ROOT,
-              "%s answered %s after %.1f s, but client %s had already timed out and disconnected",
+              "%s answered the request %s after %.1f s, but client %s had already timed out and disconnected",
               node,
               request.bodyText(),
               (now - sent) / 1e9,

@@ -50,7 +50,7 @@ public final class WaitingNodes implements Watcher {
       return "";
     }
     if (!waiting.containsKey(next)) {
-      return "%s's last message was a request to %s that got no reply: %s. Perhaps the sender is still waiting for that reply."
+      return "%s's last message was a request to %s that got no reply: %s. Perhaps %1$s is still waiting for a reply."
           .formatted(node, asked.get(node).dest(), asked.get(node).bodyText());
     }
     String who =
@@ -58,12 +58,12 @@ public final class WaitingNodes implements Watcher {
             .map(entry -> text(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(". "));
     return who
-        + ". Each such node has been silent since it sent its request. Perhaps a node stops"
+        + ". Each request was its sender's last message. Perhaps a node stops"
         + " handling messages while it waits, or holds a lock that its other handlers need.";
   }
 
   private static String text(String node, Packet request) {
     String whose = request.dest().equals(node) ? "its own" : request.dest() + "'s";
-    return "%s still lacks %s reply to %s".formatted(node, whose, request.bodyText());
+    return "%s has not received %s reply to %s".formatted(node, whose, request.bodyText());
   }
 }

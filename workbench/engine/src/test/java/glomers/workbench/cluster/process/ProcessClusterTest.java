@@ -87,7 +87,7 @@ class ProcessClusterTest {
     left.ifPresent(
         found ->
             assertThat(found.message())
-                .startsWith("the workbench stopped n0, but a process that the node started")
+                .startsWith("the workbench stopped n0, but a process started by the node")
                 .contains(" still has the node's STDOUT or STDERR open", command));
   }
 

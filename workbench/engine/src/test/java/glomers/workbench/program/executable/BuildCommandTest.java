@@ -54,8 +54,8 @@ class BuildCommandTest {
     assertThat(failure.built()).isTrue();
     assertThat(failure.lines())
         .containsExactly(
-            "my node is older than main.go, but the build command did not update it: touch node",
-            "Nothing was tested. To check that the command builds this file, move the file aside"
+            "my node is older than main.go, but was not updated by the build command: touch node",
+            "Nothing was tested. To check that the command builds the program, move the old file aside"
                 + " and run learn again:",
             "  mv '%s' '%s.old'".formatted(late, late),
             "Or build it with --build 'go build -o '\\''my node'\\'' .'");

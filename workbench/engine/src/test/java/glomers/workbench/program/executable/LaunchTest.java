@@ -58,7 +58,7 @@ class LaunchTest {
         .first()
         .asString()
         .startsWith(
-            "Main.class is older than src/main/java/a/Main.java, but the build command did not");
+            "Main.class is older than src/main/java/a/Main.java, but was not updated by the build");
   }
 
   @Tag("slow")

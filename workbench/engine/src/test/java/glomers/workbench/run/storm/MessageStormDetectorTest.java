@@ -107,7 +107,7 @@ class MessageStormDetectorTest {
     assertThat(storm.orElseThrow())
         .startsWith("n0 sent n1 the same message at least ")
         .contains(" s: {")
-        .doesNotContain("receiving", "round");
+        .doesNotContain("received", "round");
   }
 
   @ParameterizedTest
@@ -120,7 +120,7 @@ class MessageStormDetectorTest {
       }
     }
     assertThat(storm.orElseThrow())
-        .contains(" s, while receiving that message only " + words + ": {");
+        .contains(" s, and received that message itself at least " + words + ": {");
   }
 
   @Test
@@ -214,7 +214,7 @@ class MessageStormDetectorTest {
     assertThat(storm.orElseThrow())
         .startsWith("n0 sent n1 the same message at least")
         .contains("\"message\":4")
-        .doesNotContain("broadcast_ok", "receiving that message only");
+        .doesNotContain("broadcast_ok", "received");
   }
 
   private void acknowledge(String src, String dest) {

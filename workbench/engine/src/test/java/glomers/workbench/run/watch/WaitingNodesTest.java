@@ -16,8 +16,8 @@ class WaitingNodesTest {
     ask("n1", "n2");
     ask("n2", "n0");
     assertThat(waiting.words("n0"))
-        .startsWith("n0 still lacks n1's reply to {\"type\":\"read\",\"msg_id\":1}")
-        .contains(". n1 still lacks n2's reply to ", ". n2 still lacks n0's reply to ");
+        .startsWith("n0 has not received n1's reply to {\"type\":\"read\",\"msg_id\":1}")
+        .contains(". n1 has not received n2's reply to ", ". n2 has not received n0's reply to ");
   }
 
   @Test

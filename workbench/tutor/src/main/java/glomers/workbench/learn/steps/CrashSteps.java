@@ -78,8 +78,8 @@ final class CrashSteps {
                   "ignores replies from before a crash",
                   new Guide(
                       "A node may crash and restart while a reply to it is in flight. The node must"
-                          + " not mistake that old reply for the reply to a new request, which may"
-                          + " never have arrived.",
+                          + " not mistake that old reply for the reply to a new request, because that"
+                          + " request may have been lost.",
                       List.of(
                           "How does your program match a reply to its request?",
                           "After a crash, what is the msg_id of your first request? Did a request"

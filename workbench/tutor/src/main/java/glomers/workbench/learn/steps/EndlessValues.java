@@ -65,7 +65,7 @@ final class EndlessValues implements HabitCheck.Detector {
     String text =
         String.format(
             Locale.ROOT,
-            "nodes were still exchanging values %.0f s after every node had every value. They sent"
+            "nodes were still exchanging values %.0f s after all values had reached all nodes. They sent"
                 + " %.1f such messages per second, for example: %s\n"
                 + "That is fine if your nodes gossip on purpose. If these messages are retries,"
                 + " they should stop once acknowledged.",

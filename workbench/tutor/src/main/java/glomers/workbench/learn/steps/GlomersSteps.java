@@ -111,11 +111,11 @@ final class GlomersSteps {
                   Challenge.C3B,
                   "sends values to its peers",
                   new Guide(
-                          "A client sends each value to only one of several nodes. The value must"
+                          "There are several nodes, but a client sends each value to only one. The value must"
                               + " reach all the other nodes, even if values arrive in quick"
                               + " succession.",
                           List.of(
-                              "Who are the other nodes? A node doesn't know their names until init"
+                              "A node doesn't know the names of the other nodes until init"
                                   + " arrives. A node's neighbours in the topology may not include"
                                   + " every other node.",
                               "What does a node do with a value that comes from another node?"))
@@ -138,7 +138,7 @@ final class GlomersSteps {
                       List.of(
                           "Does one read of STDIN return a whole line, or only the bytes that have"
                               + " arrived so far?",
-                          "If a read ends in the middle of a line, where could your program keep"
+                          "If only part of a line has arrived, where could your program keep"
                               + " that part until the rest arrives?")),
                   new ProcessCheck(List.of(RealRun.of(Scenarios.atOnce()).with(Trait.LONG_LINES))))
               .beyond("Maelstrom's clients never send such long lines", failure -> true),
@@ -179,7 +179,7 @@ final class GlomersSteps {
                           "One message can trigger more messages. Your nodes must eventually stop"
                               + " forwarding a value.",
                           List.of(
-                              "Draw three nodes, and follow one value. When do they stop passing it"
+                              "Draw three nodes, and follow one value. When do the nodes stop passing it"
                                   + " on?",
                               "How does a node know that it has already passed a value on?",
                               "If a node repeats a message until it is acknowledged, how long does"
@@ -278,10 +278,10 @@ final class GlomersSteps {
               new Guide(
                   "There are 25 nodes, and each message takes 100 ms. Send fewer than 30 messages"
                       + " per operation. Half of the values must reach every node within 400 ms,"
-                      + " and all of them within 600 ms."
+                      + " and all values within 600 ms."
                       + TARGETS_TASK,
                   List.of(
-                      "How many messages does one value cost? It must reach 24 other nodes.",
+                      "Each value must reach 24 other nodes. How many messages does that take?",
                       "How many hops does a value need to reach the last node, and how long does"
                           + " each hop take?",
                       PARTITION_HINT))),
@@ -290,7 +290,7 @@ final class GlomersSteps {
               new Guide(
                       "There are 25 nodes, and each message takes 100 ms. Send fewer than 20"
                           + " messages per operation. Half of the values must reach every node"
-                          + " within 1 s, and all of them within 2 s."
+                          + " within 1 s, and all values within 2 s."
                           + TARGETS_TASK,
                       List.of(
                           "Does each value need its own message to each node, or can one message"

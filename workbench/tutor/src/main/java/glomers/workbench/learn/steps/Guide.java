@@ -24,7 +24,7 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
           List.of(
               "Follow the lost value by hand: which line should have sent it, and why did that line"
                   + " not run?",
-              "Your node may send more values before a reply arrives. Which values does that reply"
+              "Your node may send more values while it waits for a reply. Which values does that reply"
                   + " acknowledge?"));
 
   /** The guide for failures unrelated to the step's topic. Lost values use {@link #LOST}. */

@@ -47,7 +47,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
               lines.add(Line.of(""));
               lines.add(
                   Line.of(
-                      "The program fails when its threads interleave as shown below: "
+                      "The thread interleaving shown below causes this failure: "
                           + found.failure().text()));
               lines.addAll(Line.exact(found.table()));
             });

@@ -104,7 +104,7 @@ public final class PrintedClimb implements Climb.Listener {
       out.println("Testing in real time. The steps run in parallel, but are listed in order.");
       if (!hasNamedLimits && subject.program().compiled().isPresent()) {
         hasNamedLimits = true;
-        out.println("With --real, your code is not traced or checked for races.");
+        out.println("With --real, your code is not traced line by line or checked for races.");
       }
     }
     List<StepReport> reports = climb.run(subject, this);
@@ -173,8 +173,8 @@ public final class PrintedClimb implements Climb.Listener {
     double seconds = (System.currentTimeMillis() - startMillis) / 1e3;
     out.printf(
         Locale.ROOT,
-        "Reran the test that did not pass last time: %s (%.2f s). Running all steps:%n",
-        fails ? "it failed" : "no failure",
+        "Reran the test that did not pass last time. This time it %s (%.2f s). Running all steps:%n",
+        fails ? "failed" : "passed",
         seconds);
   }
 
