@@ -49,7 +49,7 @@ final class OwnProgramFlag {
                 System.err.println(
                     Lines.wrapped(
                         "warning: the project's challenge has faults, but this run has none. To add"
-                            + " faults, use --challenge "
+                            + " faults, use --nemesis or --challenge "
                             + challenge.id())));
   }
 }

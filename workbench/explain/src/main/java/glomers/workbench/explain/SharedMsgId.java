@@ -94,7 +94,7 @@ final class SharedMsgId {
             .map(
                 other ->
                     Fact.of(
-                        "%s's requests to %s and %s had the same msg_id, %d, and %s replied. Perhaps %s counted that as a reply from %s, too."
+                        "%s's messages to %s and %s had the same msg_id, %d, and %s replied. Perhaps %s counted that as a reply from %s, too."
                             .formatted(
                                 lost.src(),
                                 lost.dest(),

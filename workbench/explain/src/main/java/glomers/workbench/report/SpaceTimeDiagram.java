@@ -167,7 +167,7 @@ public final class SpaceTimeDiagram {
       svg.append("<g class=\"reply\">\n");
       replies.forEach(this::message);
       svg.append("</g>\n");
-      text("note", 16, bottom + 56, "Replies are drawn with lighter lines.");
+      text("note", 16, bottom + 56, "Lighter lines are replies.");
     }
     calls.forEach(this::call);
     text(

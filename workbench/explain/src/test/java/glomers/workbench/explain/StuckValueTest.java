@@ -169,7 +169,7 @@ class StuckValueTest {
               .end()
               .read("n1", 9000);
       String shared =
-          "n0's requests to n1 and n2 had the same msg_id, 1, and n2 replied. Perhaps n0 counted"
+          "n0's messages to n1 and n2 had the same msg_id, 1, and n2 replied. Perhaps n0 counted"
               + " that as a reply from n1, too.";
       assertThat(test.why(7, directory).contains(shared)).isEqualTo(isShared);
     }

@@ -113,14 +113,13 @@ record StormText(boolean realTime) {
   static String ofAnswers(RepeatedBody.OnLink answers, String message, double seconds) {
     return String.format(
         Locale.ROOT,
-        "%s sent %s about %d messages in %.1f s, such as %s. %s answered each with" + " %s",
+        "%s kept sending messages to %s, which answered at least %d times in %.1f s with %s. The last message that %2$s received was %s",
         answers.dest,
         answers.src,
         answers.sent,
         seconds,
-        message,
-        answers.src,
-        answers.body.text);
+        answers.body.text,
+        message);
   }
 
   /** Describes a storm in which more than {@code limit} messages were sent within {@code nanos}. */

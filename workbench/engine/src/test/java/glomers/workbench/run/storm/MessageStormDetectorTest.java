@@ -181,9 +181,9 @@ class MessageStormDetectorTest {
     }
     assertThat(node).isEqualTo("n0");
     assertThat(storm.orElseThrow())
-        .startsWith("n0 sent n1 about ")
-        .contains("such as {\"type\":\"broadcast\",\"message\":")
-        .endsWith("n1 answered each with {\"type\":\"broadcast_ok\"}");
+        .startsWith("n0 kept sending messages to n1, which answered at least ")
+        .contains("The last message that n1 received was {\"type\":\"broadcast\",\"message\":")
+        .contains(" s with {\"type\":\"broadcast_ok\"}. The last");
   }
 
   @Test
