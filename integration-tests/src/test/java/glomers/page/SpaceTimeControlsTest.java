@@ -35,7 +35,7 @@ class SpaceTimeControlsTest {
           .contains("message " + lost.get("id"))
           .contains(lost.get("src").asString() + " → " + lost.get("dest").asString())
           .contains("broadcast")
-          .contains("sent at 0.179 s, stopped by " + lost.get("by").asString() + " at 0.179 s")
+          .contains("sent at 0.179 s, lost to " + lost.get("by").asString() + " at 0.179 s")
           .contains(lost.get("body").toString());
     }
   }

@@ -124,7 +124,7 @@ class SpaceTimeTest {
     try (Browser page = Browser.open(report.page())) {
       page.size(1400, 900);
       assertThat(page.texts("#diagram .what.repeats"))
-          .containsExactly("36 more stopped by partition 2, up to 19.801 s");
+          .containsExactly("36 more lost to partition 2, up to 19.801 s");
       assertThat(page.count("#diagram .message")).isEqualTo(with.size() - 36);
       String arrival = "document.querySelector('#diagram .had[data-node=n3]')";
       assertThat(page.run("return " + arrival + ".getBoundingClientRect().top < 900"))

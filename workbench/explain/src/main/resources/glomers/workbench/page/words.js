@@ -13,7 +13,7 @@ export function textOf(run, events, value) {
     case "fault":
       return faultText(run, run.faults[event.i], false);
     case "repeats":
-      return `${event.i.count} more stopped by ${event.i.cause}, up to ${run.clock(event.i.last)}`;
+      return `${event.i.count} more lost to ${event.i.cause}, up to ${run.clock(event.i.last)}`;
     case "heal":
       return faultText(run, run.faults[event.i], true);
     case "broadcast":
@@ -22,7 +22,7 @@ export function textOf(run, events, value) {
     case "arrival":
       return `${linkOf(run, event.i)} ${typeOf(run, event.i, value)} arrives`;
     case "loss":
-      return `${linkOf(run, event.i)} ${typeOf(run, event.i, value)} stopped by ${messages.lostBy(event.i)}`;
+      return `${linkOf(run, event.i)} ${typeOf(run, event.i, value)} lost to ${messages.lostBy(event.i)}`;
     default: {
       const sent = events.map((send) => send.i);
       const types = [...new Set(sent.map((i) => typeOf(run, i, value)))];
@@ -87,7 +87,7 @@ export function messageLines(run, i) {
   const arrived = messages.arrived(i);
   const lostBy = messages.lostBy(i);
   const took = arrived === Infinity ? "" : ` (${millis(arrived - messages.sent(i))})`;
-  const end = arrived === Infinity ? "in flight at the end" : `${lostBy === null ? "arrived" : `stopped by ${lostBy}`} at ${run.clock(arrived)}${run.steps ? "" : took}`;
+  const end = arrived === Infinity ? "in flight at the end" : `${lostBy === null ? "arrived" : `lost to ${lostBy}`} at ${run.clock(arrived)}${run.steps ? "" : took}`;
   return [
     `message ${messages.id(i)}: ${linkOf(run, i)}, ${messages.type(i)}`,
     `sent at ${run.clock(messages.sent(i))}, ${end}`,
