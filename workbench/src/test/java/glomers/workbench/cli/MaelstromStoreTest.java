@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.fressian.FressianWriter;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +45,18 @@ class MaelstromStoreTest {
     Path page = directory.resolve(run.out().replaceFirst("(?s).*report +(\\S+).*", "$1"));
     assertThat(page).content().contains("\"messages\":{").doesNotContain("\"seed\"");
     assertThat(page.resolveSibling("messages.svg")).content().contains("partition 1");
+  }
+
+  @Test
+  void a_write_error_suggests_skipping_the_report_only_if_one_was_wanted() throws Exception {
+    copy(LOST, run());
+    Files.createFile(directory.resolve("file"));
+    assertThat(CommandLineRun.of(directory, "analyze", "run", "--store", "file/store").err())
+        .contains("To skip the report, use `analyze --no-report`.");
+    List<String> unwritable = List.of("-Djava.io.tmpdir=file");
+    CommandLineRun run =
+        CommandLineRun.ofProcess(directory, Map.of(), unwritable, "analyze", "run", "--no-report");
+    assertThat(run.err()).contains("can't create a temporary file").doesNotContain("--no-report");
   }
 
   @Test

@@ -30,10 +30,10 @@ class SimulationRulesTest {
             + " another thread",
         "values.stream().parallel().count();                  | BaseStream.parallel can use another"
             + " thread",
-        "try { Thread.sleep(5); } catch (Exception e) {}      | Thread.sleep can pause the thread",
+        "try { Thread.sleep(5); } catch (Exception e) {}      | Thread.sleep can pause the thread, which would",
         "try { TimeUnit.HOURS.sleep(5); } catch (Exception e) {} | TimeUnit.sleep can pause the"
-            + " thread",
-        "try { values.wait(5); } catch (Exception e) {}       | Object.wait can pause the thread",
+            + " thread, which would",
+        "try { values.wait(5); } catch (Exception e) {}       | Object.wait can pause the thread, which would",
         "try { new CompletableFuture<Long>().get(5, TimeUnit.HOURS); } catch (Exception e) {} |"
             + " CompletableFuture.get can pause the thread",
         "System.currentTimeMillis();                          | System.currentTimeMillis reads the",

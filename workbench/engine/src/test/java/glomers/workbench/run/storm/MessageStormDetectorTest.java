@@ -183,7 +183,8 @@ class MessageStormDetectorTest {
     assertThat(storm.orElseThrow())
         .startsWith("n0 kept sending messages to n1, which answered at least ")
         .contains("The last message that n1 received was {\"type\":\"broadcast\",\"message\":")
-        .contains(" s with {\"type\":\"broadcast_ok\"}. The last");
+        .contains(" s with {\"type\":\"broadcast_ok\"}. The last")
+        .endsWith("}");
   }
 
   @Test
