@@ -49,12 +49,7 @@ class SolutionsTest {
 
   @Test
   void what_a_program_with_a_disk_costs_stands_beside_our_solution() throws Exception {
-    Path ours =
-        Path.of("../docs/exercises/src/main/java/glomers/exercises/disk/DiskBroadcast.java");
-    Files.copy(ours, directory.resolve("DiskBroadcast.java"));
-    CommandRun run =
-        CommandRun.of(
-            directory.getParent(), "learn", directory.toString(), "--challenge", "crash", "--once");
+    CommandRun run = learnWithCopyOf("disk/DiskBroadcast.java", "crash");
     List<String> costs =
         run.output().lines().filter(line -> line.matches("  (yours|ours) .*")).toList();
     assertThat(costs).as(run.output()).hasSize(2);
@@ -63,12 +58,15 @@ class SolutionsTest {
 
   @Test
   void the_costs_name_our_program_if_it_may_miss_the_targets() throws Exception {
-    Path batch =
-        Path.of("../docs/exercises/src/main/java/glomers/exercises/batch/BatchBroadcast.java");
-    Files.copy(batch, directory.resolve("BatchBroadcast.java"));
-    CommandRun run =
-        CommandRun.of(directory, "learn", directory.toString(), "--challenge", "3e", "--once");
+    CommandRun run = learnWithCopyOf("batch/BatchBroadcast.java", "3e");
     assertThat(run.output()).contains("\n  yours ", "\n  3c-origin ");
+  }
+
+  private CommandRun learnWithCopyOf(String exercise, String challenge) throws Exception {
+    Path ours = Path.of("../docs/exercises/src/main/java/glomers/exercises", exercise);
+    Files.copy(ours, directory.resolve(ours.getFileName()));
+    return CommandRun.of(
+        directory.getParent(), "learn", directory.toString(), "--challenge", challenge, "--once");
   }
 
   private static String until(BufferedReader screen, String begin) throws IOException {
