@@ -1,5 +1,6 @@
 package glomers.workbench.bench;
 
+import glomers.workbench.text.Figures;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package glomers.workbench.bench;
 
 import glomers.workbench.machine.ProcessTree;
+import glomers.workbench.text.Figures;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,6 +2,7 @@ package glomers.workbench.bench;
 
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.text.Columns;
+import glomers.workbench.text.Figures;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -13,6 +13,7 @@ import glomers.workbench.run.Timeouts;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.text.Figures;
 import java.util.ArrayList;
 import java.util.List;
 

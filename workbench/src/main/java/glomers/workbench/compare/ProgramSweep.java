@@ -6,6 +6,7 @@ import glomers.workbench.report.Results;
 import glomers.workbench.report.SweepSummary;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.TargetsResult;
+import glomers.workbench.text.Figures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -61,9 +62,7 @@ public final class ProgramSweep {
 
   /** Returns the median of a figure over all runs. Infinity and NaN sort last. */
   public double median(ToDoubleFunction<RunFigures> figure) {
-    double[] sorted = runs.stream().map(Run::figures).mapToDouble(figure).sorted().toArray();
-    int count = sorted.length;
-    return count == 0 ? Double.NaN : (sorted[(count - 1) / 2] + sorted[count / 2]) / 2;
+    return Figures.median(runs.stream().map(Run::figures).map(figure::applyAsDouble).toList());
   }
 
   /** Says how many runs were valid, such as {@code 98 of 100}. */

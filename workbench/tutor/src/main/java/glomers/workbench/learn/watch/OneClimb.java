@@ -2,6 +2,7 @@ package glomers.workbench.learn.watch;
 
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.text.Figures;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -26,28 +27,27 @@ public final class OneClimb {
    */
   public static int repeat(PrintedClimb climb, int times, Optional<PrintStream> json)
       throws IOException, InterruptedException {
-    List<Long> millis = new ArrayList<>();
+    List<Double> seconds = new ArrayList<>();
     int status = 0;
     for (int i = 0; i < times; i++) {
       long begin = System.currentTimeMillis();
       Optional<List<StepReport>> reports = climb.run(begin, "");
       status = reports.map(OneClimb::status).orElse(FAILED);
-      millis.add(System.currentTimeMillis() - begin);
+      seconds.add((System.currentTimeMillis() - begin) / 1e3);
       if (i == times - 1) {
         climb.lookBeyond();
       }
       json.ifPresent(to -> to.println(climb.json()));
     }
     if (times > 1) {
-      Collections.sort(millis);
       climb
           .out()
           .printf(
               Locale.ROOT,
               "time per attempt: median %.2f s, fastest %.2f s, slowest %.2f s (%d runs)%n",
-              (millis.get((times - 1) / 2) + millis.get(times / 2)) / 2e3,
-              millis.get(0) / 1e3,
-              millis.get(times - 1) / 1e3,
+              Figures.median(seconds),
+              Collections.min(seconds),
+              Collections.max(seconds),
               times);
     }
     return status;

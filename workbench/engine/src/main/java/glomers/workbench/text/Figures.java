@@ -1,4 +1,4 @@
-package glomers.workbench.bench;
+package glomers.workbench.text;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -10,7 +10,7 @@ public final class Figures {
   private Figures() {}
 
   /** The median: the value in the middle, or the mean of the two in the middle. */
-  static double median(Collection<Double> figures) {
+  public static double median(Collection<Double> figures) {
     double[] sorted = figures.stream().mapToDouble(Double::doubleValue).sorted().toArray();
     int middle = sorted.length / 2;
     if (sorted.length == 0) {
@@ -20,7 +20,7 @@ public final class Figures {
   }
 
   /** A figure with the given number of decimals; {@code -} if there is none. */
-  static String text(double figure, int decimals) {
+  public static String text(double figure, int decimals) {
     if (Double.isNaN(figure)) {
       return "-";
     }
@@ -29,7 +29,7 @@ public final class Figures {
   }
 
   /** The same for JSON; null if there is none. */
-  static Object json(double figure, int decimals) {
+  public static Object json(double figure, int decimals) {
     return Double.isNaN(figure)
         ? null
         : BigDecimal.valueOf(figure).setScale(decimals, RoundingMode.HALF_UP);
