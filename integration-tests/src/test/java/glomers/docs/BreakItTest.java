@@ -2,16 +2,11 @@ package glomers.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** When a page breaks a part, those tests of the part fail that the page names. */
+/** When a page breaks a part, the tests that it names fail, and Maven's output stays short. */
 class BreakItTest {
   /** Maximum number of runs of the tests: a data race shows only by chance. */
   private static final int TRIES = 20;
@@ -39,39 +34,63 @@ class BreakItTest {
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("failing")
-  void the_tests_that_a_page_names_fail(Fence names) throws Exception {
+  void the_tests_that_a_page_names_fail_briefly(Fence names) throws Exception {
     String part = names.page().path().getFileName().toString().replace(".md", "");
-    Path broken = BrokenPart.of(names, directory.resolve("broken")).orElseThrow();
-    Set<String> named = names.text().lines().collect(Collectors.toSet());
-    Set<String> missed = new TreeSet<>(named);
-    for (int i = 0; i < TRIES && !missed.isEmpty(); i++) {
-      failing(part, broken, named).forEach(missed::remove);
-    }
-    assertThat(missed).as(names.place(0)).isEmpty();
+    copyBuild(part);
+    BrokenPart.of(names, directory).orElseThrow();
+    String command =
+        names.page().lines().stream()
+            .filter(line -> line.startsWith("mvn -pl " + part))
+            .findFirst()
+            .orElseThrow();
+
+    List<String> lines = runUntilFailure(command).lines().toList();
+    assertThat(String.join("\n", lines.subList(Math.max(0, lines.size() - 50), lines.size())))
+        .as(names.place(0))
+        .contains(names.text().lines().toList());
+
+    String allTests = runUntilFailure("mvn -pl " + part + " -am test");
+    assertThat(allTests.lines().count()).as("lines of output").isLessThanOrEqualTo(500);
+    assertThat(allTests.length()).as("characters of output").isLessThanOrEqualTo(60_000);
   }
 
-  private static List<String> failing(String part, Path broken, Set<String> tests)
-      throws IOException, InterruptedException {
-    Path home = PagesTest.HOME.resolve(part);
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-cp");
-    command.add(
-        Shell.classPath(Optional.of(broken))
-            + File.pathSeparator
-            + home.resolve("target/test-classes"));
-    command.add(RunTests.class.getName());
-    tests.stream()
-        .map(test -> test.substring(0, test.lastIndexOf('.')))
-        .distinct()
-        .forEach(command::add);
-    Process process =
-        new ProcessBuilder(command)
-            .directory(home.toFile())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).isZero();
-    return output.lines().toList();
+  /** Copies what Maven needs to test a part, without the other modules and the tests of common. */
+  private void copyBuild(String part) throws IOException {
+    Files.writeString(
+        directory.resolve("pom.xml"),
+        Files.readString(PagesTest.HOME.resolve("pom.xml"))
+            .replaceAll("<module>(?!common<|" + part + "<).*", ""));
+    for (String path :
+        List.of(
+            ".mvn",
+            "common/pom.xml",
+            "common/src/main",
+            part + "/pom.xml",
+            part + "/node",
+            part + "/src")) {
+      try (Stream<Path> files = Files.walk(PagesTest.HOME.resolve(path))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Path copy = directory.resolve(PagesTest.HOME.relativize(file));
+          Files.createDirectories(copy.getParent());
+          Files.copy(file, copy);
+        }
+      }
+    }
+  }
+
+  /** Runs a Maven command in the copy until it fails, and returns that run's output. */
+  private String runUntilFailure(String command) throws IOException, InterruptedException {
+    for (int i = 0; i < TRIES; i++) {
+      Process maven =
+          new ProcessBuilder("sh", "-c", command + " -o -B")
+              .directory(directory.toFile())
+              .redirectErrorStream(true)
+              .start();
+      String output = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (maven.waitFor() != 0) {
+        return output;
+      }
+    }
+    throw new AssertionError(command + " passed " + TRIES + " times");
   }
 }

@@ -86,6 +86,7 @@ class PagesTest {
     assertThat(Page.of(HOME.resolve("docs/part-" + part + ".md")).lines())
         .filteredOn(line -> line.startsWith("mvn -pl part-"))
         .singleElement()
+        .extracting(command -> command.replaceFirst(" -Dtest=.*", ""))
         .satisfies(command -> assertThat(Page.of(HOME.resolve(page)).text()).contains(command));
   }
 

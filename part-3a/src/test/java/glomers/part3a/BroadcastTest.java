@@ -1,7 +1,7 @@
 package glomers.part3a;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
@@ -40,15 +40,17 @@ class BroadcastTest {
   @Test
   void a_broadcast_that_requests_no_reply_is_stored_and_gets_none() {
     node.send("c1", new Broadcast(7));
-    assertThat(node.takeSent()).isEmpty();
+    assertThat(node.takeSent().size()).as("messages sent").isZero();
     assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(7L)));
   }
 
   @Test
   void only_the_reply_is_sent() {
     node.request("c1", new Broadcast(7));
-    assertThat(node.takeSent()).extracting(Message::dest).containsExactly("c1");
-    assertThat(node.environment().pendingTimers()).isZero();
+    List<Message> sent = node.takeSent();
+    assertThat(sent.size()).as("messages sent").isOne();
+    assertThat(sent.get(0).dest()).as("the receiver").isEqualTo("c1");
+    assertThat(node.environment().pendingTimers()).as("pending timers").isZero();
   }
 
   @Test
@@ -58,9 +60,11 @@ class BroadcastTest {
 
   @Test
   void arguments_are_refused() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> TestNode.start(new SingleNodeBroadcast(), "n0", List.of("n0"), "--fast"))
-        .withMessage("3a takes no arguments, but got [--fast]");
+    Exception refusal =
+        assertThrows(
+            IllegalArgumentException.class,
+            () -> TestNode.start(new SingleNodeBroadcast(), "n0", List.of("n0"), "--fast"));
+    assertThat(refusal.getMessage()).isEqualTo("3a takes no arguments, but got [--fast]");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package glomers.part3b;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
@@ -42,18 +42,20 @@ class BroadcastTest {
   @Test
   void a_value_from_a_client_goes_to_every_other_node_and_requests_no_reply() {
     node.send("c1", new Broadcast(7));
-    assertThat(node.takeSent())
-        .containsExactlyInAnyOrder(
-            Message.send("n1", "n0", new Broadcast(7)),
-            Message.send("n1", "n2", new Broadcast(7)),
-            Message.send("n1", "n3", new Broadcast(7)),
-            Message.send("n1", "n4", new Broadcast(7)));
+    List<Message> sent = node.takeSent();
+    assertThat(sent.size()).as("messages sent").isEqualTo(4);
+    assertThat(sent.stream().map(Message::dest).sorted().toList())
+        .as("the receivers")
+        .isEqualTo(List.of("n0", "n2", "n3", "n4"));
+    for (Message message : sent) {
+      assertThat(message).isEqualTo(Message.send("n1", message.dest(), new Broadcast(7)));
+    }
   }
 
   @Test
   void a_value_from_a_node_is_stored_and_goes_no_further() {
     node.send("n0", new Broadcast(7));
-    assertThat(node.takeSent()).isEmpty();
+    assertThat(node.takeSent().size()).as("messages sent").isZero();
     assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(7L)));
   }
 
@@ -65,7 +67,7 @@ class BroadcastTest {
   @Test
   void nothing_is_retried() {
     node.send("c1", new Broadcast(7));
-    assertThat(node.environment().pendingTimers()).isZero();
+    assertThat(node.environment().pendingTimers()).as("pending timers").isZero();
   }
 
   @Test
@@ -76,9 +78,11 @@ class BroadcastTest {
 
   @Test
   void arguments_are_refused() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> TestNode.start(new MultiNodeBroadcast(), "n1", NODES, "--fast"))
-        .withMessage("3b takes no arguments, but got [--fast]");
+    Exception refusal =
+        assertThrows(
+            IllegalArgumentException.class,
+            () -> TestNode.start(new MultiNodeBroadcast(), "n1", NODES, "--fast"));
+    assertThat(refusal.getMessage()).isEqualTo("3b takes no arguments, but got [--fast]");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
 import glomers.common.node.NodeRuntime;
+import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Init;
@@ -13,8 +14,9 @@ import glomers.common.protocol.Message;
 import glomers.common.testing.ConcurrentEnvironment;
 import java.util.HashSet;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** In a real process, handlers run on several threads, so a lock must guard the values. */
 class ConcurrencyTest {
@@ -27,22 +29,22 @@ class ConcurrencyTest {
   private final Node node = runtime.node();
 
   /** A race shows only in some runs, so the test repeats, each time with a new node. */
-  @RepeatedTest(20)
+  @RepeatedTest(value = 20, failureThreshold = 1)
+  @Execution(ExecutionMode.SAME_THREAD)
   void nothing_is_lost_when_many_threads_write_and_read_at_once() throws Exception {
     new MultiNodeBroadcast().start(node, List.of());
     runtime.receive(Message.send("c0", "n0", new Init("n0", List.of("n0", "n1", "n3"))));
     ConcurrentEnvironment.runConcurrently(THREADS, this::writeAndRead);
-    assertThat(environment.log()).isEmpty();
+    assertThat(environment.log().stream().flatMap(String::lines).limit(2))
+        .as("the start of the node's log")
+        .isEmpty();
     List<Message> sent = environment.takeSent();
-    assertThat(sent)
-        .filteredOn(message -> message.body() instanceof BroadcastOk)
-        .hasSize(THREADS * VALUES);
-    assertThat(sent)
-        .filteredOn(message -> message.body() instanceof Broadcast)
-        .hasSize(THREADS / 2 * VALUES * node.peers().size()); // only from clients
+    assertThat(count(sent, BroadcastOk.class)).as("acknowledgements").isEqualTo(THREADS * VALUES);
+    assertThat(count(sent, Broadcast.class))
+        .as("broadcasts to peers, which only a value from a client may cause")
+        .isEqualTo(THREADS / 2 * VALUES * node.peers().size());
     sent.forEach(this::assertReadsOwnWrites);
-    assertThat(read().stream().sorted().toList())
-        .isEqualTo(LongStream.range(0, THREADS / 2 * VALUES).boxed().toList());
+    assertShowsEachValueOnce(THREADS / 2 * VALUES);
   }
 
   /**
@@ -65,15 +67,27 @@ class ConcurrencyTest {
       int thread = Integer.parseInt(answer.dest().substring(1));
       List<Long> own =
           read.messages().stream().filter(value -> value / VALUES == thread / 2).toList();
-      assertThat(new HashSet<>(own).size()).isEqualTo(own.size());
-      assertThat((long) own.size()).isGreaterThanOrEqualTo(answer.inReplyTo().orElseThrow());
+      assertThat(own.size() - new HashSet<>(own).size()).as("duplicates in a read").isZero();
+      long written = answer.inReplyTo().orElseThrow();
+      assertThat((long) own.size())
+          .withFailMessage(
+              "%s had sent %d values, but read only %d", answer.dest(), written, own.size())
+          .isGreaterThanOrEqualTo(written);
     }
   }
 
-  private List<Long> read() {
+  private void assertShowsEachValueOnce(int values) {
     runtime.receive(Message.request("c9", "n0", 1, new Read()));
     List<Message> answers = environment.takeSent();
-    assertThat(answers).hasSize(1);
-    return ((ReadOk) answers.get(0).body()).messages();
+    assertThat(answers.size()).as("replies to the final read").isOne();
+    List<Long> shown = ((ReadOk) answers.get(0).body()).messages();
+    assertThat(shown.size()).as("values in the final read").isEqualTo(values);
+    assertThat(shown.stream().filter(value -> value >= 0 && value < values).distinct().count())
+        .as("different broadcast values in the final read")
+        .isEqualTo(values);
+  }
+
+  private static long count(List<Message> messages, Class<? extends Body> type) {
+    return messages.stream().map(Message::body).filter(type::isInstance).count();
   }
 }

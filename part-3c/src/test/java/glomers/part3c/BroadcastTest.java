@@ -1,7 +1,10 @@
 package glomers.part3c;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.summingInt;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
@@ -16,6 +19,7 @@ import glomers.common.testing.TestNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,30 +55,28 @@ class BroadcastTest {
   void a_new_value_from_a_client_goes_to_every_other_node_as_a_request() {
     node.send("c1", new Broadcast(7));
     List<Message> sent = node.takeSent();
-    assertThat(sent).extracting(Message::dest).containsExactlyInAnyOrder("n0", "n2", "n3", "n4");
-    assertThat(sent)
-        .allSatisfy(
-            message -> {
-              assertThat(message.src()).isEqualTo("n1");
-              assertThat(message.body()).isEqualTo(new Broadcast(7));
-              assertThat(message.msgId()).isPresent();
-            });
+    assertOneToEach(sent, "n0", "n2", "n3", "n4");
+    for (Message message : sent) {
+      assertThat(message.src()).as("the sender").isEqualTo("n1");
+      assertThat(message.body()).isEqualTo(new Broadcast(7));
+      assertThat(message.msgId()).as("the msg_id, which asks for a reply").isPresent();
+    }
   }
 
   @Test
   void a_new_value_from_a_node_goes_to_all_but_its_sender() {
     node.send("n3", new Broadcast(7));
-    assertThat(receivers()).containsExactlyInAnyOrder("n0", "n2", "n4");
+    assertOneToEach(node.takeSent(), "n0", "n2", "n4");
   }
 
   @Test
   void a_known_value_is_not_forwarded() {
     node.send("c1", new Broadcast(7));
-    assertThat(receivers()).hasSize(4);
+    assertOneToEach(node.takeSent(), "n0", "n2", "n3", "n4");
     node.send("c1", new Broadcast(7));
     node.send("c2", new Broadcast(7));
     node.send("n2", new Broadcast(7));
-    assertThat(receivers()).isEmpty();
+    assertThat(node.takeSent().size()).as("messages sent").isZero();
   }
 
   @ParameterizedTest
@@ -89,13 +91,13 @@ class BroadcastTest {
     node.send("c1", new Broadcast(7));
     Message toN2 = takeSentTo("n2");
     node.advance(RETRY.minus(INSTANT));
-    assertThat(receivers()).isEmpty();
+    assertThat(node.takeSent().size()).as("messages sent").isZero();
     node.advance(INSTANT);
-    assertThat(receivers()).containsExactlyInAnyOrder("n0", "n2", "n3", "n4");
+    assertOneToEach(node.takeSent(), "n0", "n2", "n3", "n4");
     node.answer(toN2, new BroadcastOk());
     for (int i = 0; i < 100; i++) { // long after the first RPCs have timed out
       node.advance(RETRY);
-      assertThat(receivers()).containsExactlyInAnyOrder("n0", "n3", "n4");
+      assertOneToEach(node.takeSent(), "n0", "n3", "n4");
     }
   }
 
@@ -105,7 +107,7 @@ class BroadcastTest {
     node.takeSent();
     node.send("n2", new Broadcast(7));
     node.advance(RETRY);
-    assertThat(receivers()).containsExactlyInAnyOrder("n0", "n3", "n4");
+    assertOneToEach(node.takeSent(), "n0", "n3", "n4");
   }
 
   @Test
@@ -114,10 +116,7 @@ class BroadcastTest {
     node.send("n2", new Broadcast(8));
     node.takeSent();
     node.advance(RETRY);
-    assertThat(node.takeSent())
-        .filteredOn(message -> message.dest().equals("n2"))
-        .extracting(Message::body)
-        .containsExactly(new Broadcast(7));
+    assertThat(takeSentTo("n2").body()).isEqualTo(new Broadcast(7));
   }
 
   @Test
@@ -128,7 +127,7 @@ class BroadcastTest {
     node.takeSent();
     node.answer(first, new BroadcastOk());
     node.advance(RETRY);
-    assertThat(receivers()).containsExactlyInAnyOrder("n0", "n3", "n4");
+    assertOneToEach(node.takeSent(), "n0", "n3", "n4");
   }
 
   @Test
@@ -139,7 +138,7 @@ class BroadcastTest {
     node.takeSent();
     node.answer(first, new BroadcastOk());
     node.advance(RETRY);
-    assertThat(receivers()).doesNotContain("n2").contains("n0");
+    assertOneToEach(node.takeSent(), "n0", "n3", "n4");
   }
 
   @Test
@@ -147,7 +146,7 @@ class BroadcastTest {
     node.send("c1", new Broadcast(7));
     node.answer(takeSentTo("n2"), new Body.Error(ErrorCode.TEMPORARILY_UNAVAILABLE, "not yet"));
     node.advance(RETRY);
-    assertThat(receivers()).contains("n2");
+    assertOneToEach(node.takeSent(), "n0", "n2", "n3", "n4");
   }
 
   @ParameterizedTest
@@ -161,19 +160,19 @@ class BroadcastTest {
       node.advance(RETRY);
     }
     List<Message> requests = node.takeSent();
-    assertThat(requests).hasSize(4 + 3);
+    assertThat(requests.size()).as("requests for the two values").isEqualTo(4 + 3);
     requests.forEach(request -> node.answer(request, new BroadcastOk()));
     node.advance(RPC_TIMEOUT);
-    assertThat(node.takeSent()).isEmpty();
-    assertThat(node.environment().pendingTimers()).isZero();
+    assertThat(node.takeSent().size()).as("messages sent").isZero();
+    assertThat(node.environment().pendingTimers()).as("pending timers").isZero();
   }
 
   @Test
   void with_two_nodes_a_value_from_the_other_node_is_not_forwarded() {
     TestNode small = TestNode.start(new FaultTolerantBroadcast(), "n0", List.of("n0", "n1"));
     small.send("n1", new Broadcast(7));
-    assertThat(small.takeSent()).isEmpty();
-    assertThat(small.environment().pendingTimers()).isZero();
+    assertThat(small.takeSent().size()).as("messages sent").isZero();
+    assertThat(small.environment().pendingTimers()).as("pending timers").isZero();
   }
 
   @ParameterizedTest
@@ -182,20 +181,20 @@ class BroadcastTest {
     TestNode origin = start(args.split(" "));
     long id = origin.request("n3", new Broadcast(7));
     origin.advance(RETRY);
-    assertThat(origin.takeSent()).containsExactly(Message.reply("n1", "n3", id, new BroadcastOk()));
+    List<Message> sent = origin.takeSent();
+    assertOneToEach(sent, "n3");
+    assertThat(sent.get(0)).isEqualTo(Message.reply("n1", "n3", id, new BroadcastOk()));
     assertThat(origin.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(7L)));
-    assertThat(origin.environment().pendingTimers()).isZero();
+    assertThat(origin.environment().pendingTimers()).as("pending timers").isZero();
   }
 
   @Test
   void with_origin_a_value_from_a_client_goes_to_every_other_node() {
     TestNode origin = start("--relay", "origin");
     origin.send("c1", new Broadcast(7));
-    assertThat(origin.takeSent())
-        .extracting(Message::dest)
-        .containsExactlyInAnyOrder("n0", "n2", "n3", "n4");
+    assertOneToEach(origin.takeSent(), "n0", "n2", "n3", "n4");
     origin.advance(RETRY);
-    assertThat(origin.takeSent()).hasSize(4);
+    assertOneToEach(origin.takeSent(), "n0", "n2", "n3", "n4");
   }
 
   @ParameterizedTest
@@ -203,16 +202,13 @@ class BroadcastTest {
   void with_flood_a_value_from_a_node_goes_to_all_but_its_sender(String args) {
     TestNode flood = start(args.split(" "));
     flood.send("n3", new Broadcast(7));
-    assertThat(flood.takeSent())
-        .extracting(Message::dest)
-        .containsExactlyInAnyOrder("n0", "n2", "n4");
+    assertOneToEach(flood.takeSent(), "n0", "n2", "n4");
   }
 
   @Test
   void other_arguments_are_refused() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> start("--fast"))
-        .withMessage("3c takes --relay flood|origin, but got [--fast]");
+    Exception refusal = assertThrows(IllegalArgumentException.class, () -> start("--fast"));
+    assertThat(refusal.getMessage()).isEqualTo("3c takes --relay flood|origin, but got [--fast]");
   }
 
   @Test
@@ -230,14 +226,17 @@ class BroadcastTest {
     return TestNode.start(new FaultTolerantBroadcast(), "n1", NODES, args);
   }
 
-  private List<String> receivers() {
-    return node.takeSent().stream().map(Message::dest).toList();
+  /** Compares counts, because a broken node may send thousands of messages. */
+  private static void assertOneToEach(List<Message> sent, String... receivers) {
+    assertThat(sent.stream().collect(groupingBy(Message::dest, summingInt(message -> 1))))
+        .as("messages sent to each node")
+        .isEqualTo(Stream.of(receivers).collect(toMap(receiver -> receiver, receiver -> 1)));
   }
 
   private Message takeSentTo(String dest) {
-    return node.takeSent().stream()
-        .filter(message -> message.dest().equals(dest))
-        .findFirst()
-        .orElseThrow();
+    List<Message> sent =
+        node.takeSent().stream().filter(message -> message.dest().equals(dest)).toList();
+    assertThat(sent.size()).as("messages sent to %s", dest).isOne();
+    return sent.get(0);
   }
 }

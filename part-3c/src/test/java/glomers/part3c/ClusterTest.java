@@ -16,8 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,6 +30,7 @@ class ClusterTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
   private static final Duration RETRY = Duration.ofMillis(500);
   private static final int VALUES = 20;
+  private static final int MAX_MESSAGES = 10_000; // ends a test whose nodes never stop sending
 
   private final Map<String, TestNode> nodes = new LinkedHashMap<>();
   private final List<Message> delivered = new ArrayList<>();
@@ -36,8 +41,8 @@ class ClusterTest {
     broadcastEverywhere();
     deliverInRounds(message -> true);
     assertEveryNodeHasAll();
-    assertThat(count(Broadcast.class)).isEqualTo(16 * VALUES);
-    assertThat(count(BroadcastOk.class)).isEqualTo(16 * VALUES);
+    assertThat(count(Broadcast.class)).as("broadcasts").isEqualTo(16 * VALUES);
+    assertThat(count(BroadcastOk.class)).as("acknowledgements").isEqualTo(16 * VALUES);
     assertQuiescent();
   }
 
@@ -47,25 +52,25 @@ class ClusterTest {
     broadcastEverywhere();
     deliverInRounds(message -> true);
     assertEveryNodeHasAll();
-    assertThat(count(Broadcast.class)).isEqualTo(4 * VALUES);
-    assertThat(count(BroadcastOk.class)).isEqualTo(4 * VALUES);
+    assertThat(count(Broadcast.class)).as("broadcasts").isEqualTo(4 * VALUES);
+    assertThat(count(BroadcastOk.class)).as("acknowledgements").isEqualTo(4 * VALUES);
     assertQuiescent();
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-  void flood_takes_at_most_16_broadcasts_per_value_in_any_order_of_delivery(long seed) {
+  @RepeatedTest(value = 10, failureThreshold = 1)
+  @Execution(ExecutionMode.SAME_THREAD)
+  void flood_takes_at_most_16_broadcasts_per_value_in_any_order_of_delivery(RepetitionInfo run) {
     start();
     broadcastEverywhere();
-    Random random = new Random(seed);
+    Random random = new Random(run.getCurrentRepetition());
     List<Message> inFlight = takeSent();
     while (!inFlight.isEmpty()) {
       deliver(inFlight.remove(random.nextInt(inFlight.size())));
       inFlight.addAll(takeSent());
     }
     assertEveryNodeHasAll();
-    assertThat(count(Broadcast.class)).isLessThanOrEqualTo(16 * VALUES);
-    assertThat(count(BroadcastOk.class)).isLessThanOrEqualTo(16 * VALUES);
+    assertAtMost(16 * VALUES, count(Broadcast.class), "broadcasts");
+    assertAtMost(16 * VALUES, count(BroadcastOk.class), "acknowledgements");
     assertQuiescent();
   }
 
@@ -79,7 +84,13 @@ class ClusterTest {
       deliverInRounds(message -> message.dest().equals("n4") == message.src().equals("n4"));
       advance(RETRY);
     }
-    assertThat(values("n0")).doesNotContainAnyElementsOf(values("n4"));
+    List<Long> cutOff = values("n4");
+    assertThat(cutOff.size())
+        .as("values that n4 has from its clients")
+        .isEqualTo(VALUES / NODES.size());
+    assertThat(values("n0").stream().filter(cutOff::contains))
+        .as("values that crossed the partition")
+        .isEmpty();
     advance(RETRY);
     deliverInRounds(message -> true);
     assertEveryNodeHasAll();
@@ -87,17 +98,17 @@ class ClusterTest {
     assertQuiescent();
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-  void values_reach_every_node_although_half_of_the_messages_are_lost(long seed) {
+  @RepeatedTest(value = 10, failureThreshold = 1)
+  @Execution(ExecutionMode.SAME_THREAD)
+  void values_reach_every_node_although_half_of_the_messages_are_lost(RepetitionInfo run) {
     start();
     broadcastEverywhere();
-    Random random = new Random(seed);
+    Random random = new Random(run.getCurrentRepetition());
     for (int i = 0; i < 50; i++) {
       deliverInRounds(message -> random.nextBoolean());
       advance(RETRY);
     }
-    assertThat(takeSent()).isEmpty(); // first, because a read drops what the node has sent
+    assertNothingIsSent(); // first, because a read drops what the node has sent
     assertEveryNodeHasAll();
   }
 
@@ -121,6 +132,7 @@ class ClusterTest {
 
   private void deliver(Message message) {
     delivered.add(message);
+    assertAtMost(MAX_MESSAGES, delivered.size(), "messages before the nodes fall quiet");
     nodes.get(message.dest()).receive(message);
   }
 
@@ -139,19 +151,38 @@ class ClusterTest {
   }
 
   private List<Long> values(String id) {
-    return ((ReadOk) nodes.get(id).ask("c1", new Read())).messages();
+    Body reply = nodes.get(id).ask("c1", new Read());
+    assertThat(reply)
+        .withFailMessage("%s answered a read with %s", id, reply)
+        .isInstanceOf(ReadOk.class);
+    return ((ReadOk) reply).messages();
   }
 
   private void assertEveryNodeHasAll() {
-    List<Long> all = LongStream.range(0, VALUES).boxed().toList();
-    assertThat(NODES)
-        .allSatisfy(id -> assertThat(values(id)).containsExactlyInAnyOrderElementsOf(all));
+    for (String id : NODES) {
+      List<Long> shown = values(id);
+      assertThat(IntStream.range(0, VALUES).filter(value -> !shown.contains((long) value)))
+          .as("values that %s lacks", id)
+          .isEmpty();
+      assertThat(shown.size()).as("values that %s shows", id).isEqualTo(VALUES);
+    }
   }
 
   private void assertQuiescent() {
     advance(RETRY);
-    assertThat(takeSent()).isEmpty();
-    assertThat(nodes.values())
-        .allSatisfy(node -> assertThat(node.environment().pendingTimers()).isZero());
+    assertNothingIsSent();
+    for (String id : NODES) {
+      assertThat(nodes.get(id).environment().pendingTimers()).as("timers of %s", id).isZero();
+    }
+  }
+
+  private void assertNothingIsSent() {
+    assertThat(takeSent().size()).as("messages that are still sent at the end").isZero();
+  }
+
+  private static void assertAtMost(long limit, long count, String what) {
+    assertThat(count)
+        .withFailMessage("expected at most %d %s, got %d", limit, what, count)
+        .isLessThanOrEqualTo(limit);
   }
 }

@@ -19,11 +19,12 @@ class RetryTest {
 
     node.advance(Duration.ofMillis(500));
     List<Message> retry = node.takeSent();
-    assertThat(retry).extracting(Message::body).containsExactly(new Broadcast(7));
+    assertThat(retry.size()).as("retries").isOne();
+    assertThat(retry.get(0).body()).isEqualTo(new Broadcast(7));
 
     node.answer(retry.get(0), new BroadcastOk());
     node.advance(Duration.ofMinutes(1));
-    assertThat(node.takeSent()).isEmpty();
-    assertThat(node.environment().pendingTimers()).isZero();
+    assertThat(node.takeSent().size()).as("retries after the acknowledgement").isZero();
+    assertThat(node.environment().pendingTimers()).as("pending timers").isZero();
   }
 }
