@@ -37,7 +37,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <main.class/>
-    <!-- Where a jar finds its libraries, relative to its own directory. -->
+    <!-- Whether a jar's manifest names its libraries, and where they are, relative to the jar. -->
+    <names.libraries>false</names.libraries>
     <libraries>lib/</libraries>
     <!-- A newer JDK may have new warnings, and a formatter that does not run on it. So only -Pall, which contributors run, has these gates. -->
     <if.warned>-Xlint:all</if.warned>
@@ -220,11 +221,6 @@
         <version>${junit.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.junit.platform</groupId>
-        <artifactId>junit-platform-launcher</artifactId>
-        <version>${junit.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
@@ -278,11 +274,6 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -353,7 +344,7 @@
               <!-- The flattened one is there already. -->
               <addMavenDescriptor>false</addMavenDescriptor>
               <manifest>
-                <addClasspath>true</addClasspath>
+                <addClasspath>${names.libraries}</addClasspath>
                 <classpathPrefix>${libraries}</classpathPrefix>
                 <mainClass>${main.class}</mainClass>
               </manifest>
@@ -381,8 +372,6 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- Runs the program as a node for a moment, to make a class-data archive. With it, a node starts in a third of the time.
-               A JVM that the archive does not fit ignores it. -->
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.1.0</version>
           <executions>
@@ -398,51 +387,6 @@
                 <target>
                   <touch file="${project.build.directory}/built" verbose="false"
                          datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd HH:mm:ss.SSS Z"/>
-                </target>
-              </configuration>
-            </execution>
-            <execution>
-              <?m2e ignore?>
-              <!-- Maven keeps a class that is newer than its source, although that source may be an old file that was moved back. -->
-              <id>old-classes</id>
-              <phase>process-sources</phase>
-              <goals>
-                <goal>run</goal>
-              </goals>
-              <configuration>
-                <target>
-                  <delete dir="${project.build.outputDirectory}/glomers" quiet="true"/>
-                </target>
-              </configuration>
-            </execution>
-            <execution>
-              <?m2e ignore?>
-              <id>class-data-archive</id>
-              <phase>package</phase>
-              <goals>
-                <goal>run</goal>
-              </goals>
-              <configuration>
-                <target>
-                  <!-- With the source of the jar beside it, the workbench and the script node see whether a part was edited since. Unlike
-                       Ant, cp keeps the exact times. -->
-                  <delete dir="${project.build.directory}/built-source" quiet="true"/>
-                  <mkdir dir="${project.build.directory}/built-source/src/main"/>
-                  <exec executable="cp" dir="${project.basedir}" failifexecutionfails="false">
-                    <arg line="-pR src/main/java target/built-source/src/main"/>
-                  </exec>
-                  <delete file="${project.build.directory}/node.jsa" quiet="true"/>
-                  <exec executable="${java.home}/bin/java" failonerror="false"
-                        output="${project.build.directory}/archive.log"
-                        input="${project.basedir}/../common/src/main/build/first-messages.jsonl">
-                    <env key="JAVA_TOOL_OPTIONS" value=""/>
-                    <arg value="-XX:ArchiveClassesAtExit=${project.build.directory}/node.jsa"/>
-                    <arg value="-XX:+UseSerialGC"/>
-                    <arg value="-XX:TieredStopAtLevel=1"/>
-                    <arg value="-cp"/>
-                    <arg value="${project.build.directory}/${project.build.finalName}.jar"/>
-                    <arg value="${main.class}"/>
-                  </exec>
                 </target>
               </configuration>
             </execution>
@@ -630,13 +574,62 @@
             </executions>
           </plugin>
           <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <!-- Maven keeps a class that is newer than its source, although that source may be an old file that was moved back. -->
+                <id>old-classes</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${project.build.outputDirectory}/glomers" quiet="true"/>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <?m2e ignore?>
+                <!-- Runs the program as a node for a moment, to make a class-data archive. With it, a node starts in a third of the time.
+                     A JVM that the archive does not fit ignores it. -->
+                <id>class-data-archive</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <!-- With the source of the jar beside it, the workbench and the script node see whether a part was edited since. Unlike
+                         Ant, cp keeps the exact times. -->
+                    <delete dir="${project.build.directory}/built-source" quiet="true"/>
+                    <mkdir dir="${project.build.directory}/built-source/src/main"/>
+                    <exec executable="cp" dir="${project.basedir}" failifexecutionfails="false">
+                      <arg line="-pR src/main/java target/built-source/src/main"/>
+                    </exec>
+                    <delete file="${project.build.directory}/node.jsa" quiet="true"/>
+                    <exec executable="${java.home}/bin/java" failonerror="false"
+                          output="${project.build.directory}/archive.log"
+                          input="${project.basedir}/../common/src/main/build/first-messages.jsonl">
+                      <env key="JAVA_TOOL_OPTIONS" value=""/>
+                      <arg value="-XX:ArchiveClassesAtExit=${project.build.directory}/node.jsa"/>
+                      <arg value="-XX:+UseSerialGC"/>
+                      <arg value="-XX:TieredStopAtLevel=1"/>
+                      <arg value="-cp"/>
+                      <arg value="${project.build.directory}/${project.build.finalName}.jar"/>
+                      <arg value="${main.class}"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <!-- The manifest names common's own jar, because a copy could be out of date. That jar's manifest names Jackson. -->
             <artifactId>maven-jar-plugin</artifactId>
             <configuration>
               <archive>
-                <manifest>
-                  <addClasspath>false</addClasspath>
-                </manifest>
                 <manifestEntries>
                   <Class-Path>../../common/target/common.jar</Class-Path>
                 </manifestEntries>

@@ -15,6 +15,7 @@
   <description>The commands of the embedded Maelstrom</description>
 
   <properties>
+    <names.libraries>true</names.libraries>
     <argLine>${workbench.tests}</argLine>
     <main.class>glomers.workbench.cli.Glomers</main.class>
   </properties>
@@ -33,6 +34,18 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.fressian</groupId>
+      <artifactId>fressian</artifactId>
+    </dependency>
+    <dependency>
       <groupId>me.tongfei</groupId>
       <artifactId>progressbar</artifactId>
     </dependency>
@@ -40,6 +53,11 @@
       <groupId>glomers</groupId>
       <artifactId>workbench-engine</artifactId>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -57,15 +75,19 @@
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
       <plugin>
-        <!-- The launcher makes the workbench's archive of classes, once for each JVM. -->
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
             <?m2e ignore?>
-            <!-- Maven keeps the output of a package that has left this module, and it would hide the package in its own module. -->
-            <id>old-classes</id>
+            <!-- Maven keeps the output of a package that has left this module, and it would hide the package in its own module.
+                 Ant resolves the test class path, which is complete only from this phase on. -->
+            <id>moved-packages</id>
+            <phase>test-compile</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
             <configuration>
-              <target combine.self="override">
+              <target>
                 <delete includeemptydirs="true" quiet="true">
                   <fileset dir="${project.build.outputDirectory}" includes="glomers/workbench/*/**">
                     <present present="srconly" targetdir="${project.build.sourceDirectory}">
@@ -75,10 +97,6 @@
                 </delete>
               </target>
             </configuration>
-          </execution>
-          <execution>
-            <id>class-data-archive</id>
-            <phase>none</phase>
           </execution>
         </executions>
       </plugin>

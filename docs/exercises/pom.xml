@@ -16,6 +16,7 @@
   <description>Our solutions to the chapters' exercises</description>
 
   <properties>
+    <names.libraries>true</names.libraries>
     <libraries>../../../workbench/target/lib/</libraries>
   </properties>
 

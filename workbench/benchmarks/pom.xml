@@ -58,14 +58,6 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>old-classes</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>class-data-archive</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
             <?m2e ignore?>
             <id>benchmarks</id>
             <phase>package</phase>

@@ -79,18 +79,6 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>built</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>old-classes</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>class-data-archive</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
             <?m2e ignore?>
             <id>manual</id>
             <phase>process-classes</phase>

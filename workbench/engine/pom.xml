@@ -44,13 +44,6 @@
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <addClasspath>false</addClasspath>
-            </manifest>
-          </archive>
-        </configuration>
         <executions>
           <execution>
             <!-- The other modules' tests use these sample programs. Maven wants the jar even in a build without tests. -->

@@ -18,7 +18,13 @@ class IdeTest {
       Pattern.compile("<goal>(run|copy-dependencies|mutationCoverage)</goal>");
 
   @ParameterizedTest
-  @ValueSource(strings = {"pom.xml", "workbench/benchmarks/pom.xml", "workbench/dist/pom.xml"})
+  @ValueSource(
+      strings = {
+        "pom.xml",
+        "workbench/pom.xml",
+        "workbench/benchmarks/pom.xml",
+        "workbench/dist/pom.xml"
+      })
   void an_ide_is_told_to_ignore_the_executions_that_would_break_its_build(String pom)
       throws Exception {
     List<String> executions =
