@@ -21,16 +21,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +78,20 @@ class TrueWordsTest {
   private static final Pattern HOP = Pattern.compile("(n\\d+) -> (n\\d+) at ([\\d.]+) s");
   private static final Pattern STILL =
       Pattern.compile("(n\\d+) still did not show it in the read at ([\\d.]+) s\\.");
+  private static final List<Pattern> PATTERNS =
+      List.of(
+          SENT,
+          SENT_TO_SEVERAL,
+          CUT_SINCE,
+          AGAIN,
+          NOBODY,
+          NO_FURTHER,
+          MORE,
+          THERE_WERE,
+          GOT,
+          HOP,
+          STILL);
+  private static final Queue<Set<Pattern>> MATCHED_PER_RUN = new ConcurrentLinkedQueue<>();
 
   @TempDir Path directory;
 
@@ -144,8 +162,25 @@ class TrueWordsTest {
     }
     List<Explanation> explanations = Explainer.explain(outcome, file);
     assertThat(explanations).isNotEmpty();
+    Set<Pattern> matched = new HashSet<>();
     for (Explanation explanation : explanations) {
-      new Check(explanation, journal(file, explanation.value())).all();
+      Check check = new Check(explanation, journal(file, explanation.value()));
+      check.all();
+      matched.addAll(check.matched);
+    }
+    MATCHED_PER_RUN.add(matched);
+  }
+
+  /**
+   * Fails if a pattern matched nothing, because rewording a sentence would otherwise disable its
+   * check. Some sentences are rare, so this applies only if all runs were selected and passed.
+   */
+  @AfterAll
+  static void every_pattern_matched_a_sentence() {
+    if (MATCHED_PER_RUN.size() == runs().count()) {
+      List<Pattern> unmatched = new ArrayList<>(PATTERNS);
+      MATCHED_PER_RUN.forEach(unmatched::removeAll);
+      assertThat(unmatched).as("patterns that match no sentence").isEmpty();
     }
   }
 
@@ -224,6 +259,7 @@ class TrueWordsTest {
   private static final class Check {
     private final Explanation explanation;
     private final List<Entry> journal;
+    private final Set<Pattern> matched = new HashSet<>();
     private String before = "99999";
     private String last = "";
     private Set<String> had = Set.of();
@@ -245,9 +281,7 @@ class TrueWordsTest {
         found(THERE_WERE, sentence, match -> assertThat(match.group(2)).matches(SENT));
         found(GOT, sentence, match -> got(match.group(3), match.group(1), match.group(2)));
         if (sentence.startsWith("It finally reached ")) {
-          HOP.matcher(sentence)
-              .results()
-              .forEach(hop -> got(hop.group(1), hop.group(2), hop.group(3)));
+          found(HOP, sentence, hop -> got(hop.group(1), hop.group(2), hop.group(3)));
         }
       }
     }
@@ -261,7 +295,8 @@ class TrueWordsTest {
         String fate = match.group(5).replaceFirst(" them\\b", " it");
         String one = match.group(1) + nodes[i] + match.group(3) + " " + ids[i] + fate;
         assertThat(one).matches(SENT);
-        found(SENT, one, this::sent);
+        // The product did not write this sentence, so it must not count as a match.
+        SENT.matcher(one).results().forEach(this::sent);
       }
       last = Stream.of(ids).max(Comparator.comparing(Long::valueOf)).orElseThrow();
     }
@@ -361,8 +396,11 @@ class TrueWordsTest {
       return Double.parseDouble(time) < Double.parseDouble(before);
     }
 
-    private static void found(Pattern pattern, String sentence, Consumer<MatchResult> check) {
-      pattern.matcher(sentence).results().forEach(check);
+    private void found(Pattern pattern, String sentence, Consumer<MatchResult> check) {
+      for (MatchResult match : pattern.matcher(sentence).results().toList()) {
+        matched.add(pattern);
+        check.accept(match);
+      }
     }
   }
 }
