@@ -1,6 +1,6 @@
 package glomers.page;
 
-import java.nio.file.Files;
+import glomers.browser.Chromium;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,13 +10,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Level;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.ScriptTimeoutException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
@@ -27,8 +25,6 @@ import org.openqa.selenium.logging.LoggingPreferences;
  * thread-safe.
  */
 final class Browser implements AutoCloseable {
-  private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
-  private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /** Browsers that were closed, for the next page: starting one takes seconds. */
@@ -63,24 +59,12 @@ final class Browser implements AutoCloseable {
   }
 
   private static ChromeDriver start() {
-    Assumptions.assumeTrue(
-        Files.isExecutable(CHROMIUM) && Files.isExecutable(DRIVER),
-        "there is no " + CHROMIUM + " with " + DRIVER + ": Debian's chromium and chromium-driver");
     ChromeOptions options = new ChromeOptions();
-    options.setBinary(CHROMIUM.toFile());
-    options.addArguments("--headless", "--disable-gpu", "--disable-quic");
-    if (System.getProperty("user.name").equals("root")) {
-      options.addArguments("--no-sandbox"); // root can't start Chromium otherwise
-    }
-    options.addArguments("--no-first-run", "--disable-background-networking");
-    options.addArguments("--disable-component-update", "--disable-sync", "--disable-dev-shm-usage");
     LoggingPreferences logs = new LoggingPreferences();
     logs.enable(LogType.BROWSER, Level.ALL);
     logs.enable(LogType.PERFORMANCE, Level.ALL);
     options.setCapability("goog:loggingPrefs", logs);
-    ChromeDriverService service =
-        new ChromeDriverService.Builder().usingDriverExecutable(DRIVER.toFile()).build();
-    ChromeDriver driver = new ChromeDriver(service, options);
+    ChromeDriver driver = Chromium.start(options);
     driver.manage().timeouts().scriptTimeout(PATIENCE);
     Runtime.getRuntime().addShutdownHook(new Thread(driver::quit));
     return driver;

@@ -1,9 +1,8 @@
 package glomers.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.file.Files;
+import glomers.browser.Chromium;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,33 +16,20 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
 /** The manual as its readers open it: from files, in a browser without a network. */
 @Execution(ExecutionMode.SAME_THREAD)
 class ManualInBrowserTest {
   private static final Path MANUAL = Path.of("target/manual").toAbsolutePath();
-  private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
-  private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
 
   private static ChromeDriver browser;
 
   @BeforeAll
   static void start() {
-    assumeTrue(Files.isExecutable(CHROMIUM) && Files.isExecutable(DRIVER), "no Chromium here");
-    ChromeOptions options = new ChromeOptions().setBinary(CHROMIUM.toFile());
-    options.addArguments("--headless", "--disable-gpu", "--disable-quic", "--no-first-run");
-    options.addArguments("--disable-background-networking", "--disable-component-update");
-    options.addArguments("--disable-sync", "--disable-dev-shm-usage", "--window-size=1280,900");
-    options.addArguments("--host-resolver-rules=MAP * ~NOTFOUND");
-    if (System.getProperty("user.name").equals("root")) {
-      options.addArguments("--no-sandbox"); // root can't start Chromium otherwise
-    }
-    browser =
-        new ChromeDriver(
-            new ChromeDriverService.Builder().usingDriverExecutable(DRIVER.toFile()).build(),
-            options);
+    ChromeOptions options = new ChromeOptions();
+    options.addArguments("--window-size=1280,900", "--host-resolver-rules=MAP * ~NOTFOUND");
+    browser = Chromium.start(options);
     browser.manage().timeouts().implicitlyWait(Duration.ofSeconds(20));
   }
 
