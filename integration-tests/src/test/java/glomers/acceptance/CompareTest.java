@@ -122,7 +122,7 @@ class CompareTest {
       assertThat(lines).anyMatch(line -> line.matches("3. .* (invalid|unknown) .*"));
       for (int i = 0; i < lines.size(); i++) {
         if (lines.get(i).matches("3. .* (invalid|unknown) .*")) {
-          assertThat(lines.get(i + 1)).startsWith("          ").doesNotContain("  msgs/op");
+          assertThat(lines.get(i + 1)).as("a sentence, not columns").matches(" {10}\\S+( \\S+)+");
         }
       }
     }

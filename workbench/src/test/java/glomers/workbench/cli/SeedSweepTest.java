@@ -72,7 +72,7 @@ class SeedSweepTest {
     assertThat(words).endsWith("--seed", "5");
     CommandLineRun again = simulate(words);
     assertThat(again.status()).isEqualTo(1);
-    assertThat(again.out()).contains("lost");
+    assertThat(again.out()).containsPattern("stale\\), [1-9]\\d* lost, ");
   }
 
   @Test

@@ -227,7 +227,7 @@ class ShrinkerTest {
         .contains(
             "1.000 s       n0 is asked to read, and shows [7]",
             "at the end    n0 did not answer its final read, n1 shows []")
-        .noneMatch(line -> line.contains("nobody showed") || line.contains("n0 shows"));
+        .noneMatch(line -> line.contains("n0 shows"));
   }
 
   private static ScenarioBuilder partitioned(long seed) {

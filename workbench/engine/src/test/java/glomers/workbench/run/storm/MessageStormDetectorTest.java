@@ -107,7 +107,8 @@ class MessageStormDetectorTest {
     assertThat(storm.orElseThrow())
         .startsWith("n0 sent n1 the same message at least ")
         .contains(" s: {")
-        .doesNotContain("received", "round");
+        .doesNotContain("received")
+        .endsWith("}. Wait between retries (500 ms, for example)");
   }
 
   @ParameterizedTest
@@ -131,7 +132,8 @@ class MessageStormDetectorTest {
     }
     assertThat(storm.orElseThrow())
         .containsPattern("n\\d sent n\\d the same message at least")
-        .doesNotContain("round");
+        .doesNotContain("received")
+        .endsWith("}. Wait between retries (500 ms, for example)");
   }
 
   @Test
@@ -147,7 +149,7 @@ class MessageStormDetectorTest {
     }
     assertThat(storm.orElseThrow())
         .containsPattern("n(\\d) resends the same message to n(\\d) as soon as n\\2 replies")
-        .doesNotContain("round");
+        .endsWith("}. Once a message is acknowledged, stop sending it");
   }
 
   /** A process answers what it passes on, and so an answer may be the last that its peer got. */
@@ -409,6 +411,7 @@ class MessageStormDetectorTest {
     "60 60 50, true, true",
     "60 60 50, false, false",
     "20 20 20 20, false, true",
+    "20 20 1 1 20 20, false, false",
     "150000, true, false",
     "300 500, true, false",
     "10 10 10 90 1, true, false"

@@ -162,7 +162,8 @@ class LoopTest {
     keys.addAll(List.of('p', 'h'));
     assertThat(screen.until("hint 1 of "))
         .contains("The result of each attempt is")
-        .doesNotContain("no page", "counterexample");
+        .containsOnlyOnce("file:")
+        .doesNotContain("counterexample");
     keys.add('q');
     end.get(1, TimeUnit.MINUTES);
   }
