@@ -44,6 +44,8 @@
     <if.warned>-Xlint:all</if.warned>
     <!-- The tag of the tests that run with -Pall only. -->
     <excludedGroups>slow</excludedGroups>
+    <trimStackTrace>true</trimStackTrace>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- How many seeds the parts' simulation tests run. -->
     <seeds>100</seeds>
     <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down.
@@ -396,8 +398,6 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.5</version>
           <configuration>
-            <trimStackTrace>true</trimStackTrace>
-            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <seeds>${seeds}</seeds>
@@ -412,8 +412,6 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.5</version>
           <configuration>
-            <trimStackTrace>true</trimStackTrace>
-            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
             <properties>
               <configurationParameters>${junit.configuration}</configurationParameters>

@@ -11,7 +11,6 @@
   </parent>
 
   <artifactId>common</artifactId>
-  <name>common</name>
   <description>The wire protocol, the node runtime, and the IO that every part shares</description>
 
   <properties>

@@ -11,7 +11,6 @@
   </parent>
 
   <artifactId>integration-tests</artifactId>
-  <name>integration-tests</name>
   <description>The tests that need the parts and the workbench</description>
 
   <properties>

@@ -11,7 +11,6 @@
   </parent>
 
   <artifactId>part-3a</artifactId>
-  <name>part-3a</name>
   <description>One node: a list behind a lock</description>
 
   <properties>

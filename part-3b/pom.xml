@@ -11,7 +11,6 @@
   </parent>
 
   <artifactId>part-3b</artifactId>
-  <name>part-3b</name>
   <description>Many nodes: a set that deduplicates, a fire-and-forget fan-out</description>
 
   <properties>

@@ -11,7 +11,6 @@
   </parent>
 
   <artifactId>part-3c</artifactId>
-  <name>part-3c</name>
   <description>Many nodes, bad network: an acknowledged, retrying RPC fan-out</description>
 
   <properties>

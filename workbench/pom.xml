@@ -11,7 +11,6 @@
   </parent>
 
   <artifactId>workbench</artifactId>
-  <name>workbench</name>
   <description>The commands of the embedded Maelstrom</description>
 
   <properties>

@@ -12,7 +12,6 @@
   </parent>
 
   <artifactId>exercises</artifactId>
-  <name>exercises</name>
   <description>Our solutions to the chapters' exercises</description>
 
   <properties>

@@ -12,7 +12,6 @@
   </parent>
 
   <artifactId>benchmarks</artifactId>
-  <name>benchmarks</name>
   <description>How fast the simulation is; built and run with -Pbenchmarks only</description>
 
   <properties>

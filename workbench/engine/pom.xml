@@ -12,7 +12,6 @@
   </parent>
 
   <artifactId>workbench-engine</artifactId>
-  <name>workbench-engine</name>
   <description>Runs a cluster, breaks its network, and judges it</description>
 
   <properties>

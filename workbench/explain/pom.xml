@@ -12,7 +12,6 @@
   </parent>
 
   <artifactId>workbench-explain</artifactId>
-  <name>workbench-explain</name>
   <description>Finds out why a run failed, and shows it</description>
 
   <properties>

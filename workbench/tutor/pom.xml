@@ -12,7 +12,6 @@
   </parent>
 
   <artifactId>workbench-tutor</artifactId>
-  <name>workbench-tutor</name>
   <description>Makes a learner's project, and tests each save</description>
 
   <properties>
