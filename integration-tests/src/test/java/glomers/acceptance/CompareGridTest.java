@@ -23,16 +23,15 @@ class CompareGridTest {
   void the_first_command_shows_on_one_screen_what_flooding_costs_and_buys() throws Exception {
     CommandRun run = CommandRun.of(directory, "compare");
 
-    assertThat(run.output().lines()).hasSizeLessThanOrEqualTo(32).allMatch(it -> it.length() <= 80);
+    assertThat(run.output().lines()).hasSizeLessThanOrEqualTo(31).allMatch(it -> it.length() <= 80);
     assertThat(run.output().replaceAll("\\s+", " "))
         .contains(
-            "3b valid valid 35 missing valid, targets met",
+            "3b valid valid 35 missing valid 3c flood",
             "3b fails challenge 3c as intended: 53 messages were dropped and never resent",
-            "3c flood misses the targets of challenge 3d: 558.0 messages",
             "3c flood 30 of 30 70.6 0 ms 6212 ms 3c origin 30 of 30 22.7 1889 ms 10934 ms",
             "Each program passes the challenge that it is written for.")
         .containsOnlyOnce("3a fails")
-        .doesNotContain("vary by seed");
+        .doesNotContain("vary by seed", "targets", "3d");
     assertThat(run.status()).isZero();
   }
 
@@ -57,15 +56,14 @@ class CompareGridTest {
     assertThat(run.output().replaceAll("\\s+", " "))
         .contains(
             "3c origin valid valid valid",
-            "Our program 3c origin fails its own challenge with seed 0.",
+            "The program 3c origin fails challenge 3c with seed 0.",
             "--seed 0 -- --relay origin",
             "Analysis invalid!")
         .doesNotContain("Each program passes");
     assertThat(run.status()).isEqualTo(1);
     assertThat(directory.resolve("store/comparison/latest/comparison.html"))
         .content(UTF_8)
-        .containsPattern(
-            "\"valid\\?\":false,\"text\":\"Our program 3c \\w+ fails its own challenge");
+        .containsPattern("\"valid\\?\":false,\"text\":\"The program 3c \\w+ fails challenge 3c");
     assertThat(launch(path, "compare", "--json", "--no-report").status()).isZero();
   }
 

@@ -159,7 +159,7 @@ class CompareTest {
             "2");
     assertThat(run.output())
         .contains(
-            "\na fails in 3b, 3c and 3d. The verdict ignores this",
+            "\na fails in 3b, 3c and \"25 nodes, no faults\". The verdict ignores this",
             "\nb fails in 3c. The verdict ignores this",
             "Costs in challenge 3b (5 nodes), with seed 2:",
             "Verdict for your programs: 4 of 4 runs valid\n")
@@ -183,7 +183,7 @@ class CompareTest {
             project("unnamed", "", "3b"));
     assertThat(run.output())
         .containsIgnoringWhitespaces(
-            "7 of 11 runs valid (not valid: b in 3b, c in 3c, unnamed in 3c, b in 3d)\n");
+            "7 of 11 runs valid (not valid: b in 3b, c in 3c, unnamed in 3c, b in \"25 nodes, no faults\").");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -241,7 +241,7 @@ class CompareTest {
             "\nCosts in challenge crash ",
             "\n3b-topology fails challenge 3c as intended: ",
             "8 of 8 runs valid")
-        .containsPattern("3b-topology\\s+valid +valid +\\d+ missing +valid, .* \\d+ missing\n")
+        .containsPattern("3b-topology\\s+valid +valid +\\d+ missing +valid +\\d+ missing\n")
         .doesNotContain("your", "disk", "pom.xml");
     assertThat(run.status()).isZero();
   }
@@ -256,7 +256,8 @@ class CompareTest {
             "a valid valid 35 missing valid",
             "a fails in 3c. The verdict ignores this, because the program's pom.xml is set to challenge"
                 + " 3a. For a verdict on 3c, add --challenge 3c.\n",
-            "1 of 1 run valid");
+            "1 of 1 run valid")
+        .doesNotContain("Costs");
     assertThat(run.status()).isZero();
   }
 

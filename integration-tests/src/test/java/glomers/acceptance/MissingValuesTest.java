@@ -98,7 +98,7 @@ class MissingValuesTest {
     CommandRun run = run("compare mine 3a --no-report");
 
     assertThat(run.output())
-        .contains("mine is missing values in challenge 3d", "3 of 3 runs valid");
+        .contains("mine is missing values in \"25 nodes, no faults\"", "3 of 3 runs valid");
     assertThat(run.status()).isZero();
     assertThat(run("compare mine 3a --challenge 3d --no-report").status()).isEqualTo(1);
   }

@@ -51,9 +51,9 @@ class SolutionsTest {
   void what_a_program_with_a_disk_costs_stands_beside_our_solution() throws Exception {
     CommandRun run = learnWithCopyOf("disk/DiskBroadcast.java", "crash");
     List<String> costs =
-        run.output().lines().filter(line -> line.matches("  (yours|ours) .*")).toList();
+        run.output().lines().filter(line -> line.matches("  (yours|crash-disk)  .*")).toList();
     assertThat(costs).as(run.output()).hasSize(2);
-    assertThat(costs.get(1).replace("ours ", "yours")).isEqualTo(costs.get(0));
+    assertThat(costs.get(1).replace("crash-disk", "yours     ")).isEqualTo(costs.get(0));
   }
 
   @Test

@@ -74,7 +74,7 @@ class CodePanesTest {
     Files.writeString(directory.resolve("mine/Tool.java"), "// why\nclass Tool {}\n");
     try (Browser page = compare("--program", "mine")) {
       assertSections(page, "code", "costs", "journeys");
-      assertThat(page.texts(".scoreboard thead th"))
+      assertThat(page.texts(".scoreboard tbody th"))
           .containsExactly("mine", "3b", "3a", "3c flood", "3c origin");
       assertThat(page.texts(".scoreboard tbody tr:nth-child(3) .badge"))
           .containsExactly("Invalid", "Invalid", "Invalid", "Valid", "Valid");
@@ -159,7 +159,7 @@ class CodePanesTest {
                 "Set<Long> values = new LinkedHashSet",
                 "List<Long> values = new java.util.ArrayList"));
     try (Browser page = compare("3c", "mine", "3c-batch", "--node-count", "2", "--repeat-values")) {
-      assertThat(page.texts(".scoreboard thead th"))
+      assertThat(page.texts(".scoreboard tbody th"))
           .containsExactly("3c flood", "3c origin", "mine", "3c-batch");
       assertThat(page.texts(".scoreboard tbody td"))
           .containsExactly("Valid", "Valid", "Validduplicate-in-read", "Valid");

@@ -40,7 +40,10 @@ class ComparisonPageTest {
     List<JsonNode> rows = compare("--json");
     assertThat(rows).hasSize(16);
     try (Browser page = Browser.open(page())) {
-      assertThat(page.texts(".scoreboard thead th")).isEqualTo(PROGRAMS);
+      assertThat(page.texts(".scoreboard tbody th")).isEqualTo(PROGRAMS);
+      assertThat(page.texts(".scoreboard thead th"))
+          .startsWith("program", "challenge 3a 1 node")
+          .endsWith("25 nodes, no faults");
       assertVerdicts(page, rows);
       assertCosts(page, rows);
       assertJourneys(page);
@@ -62,12 +65,11 @@ class ComparisonPageTest {
       boolean valid = results.get("valid?").asBoolean();
       int missing = results.get("missing-count").asInt();
       int values = results.at("/workload/attempt-count").asInt();
-      String targets = results.has("targets") ? results.at("/targets/status").asString() : "";
-      assertThat(cells.get(i))
+      assertThat(cells.get(i % 4 * 4 + i / 4))
           .isEqualTo(
               (valid ? "Valid" : "Invalid")
                   + (missing == 0 ? "" : missing + " of " + values + " values missing")
-                  + (targets.isEmpty() ? "" : "targets " + targets));
+                  + (valid ? "" : "fails as intended"));
     }
     List<String> whys =
         rows.stream()
@@ -238,7 +240,7 @@ class ComparisonPageTest {
     assertThat(page()).isNotEqualTo(page).hasBinaryContent(bytes);
     assertThat(directory.resolve("store/latest")).doesNotExist();
     try (Browser opened = Browser.open(page)) {
-      assertThat(opened.texts(".scoreboard tbody th")).containsExactly("Custom scenario");
+      assertThat(opened.texts(".scoreboard thead a")).containsExactly("Custom scenario");
       assertThat(opened.texts(".repeat code"))
           .containsExactly("./glomers compare --nemesis partition --time-limit 5 --seed 3");
       assertThat(opened.count("#costs article")).isEqualTo(1);
@@ -316,7 +318,7 @@ class ComparisonPageTest {
     CommandRun run =
         run("--bin", node.toString(), "--node-count", "2", "--time-limit", "2", "--rate", "20");
     try (Browser page = Browser.open(page())) {
-      assertThat(page.texts(".scoreboard thead th")).as(run.output()).hasSize(5).startsWith("mine");
+      assertThat(page.texts(".scoreboard tbody th")).as(run.output()).hasSize(5).startsWith("mine");
       page.one("#show-asides").click();
       assertThat(page.texts("#code article:first-child .text")).isEqualTo(Files.readAllLines(own));
       assertThat(page.texts("#parting li")).hasSize(4).first().asString().contains("mine");
@@ -328,7 +330,7 @@ class ComparisonPageTest {
   void with_crashes_the_page_begins_with_a_value_that_only_the_disk_kept() throws Exception {
     run("--challenge", "crash");
     try (Browser page = Browser.open(page())) {
-      assertThat(page.texts(".scoreboard thead th")).hasSize(5).endsWith("disk");
+      assertThat(page.texts(".scoreboard tbody th")).hasSize(5).endsWith("disk");
       assertThat(page.texts("#pick-value option").get(0))
           .contains("lost in 3a, 3b, 3c flood, 3c origin")
           .doesNotContain("never read");
@@ -338,6 +340,16 @@ class ComparisonPageTest {
       page.one("#next-pair").click();
       assertThat(page.texts("#code option:checked")).containsExactly("3c origin", "disk");
       assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void programs_that_send_equally_many_messages_are_tied() throws Exception {
+    run("3c", "--node-count", "2", "--time-limit", "2");
+    try (Browser page = Browser.open(page())) {
+      assertThat(page.texts(".most"))
+          .containsExactly(
+              "The programs \"3c flood\" and \"3c origin\" each send 2.0 messages per value.");
     }
   }
 

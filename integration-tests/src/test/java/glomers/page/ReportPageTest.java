@@ -92,8 +92,9 @@ class ReportPageTest {
       assertThat(page.texts(".lines dd").get(7)).isEqualTo(everywhere(report));
       assertThat(page.texts(".lines dd").get(1))
           .matches(
-              "\\d+ broadcast: \\d+ stable \\(\\d+ of them stale\\), \\d+ lost, 0 never read; at"
-                  + " the end, some nodes lacked \\d+ of the stable values");
+              results.get("missing-count")
+                  + " missing; Maelstrom counts \\d+ broadcast: \\d+ stable"
+                  + " \\(\\d+ of them stale\\), \\d+ lost, 0 never read");
       assertThat(page.texts("#diagram .panel h3")).containsExactly("Why was value 0 lost?");
       assertThat(page.texts("#timeline .hint").get(0))
           .contains("Clients are scheduled to stop at 20.000 s");

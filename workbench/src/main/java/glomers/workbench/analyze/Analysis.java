@@ -11,6 +11,7 @@ import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
 import glomers.workbench.maelstrom.MaelstromStore;
 import glomers.workbench.page.HistoryPage;
+import glomers.workbench.page.RunData;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.report.Pictures;
@@ -146,6 +147,7 @@ public record Analysis(Path file, boolean strict, Output output) {
       String title = (strict ? "with --strict: " : "under Maelstrom: ") + lastingName();
       Pictures.write(recording, Optional.empty(), title, directory.picture());
       Map<String, Object> data = RunPage.data(title, recording, results, List.of());
+      data.put("lines", RunData.lines(ResultRows.of(recording.outcome(), run.verdict())));
       luck(run).ifPresent(text -> data.put("remark", text));
       RunPage.write(directory.report(), data);
     } else {
@@ -158,7 +160,7 @@ public record Analysis(Path file, boolean strict, Output output) {
     List<Finding> findings = run.findings();
     Verdict verdict = run.verdict();
     List<Row> rows = run.history().isEmpty() ? List.of() : ResultRows.of(run.checked());
-    rows = run.recording().map(Recording::outcome).map(ResultRows::of).orElse(rows);
+    rows = run.recording().map(it -> ResultRows.of(it.outcome(), verdict)).orElse(rows);
     String block = VerdictText.block(rows, findings, verdict, run.explanations(), strictly);
     Paint paint = Paint.stdout();
     System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));

@@ -232,6 +232,10 @@ final class LearnCommand implements Callable<Integer> {
 
   private PrintedClimb climb() throws UserException, IOException {
     Ladder ladder = ladder();
+    boolean hasOwnSource =
+        climbing().named() instanceof NamedProgram.Ours ours
+            ? ours.program().isExercise()
+            : !isExecutable();
     PrintedClimb climb =
         new PrintedClimb(
             climbing().source(challenge, build, keptFlags()),
@@ -239,7 +243,7 @@ final class LearnCommand implements Callable<Integer> {
             climbing().directory(),
             new LadderText(ladder, Terminal.ansi()),
             afterwards().next(),
-            climbing().project().flatMap(own -> Programs.solution(top())).map(Solution::new),
+            Programs.solution(top()).filter(any -> hasOwnSource).map(Solution::new),
             json ? new PrintStream(OutputStream.nullOutputStream()) : System.out);
     if (open) {
       WebBrowser.open(climb.beginPage());

@@ -6,6 +6,8 @@ import glomers.workbench.compare.ComparisonRuns.Entry;
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.CostTable;
+import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Store;
 import glomers.workbench.runner.NamedProgram;
@@ -13,17 +15,20 @@ import glomers.workbench.runner.NamedProgram.Executable;
 import glomers.workbench.runner.NamedProgram.Use;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Paint;
+import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.ScenarioArguments;
 import glomers.workbench.runner.StopSignal;
 import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
+import glomers.workbench.scenario.Settings;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,11 +60,6 @@ public record Comparison(
 
   /** The name in JSON of a scenario whose text is on the command line. */
   public static final String INLINE = "given";
-
-  /**
-   * The seeds for our parts' costs, because one seed's partitions may hide how the designs differ.
-   */
-  static final SeedRange COST_SEEDS = SeedRange.count(30);
 
   /** Runs the programs, reports the results, and returns the exit status. */
   public int run(Output output, StopSignal stop) throws UserException, InterruptedException {
@@ -97,9 +97,15 @@ public record Comparison(
     return entries;
   }
 
-  /** Compares the programs with one seed, and returns the exit status. */
+  /** Compares the programs in each scenario, and returns the exit status. */
   private int compare(Lineup lineup, List<Entry> entries, Output output, StopSignal stop)
       throws IOException, UserException, InterruptedException {
+    List<Entry> counting =
+        entries.stream().filter(it -> ExitStatus.counts(it, lineup, isOneScenario)).toList();
+    Optional<String> costed = challengeWithCosts(counting);
+    // The seeds come first, because a single run stops the pooling of a program's classes.
+    Map<ComparedProgram, ProgramSweep> sweeps =
+        costed.isPresent() && runsSeeds(output) ? sweep(lineup, costed.get(), stop) : Map.of();
     ComparisonRuns planned = new ComparisonRuns(entries, isReal());
     List<ComparedRun> runs = planned.run(output, stop);
     List<Row> rows = runs.stream().map(ComparedRun::row).toList();
@@ -107,25 +113,26 @@ public record Comparison(
     for (ComparedProgram program : lineup.all()) {
       lessons.add(new Lesson(program, planned.select(rows, it -> it.program().equals(program))));
     }
-    List<Row> counted = planned.select(rows, it -> ExitStatus.counts(it, lineup, isOneScenario));
+    List<Row> counted = planned.select(rows, counting::contains);
     ExitStatus status = ExitStatus.ofOneSeed(about(lineup.judged()), counted, lessons);
-    boolean isOfParts = given.isEmpty() && !isOneScenario && !stop.isRequested();
-    Map<ComparedProgram, ProgramSweep> sweeps =
-        isOfParts && !isReal() && !output.json() ? sweep(lineup, output, stop) : Map.of();
     List<ProgramSweep> failed =
-        ExitStatus.countedInSweep(lineup, isOneScenario).stream()
-            .filter(sweeps::containsKey)
-            .map(sweeps::get)
+        counting.stream()
+            .filter(it -> !sweeps.isEmpty() && it.settings().equals(costed.get()))
+            .map(it -> sweeps.get(it.program()))
             .filter(it -> it.first(Verdict.INVALID).isPresent())
             .toList();
-    status = isOfParts ? status.ofParts(failed) : status;
+    if (!failed.isEmpty()) {
+      status = status.withFailures(costed.get(), failed);
+    } else if (given.isEmpty() && !isOneScenario && !stop.isRequested()) {
+      status = status.ofParts();
+    }
     List<String> notes = lessons.stream().flatMap(Lesson::notes).toList();
     boolean stopped = rows.size() < entries.size() || stop.isRequested();
     Optional<Path> page = Optional.empty();
     if (output.wantsPage() && !stopped) {
       Heading heading = new Heading(status.verdict(), status.text(), notes, command(real, words()));
       page = Optional.of(Store.createComparison(output.store().path()));
-      ComparisonPage.write(page.get(), heading, lineup, runs, sweeps);
+      ComparisonPage.write(page.get(), heading, lineup, runs, costed.orElse(""), sweeps);
     }
     if (output.json()) {
       System.out.println(Results.json(runs.stream().map(ComparedRun::json).toList()));
@@ -135,7 +142,8 @@ public record Comparison(
         System.out.print(
             paint.table(ComparisonTable.of(rows)) + ComparisonTable.LEGEND + Lesson.text(lessons));
       } else {
-        System.out.print(new Overview(lessons, counted, sweeps).text(paint));
+        Optional<CostTable> costs = costed.map(id -> costs(id, lessons, sweeps));
+        System.out.print(new Overview(lessons, costs, lineup.aimsAtTargets()).text(paint));
         notes.stream().map(Overview::wrapped).forEach(System.out::println);
       }
       printVerdict(status, failed);
@@ -145,17 +153,40 @@ public record Comparison(
     return status.code();
   }
 
-  /** Runs each program with {@link #COST_SEEDS} in the last part's challenge. */
-  private Map<ComparedProgram, ProgramSweep> sweep(Lineup lineup, Output output, StopSignal stop)
+  /** Returns the latest challenge that counts. 3a has no costs, and 3d has its targets. */
+  private static Optional<String> challengeWithCosts(List<Entry> counting) {
+    List<String> skipped = List.of(Challenge.C3A.id(), Challenge.C3D.id());
+    return counting.stream()
+        .map(Entry::settings)
+        .filter(id -> !skipped.contains(id))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Whether costs come from many seeds. Scripts, and users who chose a run, get only that run. */
+  private boolean runsSeeds(Output output) {
+    boolean choseSeed = !given.isEmpty() && arguments.settings().contains(Settings.SEED.flag());
+    return !isOneScenario && !isReal() && !output.json() && !choseSeed;
+  }
+
+  /** Measures each program's costs in a challenge. Returns no runs if the user stops it. */
+  private Map<ComparedProgram, ProgramSweep> sweep(Lineup lineup, String id, StopSignal stop)
       throws InterruptedException {
-    String id = Challenge.last().id();
-    Map<String, Scenario> last = Map.of(id, scenarios.get(id));
-    Comparison seeded =
-        new Comparison(
-            given, nodeArgs, real, last, false, challenge, Optional.of(COST_SEEDS), arguments);
-    LongFunction<List<Entry>> entries =
-        seed -> seeded.entries(lineup, it -> it.withSeed(seed), List.of());
-    return new SweepComparison(lineup, false, entries, output).runQuietly(COST_SEEDS, stop);
+    Map<ComparedProgram, ProgramSweep> sweeps = new LinkedHashMap<>();
+    for (ComparedProgram it : lineup.all()) {
+      sweeps.put(
+          it,
+          CostTable.measure(
+              it.system(), Programs.inProcess(it.system()), scenarios.get(id), stop::isRequested));
+    }
+    return stop.isRequested() ? Map.of() : sweeps;
+  }
+
+  private CostTable costs(
+      String id, List<Lesson> lessons, Map<ComparedProgram, ProgramSweep> sweeps) {
+    return sweeps.isEmpty()
+        ? CostTable.ofOneSeed(
+            id, scenarios.get(id), lessons.stream().map(it -> it.runsIn(id)).toList())
+        : CostTable.of(id, scenarios.get(id), List.copyOf(sweeps.values()));
   }
 
   private void printVerdict(ExitStatus status, List<ProgramSweep> failed) {

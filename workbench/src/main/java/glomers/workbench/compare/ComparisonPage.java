@@ -3,8 +3,8 @@ package glomers.workbench.compare;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.journal.TrafficSeries;
 import glomers.workbench.page.HtmlPage;
+import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.ScenarioText;
-import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Targets;
 import java.io.IOException;
@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** The page of a comparison: {@code comparison.html} in its directory of the store. */
 public final class ComparisonPage {
@@ -36,6 +37,7 @@ public final class ComparisonPage {
    *
    * @param runs the runs of all programs in one scenario, in the order of {@link Lineup#all}, then
    *     those in the next
+   * @param swept the name of the scenario of the sweeps
    * @param sweeps the runs of each program with many seeds; empty if there is only one seed
    */
   public static void write(
@@ -43,6 +45,7 @@ public final class ComparisonPage {
       Heading heading,
       Lineup lineup,
       List<ComparedRun> runs,
+      String swept,
       Map<ComparedProgram, ProgramSweep> sweeps)
       throws IOException {
     Map<String, Object> data = new LinkedHashMap<>();
@@ -53,10 +56,9 @@ public final class ComparisonPage {
     data.put("command", heading.command);
     data.put("programs", programs(lineup));
     data.put("panes", lineup.panes().stream().map(lineup.columns()::indexOf).toList());
+    data.put("aimsAtTargets", lineup.aimsAtTargets());
     data.put("scenarios", scenarios(lineup, runs));
     if (!sweeps.isEmpty()) {
-      boolean isOneScenario = runs.size() == sweeps.size();
-      String swept = isOneScenario ? runs.get(0).row().settings() : Challenge.last().id();
       data.put("swept", ComparisonTable.displayName(swept));
       data.put("sweeps", lineup.columns().stream().map(sweeps::get).map(SweepStrips::of).toList());
     }
@@ -118,17 +120,27 @@ public final class ComparisonPage {
       byScenario.computeIfAbsent(run.row().settings(), name -> new ArrayList<>()).add(run);
     }
     List<Integer> order = lineup.columns().stream().map(lineup.all()::indexOf).toList();
+    List<Lesson> lessons = new ArrayList<>();
+    for (int i : order) {
+      lessons.add(
+          new Lesson(
+              lineup.all().get(i),
+              byScenario.values().stream().map(it -> it.get(i).row()).toList()));
+    }
     List<Object> maps = new ArrayList<>();
     for (Map.Entry<String, List<ComparedRun>> entry : byScenario.entrySet()) {
       List<ComparedRun> own = order.stream().map(entry.getValue()::get).toList();
       Scenario scenario = own.get(0).row().outcome().scenario();
       Map<String, Object> map = new LinkedHashMap<>();
       map.put("name", ComparisonTable.displayName(entry.getKey()));
+      map.put("heading", byScenario.size() > 1 ? Overview.heading(own.get(0).row()) : null);
       map.put("settings", ScenarioText.settings(scenario));
       map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
       map.put("nodes", scenario.nodeCount());
       map.put("targets", scenario.targets().map(ComparisonPage::targets).orElse(null));
-      map.put("runs", own.stream().map(ComparisonPage::run).toList());
+      map.put(
+          "runs",
+          IntStream.range(0, own.size()).mapToObj(i -> run(own.get(i), lessons.get(i))).toList());
       map.put("journeys", Journeys.of(own).orElse(null));
       maps.add(map);
     }
@@ -143,7 +155,7 @@ public final class ComparisonPage {
     return map;
   }
 
-  private static Map<String, Object> run(ComparedRun run) {
+  private static Map<String, Object> run(ComparedRun run, Lesson lesson) {
     Map<String, Object> sent = new LinkedHashMap<>();
     for (TrafficSeries.Kind kind : TrafficSeries.Kind.values()) {
       long count = Arrays.stream(run.traffic().counts(kind)).sum();
@@ -151,6 +163,7 @@ public final class ComparisonPage {
     }
     Map<String, Object> map = new LinkedHashMap<>(run.json());
     map.put("messages", sent);
+    map.put("intended", lesson.failsAsIntended(run.row()));
     map.put("completed", run.row().outcome().completed());
     map.put("strictFindings", run.row().outcome().strictFindings());
     return map;

@@ -6,6 +6,7 @@ import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.report.ResultRows;
+import glomers.workbench.report.RunFigures;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;

@@ -4,6 +4,7 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonRuns.Entry;
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.finding.Phrases;
+import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.scenario.Challenge;
 import java.util.ArrayList;
@@ -47,23 +48,22 @@ record ExitStatus(Verdict verdict, String text) {
     return new ExitStatus(verdicts.reduce(Verdict.VALID, Verdict::and), text(about, rows));
   }
 
-  /**
-   * Completes the verdict on our parts in their own challenges.
-   *
-   * @param failed the variants of the last part that were invalid with one of the further seeds
-   */
-  ExitStatus ofParts(List<ProgramSweep> failed) {
-    if (failed.isEmpty()) {
-      return verdict == Verdict.VALID
-          ? new ExitStatus(verdict, "Each program passes the challenge that it is written for.")
-          : this;
-    }
+  /** Words the verdict on our parts in their own challenges. */
+  ExitStatus ofParts() {
+    return verdict == Verdict.VALID
+        ? new ExitStatus(verdict, "Each program passes the challenge that it is written for.")
+        : this;
+  }
+
+  /** Makes the verdict invalid, because programs that count failed a seed of the costs. */
+  ExitStatus withFailures(String challenge, List<ProgramSweep> failed) {
     String seeds =
         failed.stream()
             .map(
                 it ->
-                    "Our program %s fails its own challenge with seed %d."
-                        .formatted(it.name(), it.first(Verdict.INVALID).orElseThrow().seed()))
+                    "The program %s fails challenge %s with seed %d."
+                        .formatted(
+                            it.name(), challenge, it.first(Verdict.INVALID).orElseThrow().seed()))
             .collect(Collectors.joining(" "));
     return new ExitStatus(Verdict.INVALID, verdict == Verdict.VALID ? seeds : text + ". " + seeds);
   }
@@ -104,7 +104,11 @@ record ExitStatus(Verdict verdict, String text) {
     boolean oneScenario = rows.stream().map(Row::settings).distinct().count() <= 1;
     String names =
         others.stream()
-            .map(row -> oneScenario ? row.name() : row.name() + " in " + row.settings())
+            .map(
+                row ->
+                    oneScenario
+                        ? row.name()
+                        : row.name() + " in " + Lesson.column("", row.settings()))
             .collect(Collectors.joining(", "));
     String count = others.isEmpty() ? "" : " (not valid: " + names + ")";
     return "Verdict for %s: %d of %s valid%s"

@@ -4,6 +4,8 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.program.OurProgram;
+import glomers.workbench.report.ProgramSweep;
+import glomers.workbench.report.RunFigures;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.TargetsResult.Status;
@@ -31,8 +33,11 @@ record Lesson(ComparedProgram program, List<Row> rows) {
    */
   private static final String MEETS_TARGETS = "meets%s targets";
 
+  /** The grid's name for the scenario of 3d. Passing it does not solve 3d, which has partitions. */
+  static final String LARGE_RUN = "25 nodes, no faults";
+
   private static final String EXCUSED =
-      "%s is missing values in challenge 3d. The verdict ignores that run, because even a correct"
+      "%s is missing values in \"%s\". The verdict ignores that run, because even a correct"
           + " program may not get every value to all 25 nodes in time. To include the run, add --challenge 3d.";
 
   /** Formats each program's result in a single scenario, followed by any {@link #notes}. */
@@ -66,7 +71,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
    * Explains the program's line of the grid: its first failure, and the findings and missed targets
    * of its valid runs. A failure that counts takes precedence, because it explains the verdict.
    */
-  Stream<String> reasons() {
+  Stream<String> reasons(boolean withTargets) {
     List<String> reasons = new ArrayList<>();
     rows.stream()
         .filter(row -> row.outcome().verdict() != Verdict.VALID)
@@ -93,14 +98,18 @@ record Lesson(ComparedProgram program, List<Row> rows) {
       }
       row.outcome()
           .targets()
-          .filter(it -> it.status() != Status.MET && row.outcome().verdict() == Verdict.VALID)
+          .filter(
+              it ->
+                  withTargets
+                      && it.status() != Status.MET
+                      && row.outcome().verdict() == Verdict.VALID)
           .ifPresent(
               it ->
                   reasons.add(
                       sentence(
                           row,
                           (it.status() == Status.MISSED ? "misses" : "may miss")
-                              + " the targets of%s",
+                              + " the targets of challenge 3d",
                           String.join("; ", it.reasons()))));
     }
     return reasons.stream();
@@ -108,7 +117,16 @@ record Lesson(ComparedProgram program, List<Row> rows) {
 
   /** Formats a reason. The challenge replaces the {@code %s} in {@code predicate}. */
   private String sentence(Row row, String predicate, String why) {
-    return label() + " " + predicate.formatted(" challenge " + row.settings()) + ": " + why;
+    return label()
+        + " "
+        + predicate.formatted(" " + column("challenge ", row.settings()))
+        + ": "
+        + why;
+  }
+
+  /** Names a column of the grid in a sentence. Only a challenge's id gets the prefix. */
+  static String column(String prefix, String scenario) {
+    return scenario.equals(Challenge.C3D.id()) ? '"' + LARGE_RUN + '"' : prefix + scenario;
   }
 
   /**
@@ -146,14 +164,14 @@ record Lesson(ComparedProgram program, List<Row> rows) {
     List<Row> written =
         rows.stream().filter(row -> !program.notWrittenFor().contains(row.settings())).toList();
     Stream<String> excused =
-        written.stream().filter(this::isExcused).map(row -> EXCUSED.formatted(label()));
+        written.stream().filter(this::isExcused).map(row -> EXCUSED.formatted(label(), LARGE_RUN));
     Stream<String> lucky =
         written.stream().filter(row -> !isExcused(row)).flatMap(this::checkersLuck).limit(1);
     return Stream.of(lucky, uncounted().stream(), excused).flatMap(notes -> notes);
   }
 
   private Stream<String> checkersLuck(Row row) {
-    String run = label() + (rows.size() == 1 ? "" : " in challenge " + row.settings());
+    String run = label() + (rows.size() == 1 ? "" : " in " + column("challenge ", row.settings()));
     return VerdictText.checkersLuck(row.outcome(), run).stream();
   }
 
@@ -163,7 +181,9 @@ record Lesson(ComparedProgram program, List<Row> rows) {
    */
   private Optional<String> uncounted() {
     List<String> failed = uncountedFailures();
-    String all = String.join(", ", failed).replaceFirst(", (\\w+)$", " and $1");
+    String all =
+        String.join(", ", failed.stream().map(id -> column("", id)).toList())
+            .replaceFirst(", (\\w+|\".*\")$", " and $1");
     String text =
         "%s fails in %s. The verdict ignores this, because the program's pom.xml is set to challenge"
             + " %s. For a verdict on %s, add --challenge %4$s.";
@@ -188,9 +208,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   private String result(Row row) {
     Status targets = row.outcome().targets().map(it -> it.status()).orElse(Status.NOT_JUDGED);
     if (row.outcome().verdict() == Verdict.INVALID) {
-      return program.isOurs() && rows.stream().noneMatch(this::isUnexpectedFailure)
-          ? "fails%s as intended"
-          : "fails%s";
+      return failsAsIntended(row) ? "fails%s as intended" : "fails%s";
     }
     if (row.outcome().verdict() == Verdict.UNKNOWN || targets == Status.IN_DOUBT) {
       return "undecided%s";
@@ -206,6 +224,13 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   private static String findings(Row row) {
     List<String> kinds = row.outcome().strictFindings();
     return kinds.isEmpty() ? "" : " (findings: " + String.join(", ", kinds) + ")";
+  }
+
+  /** Whether a run of our program is invalid, and the program fails only beyond its challenge. */
+  boolean failsAsIntended(Row row) {
+    return row.outcome().verdict() == Verdict.INVALID
+        && program.isOurs()
+        && rows.stream().noneMatch(this::isUnexpectedFailure);
   }
 
   private boolean isUnexpectedFailure(Row row) {

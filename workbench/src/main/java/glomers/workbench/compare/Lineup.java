@@ -26,6 +26,11 @@ public record Lineup(
     return all.stream().filter(program -> !program.isOurs()).toList();
   }
 
+  /** Whether any program is written for a challenge with targets. */
+  boolean aimsAtTargets() {
+    return all.stream().anyMatch(it -> it.challenge().flatMap(Challenge::targets).isPresent());
+  }
+
   /** Returns the programs that the user wants judged: their own, or else those that they named. */
   public List<ComparedProgram> judged() {
     return own().isEmpty() ? named : own();

@@ -2,18 +2,20 @@ package glomers.workbench.compare;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonTable.Row;
-import glomers.workbench.finding.Phrases;
+import glomers.workbench.report.CostTable;
+import glomers.workbench.report.RunFigures;
+import glomers.workbench.report.ScenarioText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.runner.Paint;
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Columns;
 import glomers.workbench.text.Lines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,15 +23,16 @@ import java.util.stream.Stream;
  * programs by challenges, and the costs in one challenge. Immutable.
  *
  * @param lessons each program's runs; the later ones are absent if the user stopped the comparison
- * @param counted the runs that the verdict covers, in the order of the challenges
- * @param sweeps each program's runs with {@link Comparison#COST_SEEDS}; empty if these did not run
+ * @param costs empty if no challenge with costs counts
+ * @param showsTargets whether the grid also judges the run with 25 nodes by the targets of 3d
  */
-record Overview(
-    List<Lesson> lessons, List<Row> counted, Map<ComparedProgram, ProgramSweep> sweeps) {
+record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTargets) {
   private static final int WIDTH = 80;
 
   String text(Paint paint) {
-    return lessons.get(0).rows().isEmpty() ? "" : ideas() + grid(paint) + reasons() + costs();
+    return lessons.get(0).rows().isEmpty()
+        ? ""
+        : ideas() + grid(paint) + reasons() + costs.map(this::costText).orElse("");
   }
 
   /** Wraps prose to the width of the tables, or to that of a narrower terminal. */
@@ -54,34 +57,42 @@ record Overview(
   private String grid(Paint paint) {
     List<Row> challenges = lessons.get(0).rows();
     List<List<String>> rows = new ArrayList<>();
-    rows.add(challenges.stream().map(Row::settings).toList());
-    rows.add(challenges.stream().map(it -> difficulty(it.outcome().scenario())).toList());
+    rows.add(challenges.stream().map(it -> heading(it).get(0)).toList());
+    rows.add(challenges.stream().map(it -> heading(it).get(1)).toList());
     for (Lesson lesson : lessons) {
       Stream<String> cells = lesson.rows().stream().map(it -> cell(it.outcome()));
       rows.add(Stream.concat(cells, Stream.generate(() -> "-")).limit(challenges.size()).toList());
     }
     List<String> lines = Columns.ofWords(rows);
-    return "Results for each challenge, with seed "
+    return "Results with seed "
         + seed()
         + ":\n"
         + labelled(lessons, lines.stream().map(paint::cells).toList(), width(lines))
         + (lines.stream().anyMatch(it -> it.contains("missing"))
             ? "  " + RunFigures.MISSING + "\n"
-            : "");
+            : "")
+        + (showsTargets ? "  targets: those of challenge 3d\n" : "");
   }
 
-  private static String difficulty(Scenario scenario) {
-    if (scenario.hasCrashes()) {
-      return "crashes";
+  /** Returns the two lines that head a run's column, in the terminal and on the page. */
+  static List<String> heading(Row row) {
+    if (row.settings().equals(Challenge.C3D.id())) {
+      return List.of(Lesson.LARGE_RUN.split("(?<=,) ", 2));
     }
-    return scenario.faults().contains(FaultKind.PARTITION)
-        ? "partitions"
-        : Phrases.count(scenario.nodeCount(), "node");
+    Scenario scenario = row.outcome().scenario();
+    return scenario.hasCrashes()
+        ? List.of("challenge", row.settings())
+        : List.of("challenge " + row.settings(), ScenarioText.difficulty(scenario));
   }
 
-  private static String cell(Outcome outcome) {
+  private String cell(Outcome outcome) {
     if (outcome.verdict() == Verdict.VALID) {
-      return "valid" + outcome.targets().map(it -> ", targets " + it.status()).orElse("");
+      return "valid"
+          + outcome
+              .targets()
+              .filter(any -> showsTargets)
+              .map(it -> ", targets " + it.status())
+              .orElse("");
     }
     int missing = outcome.completed() ? RunFigures.of(outcome).missing() : 0;
     return missing > 0 ? missing + " missing" : outcome.verdict().name().toLowerCase(Locale.ROOT);
@@ -89,47 +100,20 @@ record Overview(
 
   private String reasons() {
     StringBuilder text = new StringBuilder();
-    for (String reason : lessons.stream().flatMap(Lesson::reasons).toList()) {
+    for (String reason : lessons.stream().flatMap(it -> it.reasons(showsTargets)).toList()) {
       text.append(wrapped(reason, 2)).append('\n');
     }
     return text + "\n";
   }
 
-  /** Formats the costs in the latest challenge that counts. 3a has none, and 3d has its targets. */
-  private String costs() {
-    List<String> skipped = List.of(Challenge.C3A.id(), Challenge.C3D.id());
-    return counted.stream()
-        .filter(row -> !skipped.contains(row.settings()))
-        .reduce((earlier, later) -> later)
-        .map(this::costs)
-        .orElse("");
-  }
-
-  private String costs(Row challenge) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("valid runs", "messages per value", "median delay", "longest delay"));
-    for (Lesson lesson : lessons) {
-      ProgramSweep runs =
-          sweeps.isEmpty() ? lesson.runsIn(challenge.settings()) : sweeps.get(lesson.program());
-      rows.add(
-          List.of(
-              runs.valid(),
-              RunFigures.text(runs.median(RunFigures::messagesPerValue), 1),
-              RunFigures.millis(runs.median(RunFigures::medianDelay)),
-              RunFigures.millis(runs.median(RunFigures::longestDelay))));
-    }
-    List<String> lines = Columns.ofNumbers(rows);
-    String seeds =
-        sweeps.isEmpty()
-            ? "with seed " + seed()
-            : "median over " + Comparison.COST_SEEDS.size() + " seeds";
-    return "Costs in challenge %s (%s), %s:\n%s  %s\n\n"
-        .formatted(
-            challenge.settings(),
-            difficulty(challenge.outcome().scenario()),
-            seeds,
-            labelled(lessons, lines, width(lines)),
-            RunFigures.DELAY);
+  private String costText(CostTable table) {
+    List<String> lines =
+        Columns.ofNumbers(table.rows().stream().map(row -> row.subList(1, row.size())).toList());
+    String notes =
+        table.notes().stream()
+            .map(note -> wrapped("  " + note, 2) + "\n")
+            .collect(Collectors.joining());
+    return table.title() + ":\n" + labelled(lessons, lines, width(lines)) + notes + "\n";
   }
 
   private long seed() {
@@ -147,7 +131,10 @@ record Overview(
    * @param used the number of columns that these lines need
    */
   private static String labelled(List<Lesson> programs, List<String> lines, int used) {
-    List<String> labels = programs.stream().map(it -> "  " + it.label()).toList();
+    List<String> labels = new ArrayList<>(programs.stream().map(it -> "  " + it.label()).toList());
+    if (lines.size() > labels.size()) {
+      labels.add(0, "  program");
+    }
     int width =
         labels.stream()
             .mapToInt(String::length)

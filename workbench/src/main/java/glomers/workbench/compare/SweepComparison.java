@@ -4,11 +4,12 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonPage.Heading;
 import glomers.workbench.compare.ComparisonRuns.Entry;
+import glomers.workbench.report.ProgramSweep;
+import glomers.workbench.report.RunFigures;
 import glomers.workbench.report.Store;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.Simulation;
-import glomers.workbench.run.Sweep;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.StopSignal;
@@ -85,29 +86,11 @@ final class SweepComparison {
       List<ComparedRun> runs = new ComparisonRuns(entries.apply(seed), false).run(output, stop);
       Path page = Store.createComparison(output.store().path());
       Heading heading = new Heading(status.verdict(), status.text(), List.of(), command);
-      ComparisonPage.write(page, heading, lineup, runs, sweeps);
+      ComparisonPage.write(page, heading, lineup, runs, first.settings(), sweeps);
       output.say("The report is in " + page);
       output.open(Optional.of(page));
     }
     return runner.conclude(status.verdict(), stopped);
-  }
-
-  /**
-   * Runs all seeds without printing. A program that hangs skips its later seeds; the others
-   * continue. Returns no runs if the user stops it.
-   */
-  Map<ComparedProgram, ProgramSweep> runQuietly(SeedRange seeds, StopSignal stop)
-      throws InterruptedException {
-    for (ComparedProgram program : lineup.all()) {
-      Sweep.runWhile(
-          seeds,
-          seed -> measure(entries.apply(seed).get(lineup.all().indexOf(program))),
-          run -> {
-            sweeps.get(program).add(run.result, run.figures);
-            return !run.result.isHandlerTimeout() && !stop.isRequested();
-          });
-    }
-    return stop.isRequested() ? Map.of() : sweeps;
   }
 
   private List<Measured> simulate(long seed) {

@@ -1,7 +1,9 @@
 package glomers.workbench.compare;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.compare.ProgramSweep.Run;
+import glomers.workbench.report.ProgramSweep;
+import glomers.workbench.report.ProgramSweep.Run;
+import glomers.workbench.report.RunFigures;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

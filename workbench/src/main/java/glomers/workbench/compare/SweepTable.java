@@ -1,7 +1,9 @@
 package glomers.workbench.compare;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Row;
+import glomers.workbench.report.RunFigures;
 import glomers.workbench.run.SeedResult;
 import java.util.List;
 

@@ -59,7 +59,7 @@ class TrueWordsTest {
         """;
     assertThat(run(SHARE + positions, "simulate", "--scenario", scenario, "--program"))
         .containsOnlyOnce("why was")
-        .contains("n1 sent it to n0", "lacked 1 of the stable values")
+        .contains("n1 sent it to n0", "values        1 missing;")
         .doesNotContain("Nobody sent it");
   }
 

@@ -49,10 +49,10 @@ class LessonTest {
             row("3c", ScenarioBuilder.of(Challenge.C3C), DEAF),
             row("3d", ScenarioBuilder.of(Challenge.C3D), DEAF));
 
-    assertThat(new Lesson(mine, rows).reasons())
+    assertThat(new Lesson(mine, rows).reasons(true))
         .singleElement()
         .asString()
-        .startsWith("mine fails challenge 3d: ");
+        .startsWith("mine fails \"25 nodes, no faults\": ");
   }
 
   @Test
@@ -118,7 +118,7 @@ class LessonTest {
   }
 
   private static String reason(Challenge solves, Row... rows) {
-    return String.join("\n", lesson(solves, rows).reasons().toList());
+    return String.join("\n", lesson(solves, rows).reasons(true).toList());
   }
 
   private static Lesson lesson(Challenge solves, Row... rows) {

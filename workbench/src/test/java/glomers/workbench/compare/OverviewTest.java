@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.journal.RetransmissionCounter.Counts;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.CostTable;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.RelayNode;
 import glomers.workbench.run.Simulation;
@@ -13,7 +14,6 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,19 +29,21 @@ class OverviewTest {
           .toList();
 
   @Test
-  void the_costs_are_those_of_the_latest_challenge_that_counts_except_3a_and_3d() {
+  void both_axes_are_labelled_and_targets_appear_only_if_they_are_asked_for() {
     List<Lesson> lessons = List.of(lesson("mine", rows));
-
-    assertThat(text(lessons, rows)).contains("Costs in challenge 3c (partitions), with seed 0:");
-    assertThat(text(lessons, List.of(rows.get(1), rows.get(3)))).contains("Costs in challenge 3b");
-    assertThat(text(lessons, rows.subList(0, 1))).doesNotContain("Costs");
+    assertThat(text(lessons))
+        .containsPattern(
+            "challenge 3a +challenge 3b +challenge 3c +25 nodes,\n  program .* no faults")
+        .doesNotContain("3d", "targets");
+    assertThat(new Overview(lessons, Optional.empty(), true).text(PLAIN))
+        .contains("valid, targets ", "the targets of challenge 3d");
   }
 
   @Test
   void a_long_name_gets_a_line_of_its_own() {
     String name = "long".repeat(15);
 
-    assertThat(text(List.of(lesson(name, rows)), rows).lines())
+    assertThat(text(List.of(lesson(name, rows))).lines())
         .contains("  " + name)
         .allMatch(line -> line.length() <= 80);
   }
@@ -50,22 +52,23 @@ class OverviewTest {
   void a_stopped_comparison_shows_the_runs_that_ended() {
     List<Row> first = rows.subList(0, 2);
 
-    assertThat(text(List.of(lesson("a", first), lesson("b", rows.subList(0, 1))), first))
+    assertThat(text(List.of(lesson("a", first), lesson("b", rows.subList(0, 1)))))
         .containsPattern("b +valid +-\n");
-    assertThat(text(List.of(lesson("a", List.of())), List.of())).isEmpty();
+    assertThat(text(List.of(lesson("a", List.of())))).isEmpty();
   }
 
   @Test
   void colours_do_not_move_the_columns() {
-    Overview overview = new Overview(List.of(lesson("mine", rows)), rows, Map.of());
+    Overview overview = new Overview(List.of(lesson("mine", rows)), Optional.empty(), false);
     String coloured = overview.text(new Paint(Ansi.ON));
 
     assertThat(coloured).contains("[32mvalid");
     assertThat(coloured.replaceAll("\\e\\[\\d+m", "")).isEqualTo(overview.text(PLAIN));
   }
 
-  private static String text(List<Lesson> lessons, List<Row> counted) {
-    return new Overview(lessons, counted, Map.of()).text(PLAIN);
+  private static String text(List<Lesson> lessons) {
+    CostTable costs = new CostTable("Costs", lessons.stream().map(it -> it.runsIn("3b")).toList());
+    return new Overview(lessons, Optional.of(costs), false).text(PLAIN);
   }
 
   private static Lesson lesson(String name, List<Row> rows) {

@@ -3,6 +3,8 @@ package glomers.workbench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.report.ProgramSweep;
+import glomers.workbench.report.RunFigures;
 import glomers.workbench.run.SeedResult;
 import java.util.List;
 import java.util.Optional;

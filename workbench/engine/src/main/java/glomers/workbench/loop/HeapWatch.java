@@ -7,6 +7,7 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * Notices that the heap is full. The JVM throws no {@link OutOfMemoryError} as long as each
@@ -54,6 +55,12 @@ public final class HeapWatch {
     if (alarms != ALARMS.get()) {
       throw new OutOfMemoryError("the heap is full");
     }
+  }
+
+  /** Whether an exception is an {@link OutOfMemoryError}, or was caused by one. */
+  public static boolean isCauseOf(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .anyMatch(OutOfMemoryError.class::isInstance);
   }
 
   /** Returns a sentence that tells the user how to allow about four times as much memory. */

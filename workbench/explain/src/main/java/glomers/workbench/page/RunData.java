@@ -161,7 +161,7 @@ public final class RunData {
   }
 
   /** The rows that the terminal shows before the findings. */
-  static List<List<String>> lines(List<Row> rows) {
+  public static List<List<String>> lines(List<Row> rows) {
     return rows.stream().map(row -> List.of(row.name(), row.text())).toList();
   }
 

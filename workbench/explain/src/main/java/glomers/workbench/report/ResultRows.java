@@ -3,6 +3,7 @@ package glomers.workbench.report;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.Stats;
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Lateness;
@@ -31,10 +32,15 @@ public final class ResultRows {
 
   /** Returns a test's summary rows, or an empty list if the test ended early. */
   public static List<Row> of(Outcome outcome) {
+    return of(outcome, outcome.verdict());
+  }
+
+  /** Returns the rows for a test whose verdict may be Maelstrom's instead of the workbench's. */
+  public static List<Row> of(Outcome outcome, Verdict verdict) {
     if (!outcome.completed()) {
       return List.of();
     }
-    List<Row> rows = leadingRows(outcome.stats(), outcome.workload(), missing(outcome));
+    List<Row> rows = leadingRows(outcome.stats(), outcome.workload(), values(outcome, verdict));
     rows.add(new Row("messages", messages(outcome)));
     for (Fault.Kind fault : outcome.scenario().faults()) {
       rows.add(new Row(fault.toString(), fault(outcome, fault)));
@@ -52,13 +58,14 @@ public final class ResultRows {
   /** Returns the summary rows for a checked history. They include no network statistics. */
   public static List<Row> of(CheckResult checkResult) {
     return appendTrailingRows(
-        leadingRows(checkResult.stats(), checkResult.workload(), ""), checkResult.workload());
+        leadingRows(checkResult.stats(), checkResult.workload(), values(checkResult.workload())),
+        checkResult.workload());
   }
 
-  private static List<Row> leadingRows(Stats stats, SetFull.Result workload, String missing) {
+  private static List<Row> leadingRows(Stats stats, SetFull.Result workload, String values) {
     List<Row> rows = new ArrayList<>();
     rows.add(new Row("operations", operations(stats)));
-    rows.add(new Row("values", values(workload) + missing));
+    rows.add(new Row("values", values));
     rows.add(new Row("stable after", latencies(workload.stableLatencies())));
     return rows;
   }
@@ -96,19 +103,23 @@ public final class ResultRows {
   }
 
   /**
-   * Returns a note on how many stable values some nodes lacked at the end, or an empty string. A
-   * node can lack a stable value because only the read that began last decides what is stable, and
-   * that read checks just one node.
+   * Counts a run's values. A node can lack a stable value because only the read that began last
+   * decides what is stable, so Maelstrom's counts alone would understate the damage.
    */
-  private static String missing(Outcome outcome) {
+  private static String values(Outcome outcome, Verdict verdict) {
+    List<Long> missing = MissingValues.of(outcome);
+    String counts = values(outcome.workload());
+    if (verdict == Verdict.INVALID && !missing.isEmpty()) {
+      return missing.size() + " missing; Maelstrom counts " + counts;
+    }
     long count =
-        MissingValues.of(outcome).stream()
+        missing.stream()
             .filter(value -> !outcome.workload().lost().contains(value))
             .filter(value -> !outcome.workload().neverRead().contains(value))
             .count();
     return count == 0
-        ? ""
-        : "; at the end, some nodes lacked %d of the stable values".formatted(count);
+        ? counts
+        : counts + "; at the end, some nodes lacked %d of the stable values".formatted(count);
   }
 
   private static String latencies(Map<String, Long> quantiles) {

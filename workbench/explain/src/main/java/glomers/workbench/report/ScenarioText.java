@@ -1,5 +1,7 @@
 package glomers.workbench.report;
 
+import glomers.workbench.finding.Phrases;
+import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Setting.Subject;
@@ -34,5 +36,15 @@ public final class ScenarioText {
         .map(setting -> setting.text(scenario))
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(", "));
+  }
+
+  /** Names what makes a challenge's scenario hard, in a word or two. */
+  public static String difficulty(Scenario scenario) {
+    if (scenario.hasCrashes()) {
+      return "crashes";
+    }
+    return scenario.faults().contains(FaultKind.PARTITION)
+        ? "partitions"
+        : Phrases.count(scenario.nodeCount(), "node");
   }
 }

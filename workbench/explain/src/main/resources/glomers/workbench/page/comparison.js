@@ -7,8 +7,10 @@
 //              ours, and of the user's previous program, in its language, by index; split.js describes a line and a change; without source, the
 //              last three are missing
 //   panes      the indices of the two programs whose code is shown first
-//   scenarios  {name, settings, seed, nodes, targets, runs, journeys}; nodes is their number; runs are what --json prints, one a program, and "messages" with the number of
-//              messages of each kind, "completed" (false if aborted), and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
+//   aimsAtTargets  whether a program is written for a challenge with targets
+//   scenarios  {name, heading, settings, seed, nodes, targets, runs, journeys}; heading is the two lines above its column, or null for a single scenario;
+//              nodes is their number; runs are what --json prints, one a program, and "messages" with the number of
+//              messages of each kind, "completed" (false if aborted), "intended" (true if our program fails as intended), and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
 //              journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
 //              the values and no others
 //   sweeps     for each program, its runs with many seeds, as spread.js describes them; missing if there is only one seed

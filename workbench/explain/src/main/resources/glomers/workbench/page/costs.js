@@ -60,7 +60,7 @@ function block(scenario, programs) {
   return h(
     "article",
     { id: blockId(scenario), class: "block" },
-    h("h3", {}, scenario.name),
+    h("h3", {}, scenario.heading && scenario.targets ? `${scenario.heading.join(" ")}, with the targets of ${scenario.name}` : scenario.name),
     h("p", { class: "hint" }, `${scenario.settings}, seed ${scenario.seed}`),
     h("ul", { class: "whys" }, runs.flatMap(whys)),
     h("p", { class: "most" }, costliest(scenario)),
@@ -108,6 +108,11 @@ export function costliest({ runs, nodes }) {
   if (most === undefined) {
     return "No values are sent between nodes.";
   }
+  const tied = sorted.filter((run) => one(perValue(run)) === one(perValue(most)));
+  if (tied.length > 1) {
+    const names = new Intl.ListFormat("en-GB").format(tied.map(({ node }) => `"${node}"`));
+    return `The programs ${names} each send ${one(perValue(most))} messages per value${tied.length < runs.length ? ", more than any other" : ""}.`;
+  }
   const each = (kind) => most.messages[kind] / most.results.workload["attempt-count"];
   const enough = nodes - 1;
   const made = [
@@ -115,7 +120,7 @@ export function costliest({ runs, nodes }) {
     each("retry") > 0 ? `${one(each("retry"))} are repeats` : null,
     each("reply") > 0 ? `${one(each("reply"))} are replies` : null,
   ].filter((text) => text !== null);
-  const times = next === undefined ? "" : `, ${one(perValue(most) / perValue(next))} times as many as "${next.node}"`;
+  const times = next === undefined || one(perValue(most) / perValue(next)) === "1.0" ? "" : `, ${one(perValue(most) / perValue(next))} times as many as "${next.node}"`;
   return `The program "${most.node}" sends the most messages: ${one(perValue(most))} per value${times}. Of these, ${new Intl.ListFormat("en-GB").format(made)}.`;
 }
 

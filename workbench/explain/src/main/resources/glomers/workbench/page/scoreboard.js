@@ -3,22 +3,23 @@ import { h, section } from "glomers/dom";
 import { count } from "glomers/format";
 import { verdictOf } from "glomers/verdict";
 
-export function scoreboard({ programs, scenarios }) {
+export function scoreboard({ programs, scenarios, aimsAtTargets }) {
+  const showsTargets = aimsAtTargets || scenarios.length === 1;
   return section(
     "scoreboard",
     "Verdicts",
-    h("p", { class: "hint" }, `Each row is a challenge, and each column is a program. The seed is ${scenarios[0].seed}.`),
+    h("p", { class: "hint" }, `The seed is ${scenarios[0].seed}.`, aimsAtTargets && scenarios.length > 1 ? " The targets are those of challenge 3d." : null),
     h(
       "div",
       { class: "wide", tabindex: 0, role: "region", "aria-label": "The verdict for each program in each scenario" },
       h(
         "table",
         { class: "scoreboard" },
-        h("thead", {}, h("tr", {}, h("td", {}, "Challenge"), programs.map(({ label }) => h("th", { scope: "col" }, label)))),
+        h("thead", {}, h("tr", {}, h("th", { scope: "col" }, "program"), scenarios.map(heading))),
         h(
           "tbody",
           {},
-          scenarios.map((scenario) => h("tr", {}, h("th", { scope: "row" }, h("a", { href: `#${blockId(scenario)}` }, scenario.name)), scenario.runs.map((run, p) => cell(run, programs[p].notWrittenFor.includes(scenario.name))))),
+          programs.map(({ label, notWrittenFor }, p) => h("tr", {}, h("th", { scope: "row" }, label), scenarios.map(({ name, runs }) => cell(runs[p], notWrittenFor.includes(name), showsTargets)))),
         ),
       ),
     ),
@@ -30,7 +31,12 @@ export function blockId(scenario) {
   return `scenario-${scenario.name.replace(/[^\w]/g, "-")}`;
 }
 
-function cell(run, isNotWrittenFor) {
+function heading(scenario) {
+  const [first, second] = scenario.heading ?? [scenario.name.replace(/^(3[a-e]|crash)$/, "challenge $1")];
+  return h("th", { scope: "col" }, h("a", { href: `#${blockId(scenario)}` }, first, second ? [" ", h("br"), second] : null));
+}
+
+function cell(run, isNotWrittenFor, showsTargets) {
   const [type, word] = verdictOf(run.results["valid?"]);
   const { targets, "missing-count": missing } = run.completed ? run.results : {};
   return h(
@@ -38,8 +44,8 @@ function cell(run, isNotWrittenFor) {
     { class: type },
     h("span", { class: "badge" }, word),
     missing > 0 ? h("span", { class: "losses" }, `${missing} of ${count(run.results.workload["attempt-count"], "value")} missing`) : null,
-    targets ? h("span", { class: `targets ${targets.status.replace(/ /g, "-")}` }, `targets ${targets.status}`) : null,
+    targets && showsTargets ? h("span", { class: `targets ${targets.status.replace(/ /g, "-")}` }, `targets ${targets.status}`) : null,
     run.strictFindings.map((kind) => h("span", { class: "strict", title: "With --strict, this finding makes the run invalid." }, kind)),
-    isNotWrittenFor && run.results["valid?"] !== true ? h("span", { class: "note" }, "not expected to pass") : null,
+    run.intended || (isNotWrittenFor && run.results["valid?"] !== true) ? h("span", { class: "note" }, run.intended ? "fails as intended" : "not expected to pass") : null,
   );
 }

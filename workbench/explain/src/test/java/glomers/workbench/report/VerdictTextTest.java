@@ -71,8 +71,7 @@ class VerdictTextTest {
 
   @Test
   void stable_values_that_a_node_lacks_at_the_end_are_counted() {
-    assertThat(ownList(2, 7))
-        .contains("1 stable", "; at the end, some nodes lacked 1 of the stable values");
+    assertThat(ownList(2, 7)).contains("1 stable", "values 1 missing; Maelstrom counts ");
   }
 
   @Test

@@ -22,12 +22,10 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Lets a program climb a ladder, until a step fails. Not thread-safe. */
 public final class Climb {
@@ -146,8 +144,7 @@ public final class Climb {
       if (e instanceof IllegalStateException && Thread.interrupted()) {
         throw new InterruptedException("the steps were given up");
       }
-      if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-          .noneMatch(OutOfMemoryError.class::isInstance)) {
+      if (!HeapWatch.isCauseOf(e)) {
         throw e;
       }
       return new StepReport(

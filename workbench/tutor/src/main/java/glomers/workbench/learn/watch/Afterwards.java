@@ -1,6 +1,8 @@
 package glomers.workbench.learn.watch;
 
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.report.CostTable;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,9 +58,22 @@ public record Afterwards(
     List<NextAction> actions = solved.next().stream().map(this::actionFor).toList();
     List<String> commands = new ArrayList<>();
     actions.forEach(action -> commands.addAll(action.commands()));
-    commands.add(runCommand("compare", learnArgs.get(0), "--challenge", solved.id()));
+    commands.add(compareCommand());
     commands.add(Chapter.command(solved) + "  # explains our solution");
     return new NextAction(actions.isEmpty() ? "" : actions.get(0).words(), commands);
+  }
+
+  /** Returns the command that compares the program with ours. Ours take no arguments there. */
+  private String compareCommand() {
+    List<String> arguments =
+        new ArrayList<>(List.of("compare", learnArgs.get(0), "--challenge", solved.id()));
+    boolean isOurs = project.isEmpty() && OurProgram.NAMES.contains(learnArgs.get(0));
+    if (learnArgs.contains("--real")) {
+      arguments.add("--real");
+    } else if (CostsUnderFaults.appliesTo(solved) && (isOurs || project.isPresent())) {
+      arguments.addAll(List.of("--seeds", Long.toString(CostTable.SEEDS.size())));
+    }
+    return RepeatCommand.of(arguments, isOurs ? List.of() : args);
   }
 
   /** Returns the action that lets the learner move on to the given challenge. */

@@ -89,13 +89,17 @@ final class ClimbPage {
     write(data);
   }
 
-  /** Shows that all steps passed, along with the program's costs and what to do next. */
-  void showSolved(List<StepReport> reports, Optional<Costs> costs, NextAction next)
-      throws IOException {
+  /** Shows that all steps passed, and what to do next. */
+  void showSolved(List<StepReport> reports, NextAction next) throws IOException {
     Map<String, Object> data = data(reports);
-    costs.filter(Costs::isKnown).ifPresent(known -> data.put("costs", known.table()));
     data.put("next", next.commands());
     write(data);
+  }
+
+  /** Adds the program's costs, leaving the rest of the page unchanged. */
+  void showCosts(Costs.Table costs) throws IOException {
+    shown.put("costs", costs);
+    write(shown);
   }
 
   /** Adds a remark about a failed edge case, leaving the rest of the page unchanged. */

@@ -2,6 +2,7 @@ package glomers.workbench.learn.watch;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
@@ -11,6 +12,7 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.text.Columns;
+import glomers.workbench.text.Line;
 import glomers.workbench.text.Lines;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,8 +30,9 @@ import java.util.function.Supplier;
  * @param programs the costs of the learner's program, followed by those of the workbook's solution;
  *     empty if the learner's program could not be measured
  * @param problem why the learner's program could not be measured
+ * @param showsMedian false if reads are so rare that most values arrive before the next read
  */
-record Costs(List<Program> programs, Optional<String> problem) {
+record Costs(List<Program> programs, Optional<String> problem, boolean showsMedian) {
   private static final int LATENCY_MILLIS = 100;
 
   private static final String SETTINGS =
@@ -39,9 +42,6 @@ record Costs(List<Program> programs, Optional<String> problem) {
   private static final String NOT_KNOWN =
       "Costs can't be measured because the program fails when the latency is %d ms: "
           .formatted(LATENCY_MILLIS);
-
-  private static final List<String> HEADER =
-      List.of("", "messages per value", "median delay", "longest delay");
 
   Costs {
     programs = List.copyOf(programs);
@@ -74,8 +74,18 @@ record Costs(List<Program> programs, Optional<String> problem) {
    * The costs, formatted for display.
    *
    * @param rows the header, followed by one row per program with its label in the first cell
+   * @param notes the lines below the table
+   * @param remarks a remark on the first seed that the learner's program failed, if any
    */
-  record Table(String settings, List<List<String>> rows) {}
+  record Table(String settings, List<List<String>> rows, List<String> notes, List<Remark> remarks) {
+    /** Returns the table as lines of text, without the remarks. */
+    List<String> lines() {
+      List<String> lines = new ArrayList<>(List.of(Lines.wrapped(settings)));
+      Columns.ofFigures(rows).forEach(row -> lines.add("  " + row));
+      notes.forEach(note -> lines.add(new Line("  ", note).wrapped()));
+      return lines;
+    }
+  }
 
   /**
    * Measures the learner's program and the workbook's solution. Returns empty if the learner's
@@ -94,26 +104,38 @@ record Costs(List<Program> programs, Optional<String> problem) {
     Outcome outcome = Simulation.run(scenario, subject.inProcess().get(), subjectArgs);
     Optional<String> problem = problem(outcome);
     if (problem.isPresent()) {
-      return Optional.of(new Costs(List.of(), problem));
+      return Optional.of(new Costs(List.of(), problem, false));
     }
-    Optional<OurProgram> exercise =
-        OurProgram.named(subject.program().name())
-            .filter(candidate -> candidate.isExercise() && subject.program().isPart());
-    String label = exercise.map(OurProgram::name).orElse("yours");
-    List<Program> programs = new ArrayList<>(List.of(program(label, outcome)));
+    List<Program> programs = new ArrayList<>(List.of(program(label(subject), outcome)));
     Challenge part = challenge.solved();
     List<OurProgram> variants = OurProgram.solving(part).variants();
     boolean hasTargets = challenge.targets().isPresent();
     OurProgram other = hasTargets ? variants.get(variants.size() - 1) : OurProgram.solving(part);
-    List<String> args = other.args();
-    Optional<Supplier<NodeProgram>> ours =
-        SystemUnderTest.part(part.id(), Path.of(part.id()), args)
-            .inProcess()
-            .or(() -> solution.flatMap(Solution::program));
-    String solutionLabel = exercise.isPresent() || hasTargets ? other.name() : "ours";
-    ours.map(program -> program(solutionLabel, Simulation.run(scenario, program, args)))
+    String solutionLabel = isExercise(subject) || hasTargets ? other.name() : "ours";
+    nodes(other, solution)
+        .map(nodes -> program(solutionLabel, Simulation.run(scenario, nodes, other.args())))
         .ifPresent(programs::add);
-    return Optional.of(new Costs(programs, Optional.empty()));
+    return Optional.of(new Costs(programs, Optional.empty(), hasTargets));
+  }
+
+  /** Returns the label of the tested program's row. */
+  static String label(Subject subject) {
+    return isExercise(subject) ? subject.program().name() : "yours";
+  }
+
+  private static boolean isExercise(Subject subject) {
+    return subject.program().isPart()
+        && OurProgram.named(subject.program().name()).filter(OurProgram::isExercise).isPresent();
+  }
+
+  /** Finds our program on the class path, or else compiles {@code solution}. */
+  static Optional<Supplier<NodeProgram>> nodes(OurProgram ours, Optional<Solution> solution) {
+    return system(ours).inProcess().or(() -> solution.flatMap(Solution::program));
+  }
+
+  static SystemUnderTest system(OurProgram ours) {
+    return SystemUnderTest.part(ours.baseName(), Path.of(ours.source()), ours.args())
+        .withLabel(ours.label());
   }
 
   /** Returns why the run's costs can't be measured, or empty if they can. */
@@ -128,19 +150,16 @@ record Costs(List<Program> programs, Optional<String> problem) {
   }
 
   Table table() {
-    List<List<String>> rows = new ArrayList<>(List.of(HEADER));
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("", "messages per value", "median delay", "longest delay"));
     programs.forEach(program -> rows.add(program.row()));
-    return new Table(SETTINGS, rows);
+    rows.replaceAll(row -> showsMedian ? row : List.of(row.get(0), row.get(1), row.get(3)));
+    return new Table(SETTINGS, rows, List.of(), List.of());
   }
 
   /** Returns the table as lines of text, or an explanation if the costs are unknown. */
   List<String> lines() {
-    if (problem.isPresent()) {
-      return List.of(Lines.wrapped(NOT_KNOWN + problem.get()));
-    }
-    List<String> lines = new ArrayList<>(List.of(Lines.wrapped(SETTINGS)));
-    Columns.ofFigures(table().rows()).forEach(row -> lines.add("  " + row));
-    return lines;
+    return isKnown() ? table().lines() : List.of(Lines.wrapped(NOT_KNOWN + problem.get()));
   }
 
   /** Returns the costs of the learner's program for the JSON output. */

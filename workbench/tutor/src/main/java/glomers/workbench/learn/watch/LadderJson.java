@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Describes a climb for programs, as one JSON object. */
 public final class LadderJson {
@@ -26,11 +25,10 @@ public final class LadderJson {
   /**
    * A climb.
    *
-   * @param costs what the program costs, if all steps pass
    * @param millis from the save to the verdict, in milliseconds
    */
   static Map<String, Object> of(
-      Source source, Ladder ladder, List<StepReport> reports, Optional<Costs> costs, long millis) {
+      Source source, Ladder ladder, List<StepReport> reports, long millis) {
     StepResult last = reports.get(reports.size() - 1).result();
     Status status = status(last);
     Map<String, Object> climb = begin(source.name(), ladder, status, reason(last));
@@ -42,7 +40,6 @@ public final class LadderJson {
     climb.put("seeds", ladder.seeds());
     climb.put("millis", millis);
     climb.put("steps", steps(source, ladder, reports));
-    costs.filter(Costs::isKnown).ifPresent(known -> climb.put("costs", known.json()));
     return climb;
   }
 

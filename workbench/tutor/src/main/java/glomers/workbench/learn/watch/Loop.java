@@ -154,6 +154,7 @@ public final class Loop {
             }
             last = Optional.empty();
             last = climb.run(saved.orElse(begin), saved.isPresent() ? " after the save" : "");
+            climb.showCostsAndNext();
             climb.lookBeyond();
           } catch (IOException e) {
             if (!Thread.currentThread()

@@ -34,6 +34,11 @@ public final class OneClimb {
       Optional<List<StepReport>> reports = climb.run(begin, "");
       status = reports.map(OneClimb::status).orElse(FAILED);
       seconds.add((System.currentTimeMillis() - begin) / 1e3);
+      if (json.isPresent()) {
+        climb.addCostsToJson();
+      } else if (i == times - 1) {
+        climb.showCostsAndNext();
+      }
       if (i == times - 1) {
         climb.lookBeyond();
       }

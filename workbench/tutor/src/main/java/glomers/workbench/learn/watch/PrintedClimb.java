@@ -38,6 +38,7 @@ public final class PrintedClimb implements Climb.Listener {
   private final LadderText text;
   private final NextAction next;
   private final Optional<Solution> solution;
+  private final CostsUnderFaults costsUnderFaults;
   private final PrintStream out;
   private final LearnProgress progress;
   private final ClimbPage page;
@@ -71,6 +72,7 @@ public final class PrintedClimb implements Climb.Listener {
     this.solution = solution;
     this.out = out;
     this.directory = directory;
+    costsUnderFaults = new CostsUnderFaults(ladder.challenge(), solution);
     progress = LearnProgress.in(directory);
     page = new ClimbPage(source, ladder, progress, directory);
     files = new CounterexampleFiles(directory);
@@ -116,15 +118,9 @@ public final class PrintedClimb implements Climb.Listener {
     int best = Math.min(progress.best(), ladder.steps().size());
     int passedSteps = (int) reports.stream().filter(StepReport::passed).count();
     progress.climbed(passedSteps);
-    Optional<Costs> costs = Optional.empty();
     if (isTop(reports)) {
-      // Update the page first, because measuring the costs takes seconds with 25 nodes.
-      if (ladder.challenge().targets().isPresent()) {
-        page.showSolved(reports, costs, next);
-      }
-      costs = Costs.of(subject, ladder.challenge(), solution);
-      successLines(costs, reports.stream().anyMatch(StepReport::isSkipped)).forEach(out::println);
-      page.showSolved(reports, costs, next);
+      successLines(reports.stream().anyMatch(StepReport::isSkipped)).forEach(out::println);
+      page.showSolved(reports, next);
       source.solved();
       passed = Optional.of(subject);
     } else {
@@ -133,8 +129,39 @@ public final class PrintedClimb implements Climb.Listener {
       }
       page.showStopped(reports, files.shown());
     }
-    json = LadderJson.of(source, ladder, reports, costs, millis);
+    json = LadderJson.of(source, ladder, reports, millis);
     return Optional.of(reports);
+  }
+
+  /** If the latest climb passed all steps, measures and shows the costs, and says what is next. */
+  void showCostsAndNext() throws IOException, InterruptedException {
+    if (passed.isEmpty()) {
+      return;
+    }
+    if (CostsUnderFaults.appliesTo(ladder.challenge()) && passed.get().inProcess().isPresent()) {
+      Costs.Table table = costsUnderFaults.measure(passed.get());
+      table.lines().forEach(out::println);
+      table.remarks().forEach(remark -> text.remark(remark).forEach(out::println));
+      page.showCosts(table);
+    } else {
+      Optional<Costs> costs = Costs.of(passed.get(), ladder.challenge(), solution);
+      costs.ifPresent(table -> table.lines().forEach(out::println));
+      if (costs.filter(Costs::isKnown).isPresent()) {
+        page.showCosts(costs.get().table());
+      }
+    }
+    if (!next.commands().isEmpty()) {
+      out.println("What comes next:");
+      next.commands().forEach(command -> out.println("  " + command));
+    }
+  }
+
+  /** If the latest climb passed all steps, adds the costs of one run without faults to its JSON. */
+  void addCostsToJson() {
+    passed
+        .flatMap(subject -> Costs.of(subject, ladder.challenge(), Optional.empty()))
+        .filter(Costs::isKnown)
+        .ifPresent(costs -> json.put("costs", costs.json()));
   }
 
   /**
@@ -203,7 +230,7 @@ public final class PrintedClimb implements Climb.Listener {
     }
   }
 
-  private List<String> successLines(Optional<Costs> costs, boolean isSkipping) {
+  private List<String> successLines(boolean isSkipping) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "All steps pass%s. Attempts so far: %d."
@@ -214,11 +241,6 @@ public final class PrintedClimb implements Climb.Listener {
           Lines.wrapped(
               "These steps can't detect a missing fsync. Unsynced writes survive when a process is"
                   + " killed, but a power failure could lose them."));
-    }
-    costs.ifPresent(table -> lines.addAll(table.lines()));
-    if (!next.commands().isEmpty()) {
-      lines.add("What comes next:");
-      next.commands().forEach(command -> lines.add("  " + command));
     }
     return lines;
   }

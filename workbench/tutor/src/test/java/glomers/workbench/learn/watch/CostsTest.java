@@ -6,6 +6,7 @@ import glomers.workbench.learn.MistakenNode;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.scenario.Challenge;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,9 @@ class CostsTest {
 
   @Test
   void a_right_program_has_figures() {
-    assertThat(costs("none").lines().get(2)).startsWith("  yours ").contains(" ms ");
+    List<String> lines = costs("none").lines();
+    assertThat(lines.get(1)).endsWith("messages per value  longest delay");
+    assertThat(lines.get(2)).matches("  yours +[\\d.]+ +\\d+ ms");
   }
 
   private static Costs costs(String mistake) {

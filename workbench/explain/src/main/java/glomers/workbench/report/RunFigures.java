@@ -1,4 +1,4 @@
-package glomers.workbench.compare;
+package glomers.workbench.report;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.run.MissingValues;
@@ -18,8 +18,8 @@ import java.util.Map;
  */
 public record RunFigures(
     int missing, double halfMillis, double allMillis, double messagesPerValue, boolean completed) {
-  static final String MISSING = "missing: values that some node lacks at the end";
-  static final String DELAY =
+  public static final String MISSING = "missing: values that some node lacks at the end";
+  public static final String DELAY =
       "delay: how long acknowledged values were missing from reads (0 if under 1 ms)";
 
   public static RunFigures of(Outcome outcome) {
@@ -33,17 +33,17 @@ public record RunFigures(
   }
 
   /** Returns the median latency for tables and pages; NaN if the run was aborted. */
-  double medianDelay() {
+  public double medianDelay() {
     return completed ? halfMillis : Double.NaN;
   }
 
   /** Returns the maximum latency for tables and pages; NaN if the run was aborted. */
-  double longestDelay() {
+  public double longestDelay() {
     return completed ? allMillis : Double.NaN;
   }
 
   /** Formats a latency with its unit. */
-  static String millis(double latency) {
+  public static String millis(double latency) {
     return text(latency, 0) + (Double.isFinite(latency) ? " ms" : "");
   }
 

@@ -1,9 +1,6 @@
-package glomers.workbench.compare;
+package glomers.workbench.report;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.report.Ratio;
-import glomers.workbench.report.Results;
-import glomers.workbench.report.SweepSummary;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.TargetsResult;
 import glomers.workbench.text.Figures;
@@ -24,6 +21,7 @@ public final class ProgramSweep {
   private final Map<Verdict, SeedResult> first = new EnumMap<>(Verdict.class);
   private Optional<TargetsResult> targets = Optional.empty(); // of the latest run
   private long targetsMet;
+  private Optional<String> whyCutShort = Optional.empty();
 
   /** What is kept of each run. */
   public record Run(long seed, Verdict verdict, RunFigures figures) {}
@@ -43,6 +41,15 @@ public final class ProgramSweep {
     }
   }
 
+  /** Records why the program gets no further seeds. Its medians would not be comparable then. */
+  void cutShort(String why) {
+    whyCutShort = Optional.of(why);
+  }
+
+  Optional<String> whyCutShort() {
+    return whyCutShort;
+  }
+
   public String name() {
     return name;
   }
@@ -60,9 +67,14 @@ public final class ProgramSweep {
     return Optional.ofNullable(first.get(verdict));
   }
 
-  /** Returns the median of a figure over all runs. Infinity and NaN sort last. */
+  /**
+   * Returns the median of a figure over all runs, or NaN if they were cut short. Infinity and NaN
+   * sort last.
+   */
   public double median(ToDoubleFunction<RunFigures> figure) {
-    return Figures.median(runs.stream().map(Run::figures).map(figure::applyAsDouble).toList());
+    return whyCutShort.isPresent()
+        ? Double.NaN
+        : Figures.median(runs.stream().map(Run::figures).map(figure::applyAsDouble).toList());
   }
 
   /** Says how many runs were valid, such as {@code 98 of 100}. */
@@ -71,7 +83,7 @@ public final class ProgramSweep {
   }
 
   /** Says how many runs were valid and met the targets; empty if there are no targets. */
-  Optional<String> targetsMet() {
+  public Optional<String> targetsMet() {
     return targets.map(
         any ->
             hasTargets(TargetsResult.Status.NOT_JUDGED) ? "not judged" : Long.toString(targetsMet));

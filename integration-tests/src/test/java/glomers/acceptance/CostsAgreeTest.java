@@ -1,0 +1,82 @@
+package glomers.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.docs.BrokenPart;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code learn} and {@code compare} measure a learner's program with the same seeds. */
+@Tag("slow")
+class CostsAgreeTest {
+  @TempDir Path directory;
+
+  @Test
+  void learn_and_compare_print_the_same_figures() throws Exception {
+    write("RETRY_INTERVAL, ", "RETRY_INTERVAL.multipliedBy(2), ");
+    String learn = run("learn mine --once --repeat 2 -- --relay origin").output();
+    String compare = run("compare mine 3c --no-report -- --relay origin").output();
+    String seeds = run("compare mine 3c --no-report --seeds 30 -- --relay origin").output();
+
+    assertThat(learn)
+        .containsOnlyOnce("Costs in challenge 3c (partitions), median over 30 seeds:")
+        .containsSubsequence(
+            "All steps pass",
+            "Costs in",
+            "compare ",
+            "mine --challenge 3c --seeds 30 -- --relay origin");
+    assertThat(figures(learn, "yours"))
+        .isEqualTo(figures(compare, "mine"))
+        .containsExactlyInAnyOrderElementsOf(figures(seeds, "mine"))
+        .isNotEqualTo(figures(learn, "3c origin"));
+    for (String ours : List.of("3c flood", "3c origin")) {
+      assertThat(figures(learn, ours)).isEqualTo(figures(compare, ours));
+    }
+  }
+
+  @Test
+  void a_failed_seed_makes_the_comparison_invalid_unless_the_user_chose_the_run() throws Exception {
+    write(
+        "RETRY_INTERVAL, ",
+        "Duration.ofSeconds(9), ",
+        "() -> sendUntilAcked(pending)",
+        "() -> node.send(pending.peer, new Broadcast(pending.value))");
+    String command = "compare mine 3b --no-report";
+    CommandRun run = run(command + " -- --relay origin");
+
+    assertThat(run.status()).isOne();
+    assertThat(run.output())
+        .containsPattern(
+            "\nThe program mine fails challenge 3c with seed (\\d+)\\.\n.*\n.*simulate .* --seed \\1 -- ");
+    assertThat(run(command + " --seed 1 -- --relay origin").status()).isZero();
+    assertThat(run(command + " --json -- --relay origin").status()).isZero();
+  }
+
+  /** Writes a copy of part 3c, in which each second text replaces the one before it. */
+  private void write(String... edits) throws IOException {
+    Path part = BrokenPart.source(Path.of("part-3c.md"));
+    String source = Files.readString(part);
+    for (int i = 0; i < edits.length; i += 2) {
+      source = source.replace(edits[i], edits[i + 1]);
+    }
+    Files.writeString(
+        Files.createDirectory(directory.resolve("mine")).resolve(part.getFileName()), source);
+  }
+
+  private CommandRun run(String command) throws Exception {
+    return CommandRun.of(directory, command.split(" "));
+  }
+
+  private static List<String> figures(String output, String label) {
+    Matcher row = Pattern.compile(label + " +30 of 30 +(.*)").matcher(output);
+    assertThat(row.find()).as(output).isTrue();
+    return List.of(row.group(1).split("  +"));
+  }
+}

@@ -1,0 +1,47 @@
+package glomers.workbench.learn.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.common.node.NodeProgram;
+import glomers.workbench.learn.MistakenNode;
+import glomers.workbench.learn.Subjects;
+import glomers.workbench.scenario.Challenge;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+class CostsUnderFaultsTest {
+  @Test
+  void a_failed_seed_gets_a_remark_with_its_command() throws Exception {
+    Costs.Table table = measure(() -> new MistakenNode("never stores"));
+    assertThat(table.rows().get(1)).startsWith("yours", "0 of 30");
+    assertThat(table.remarks()).hasSize(1);
+    assertThat(table.remarks().get(0).message()).contains("challenge 3c with seed 0 is invalid");
+    assertThat(table.remarks().get(0).command()).endsWith("--seed 0");
+  }
+
+  @Test
+  void an_aborted_run_is_the_last_and_leaves_no_figures() throws Exception {
+    Costs.Table table = measure(() -> new MistakenNode("sends on for ever, but not back"));
+    assertThat(table.rows().get(1)).containsExactly("yours", "0 of 1", "-", "-", "-");
+    assertThat(table.notes()).contains("yours has no figures: the run with seed 0 was aborted");
+  }
+
+  @Test
+  void a_full_heap_ends_only_the_measurement() throws Exception {
+    Costs.Table table =
+        measure(
+            () -> {
+              OutOfMemoryError error = new OutOfMemoryError();
+              error.setStackTrace(new StackTraceElement[0]); // not thrown by the program's own code
+              throw error;
+            });
+    assertThat(table.notes()).contains("yours has no figures: the workbench ran out of memory");
+    assertThat(table.remarks()).isEmpty();
+  }
+
+  private static Costs.Table measure(Supplier<NodeProgram> program) throws InterruptedException {
+    return new CostsUnderFaults(Challenge.C3C, Optional.empty())
+        .measure(Subjects.simulated("mine", program));
+  }
+}
