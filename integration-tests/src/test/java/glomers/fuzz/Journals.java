@@ -61,7 +61,8 @@ final class Journals {
       }
     }
     List<Transmission> read = new ArrayList<>();
-    MessageColumns messages = new MessageColumns(file, NODES, Long.MAX_VALUE);
+    MessageColumns messages =
+        new MessageColumns(file, NODES, Long.MAX_VALUE, (node, value, time) -> {});
     while (messages.next()) {
       read.add(messages.message());
     }

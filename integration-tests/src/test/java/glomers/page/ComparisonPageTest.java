@@ -155,7 +155,7 @@ class ComparisonPageTest {
       CommandRun.of(own, words.toArray(String[]::new));
       List<JsonNode> messages = messagesWith(own.resolve("store/latest/messages.jsonl"), value);
       String column = "#journeys article[data-program='" + PROGRAMS.get(i) + "'] ";
-      assertThat(page.all(column + ".message"))
+      assertThat(page.all(column + ".message:not(.reply)"))
           .extracting(message -> Long.parseLong(message.getDomAttribute("data-message")))
           .as(PROGRAMS.get(i))
           .containsExactlyInAnyOrderElementsOf(
@@ -163,6 +163,10 @@ class ComparisonPageTest {
       assertThat(page.count(column + ".cross"))
           .isEqualTo((int) messages.stream().filter(message -> message.has("lost")).count());
     }
+    assertThat(page.count("#journeys .message.reply")).as("those of 3c origin").isEqualTo(4);
+    page.one("#all-replies").click();
+    assertThat(page.count("#journeys .message.reply")).isEqualTo(4 + 16);
+    page.one("#all-replies").click();
     assertThat(page.texts("#journeys .hint").get(0)).startsWith("Each node has a lane");
     assertThat(page.texts("#other-faults"))
         .as("partition 1 ends at 10.000 s in 3a, and at 2.334 s in the others")

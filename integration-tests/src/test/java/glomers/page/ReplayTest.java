@@ -295,7 +295,7 @@ class ReplayTest {
                   return Promise.all(["run", "selection", "replay-player", "replay-teller"].map((name) => import("glomers/" + name))).then(
                     ([{ Run }, { Selection }, { Player }, { Teller }]) => {
                       const run = Run.ofPage();
-                      const player = new Player(run, new Selection(run.end), () => {});
+                      const player = new Player(run, new Selection(run), () => {});
                       const teller = new Teller(0, 60000);
                       player.isPlaying = true;
                       teller.next(player);
@@ -340,14 +340,17 @@ class ReplayTest {
           .singleElement()
           .asString()
           .startsWith("partition 1: ");
+      page.see("timeline");
       page.one("#timeline .faults summary").click();
       page.all("#timeline .faults button").get(1).click(); // with room on both sides
       JsonNode fault = report.results().get("nemesis").get("faults").get(1);
       long begin = micros(fault, "begin");
-      assertThat(page.texts("#replay .now")).containsExactly("Nothing has happened yet.");
+      assertThat(page.texts("#replay .now"))
+          .containsExactly("The replay is at the start of the period.");
       assertThat(time(page)).isBetween(begin - 2_000_000, begin - 200_000);
       press(page, "ArrowLeft");
-      assertThat(page.texts("#replay .now")).containsExactly("Nothing has happened yet.");
+      assertThat(page.texts("#replay .now"))
+          .containsExactly("The replay is at the start of the period.");
       press(page, "ArrowRight");
       assertThat(time(page)).isBetween(begin - 2_000_000, begin);
       press(page, "End");
@@ -357,7 +360,8 @@ class ReplayTest {
       // The end of the stretch is later than its last step, and the words say so.
       assertThat(last).isEqualTo(clockAndWords(page)).matches("[0-9.]+ s: n.+");
       press(page, "Home");
-      assertThat(page.texts("#replay .now")).containsExactly("Nothing has happened yet.");
+      assertThat(page.texts("#replay .now"))
+          .containsExactly("The replay is at the start of the period.");
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -376,7 +380,7 @@ class ReplayTest {
                         operations: { node: [0], read: [0], value: [7], begin: [10], took: [5], outcome: [0], outcomes: ["ok"], total: 1 },
                         values: { value: [7], fate: [0], known: [15], latency: [0], total: 1, had: [[10], [70]] },
                         messages: { id: [0, 1], src: [0, 1], dest: [1, 0], sent: [10, 80], took: [30, 5], lostBy: [-1, -1],
-                          template: [0, 0], causes: [], templates: ['{"type":"t"}'], numbers: [], values: [7], valueCount: [1, 0], total: 2 },
+                          template: [0, 0], request: [0, 0], causes: [], templates: ['{"type":"t"}'], numbers: [], values: [7], valueCount: [1, 0], total: 2 },
                       });
                       const events = Events.inOrder(run);
                       const cursor = new Cursor(events);
@@ -408,10 +412,10 @@ class ReplayTest {
                         nodes, faults: [], operations: none, workloadEnd: 1000000, topology: [],
                         values: { value: [], fate: [], known: [], latency: [], total: 0 },
                         messages: { id: all, src: column((i) => i % 3), dest: column((i) => (i + 1) % 3), sent: all,
-                          took: column(() => 20000), lostBy: column(() => -1), template: column(() => 0), causes: [],
+                          took: column(() => 20000), lostBy: column(() => -1), template: column(() => 0), request: column(() => 0), causes: [],
                           templates: ['{"type":"t"}'], numbers: [], values: [], valueCount: column(() => 0), total: 200000 },
                       });
-                      const section = replay(run, new Selection(run.end));
+                      const section = replay(run, new Selection(run));
                       section.querySelector("[type=range]").value = 50000;
                       section.querySelector("[type=range]").dispatchEvent(new Event("input"));
                       return [section.querySelectorAll(".moving .message").length,

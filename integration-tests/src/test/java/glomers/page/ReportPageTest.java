@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 class ReportPageTest {
-  private static final Pattern NUMBER = Pattern.compile("\\d+\\.\\d+");
 
   /** As Maelstrom writes it: a partition begins with two entries of its nemesis. */
   private static final String HISTORY =
@@ -86,7 +84,7 @@ class ReportPageTest {
       assertThat(String.join(" ", facts)).contains("partition 1 stopped them");
       assertThat(page.texts("#why > p"))
           .containsExactly(
-              "5 more values were lost. Choose a value in the diagram to see what happened to it.");
+              "5 more values were lost. Choose a value in the bar to see what happened to it.");
       assertThat(results.at("/workload/lost-count").asInt() - 5)
           .isEqualTo(results.get("explanations").size());
       assertThat(page.texts(".lines dd").get(7)).isEqualTo(everywhere(report));
@@ -186,10 +184,8 @@ class ReportPageTest {
       double begin = faults.get(0).get("begin").asLong() / 1e9;
       double end = faults.get(0).get("end").asLong() / 1e9;
       List<Double> shown =
-          NUMBER
-              .matcher(page.texts("output.window").get(0))
-              .results()
-              .map(number -> Double.valueOf(number.group()))
+          page.all("#time-from, #time-to").stream()
+              .map(field -> Double.valueOf(field.getDomProperty("value")))
               .toList();
       assertThat(shown.get(0)).isLessThanOrEqualTo(begin);
       assertThat(shown.get(1)).isBetween(end, 2 * end + 1);

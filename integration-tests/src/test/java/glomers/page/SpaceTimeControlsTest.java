@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,10 +52,8 @@ class SpaceTimeControlsTest {
       double end =
           ((Number) page.run("return Number(document.getElementById('time-to').value)"))
               .doubleValue();
-      press(page, "Zoom in");
-      assertThat(window(page)).containsExactly(end / 4, end * 3 / 4);
-      assertThat(page.texts("#timeline .window").get(0))
-          .isEqualTo(String.format(Locale.ROOT, "Shown: %.3f s to %.3f s", end / 4, end * 3 / 4));
+      page.select("time-from", end / 4);
+      page.select("time-to", end * 3 / 4);
       press(page, "Later");
       assertThat(window(page)).containsExactly(end / 2, end);
       press(page, "Zoom out");
@@ -64,6 +61,7 @@ class SpaceTimeControlsTest {
 
       // All messages of a value are drawn, so the diagram's scale has the whole run.
       page.select("type-value", 40);
+      page.one("#whole-run").click();
       page.select("pick-scale", "time");
       page.run(
           "document.querySelector('#diagram .space-time').dispatchEvent(new WheelEvent('wheel',"
@@ -72,7 +70,7 @@ class SpaceTimeControlsTest {
       page.waitUntil("return Number(document.getElementById('time-to').value) < " + end);
       List<Double> zoomed = window(page);
       assertThat(zoomed.get(1) - zoomed.get(0)).isCloseTo(end / 4, within(0.01));
-      press(page, "From the beginning to");
+      page.one("#whole-run").click();
       assertThat(window(page)).containsExactly(0.0, end);
       assertThat(page.complaints()).isEmpty();
     }

@@ -4,8 +4,8 @@ import glomers.workbench.message.Packet;
 import glomers.workbench.scenario.NodeNames;
 
 /**
- * Passes the first messages between nodes on to another journal, and nothing else. So the other
- * journal is bounded. Confined to the event-loop thread.
+ * Passes the first messages between nodes on to another journal, with the clients' broadcasts among
+ * them. So the other journal is bounded. Confined to the event-loop thread.
  */
 public final class FirstMessages implements Journal {
   private final Journal journal;
@@ -40,6 +40,6 @@ public final class FirstMessages implements Journal {
 
   private boolean isWanted(Packet packet) {
     boolean betweenNodes = !NodeNames.isClient(packet.src()) && !NodeNames.isClient(packet.dest());
-    return betweenNodes && left-- > 0;
+    return betweenNodes ? left-- > 0 : left > 0 && packet.type().equals("broadcast");
   }
 }

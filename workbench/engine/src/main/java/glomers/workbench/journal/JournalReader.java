@@ -1,6 +1,7 @@
 package glomers.workbench.journal;
 
 import glomers.workbench.message.BodyNumbers;
+import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.text.DeepJson;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -27,6 +28,9 @@ final class JournalReader {
   private final BodyNumbers numbers;
   private final Map<String, String> texts = new LinkedHashMap<>(); // each is in memory once
   private String type = "";
+  private long msgId;
+  private long inReplyTo;
+  private long value;
   private long bodyBegin;
   private long bodyEnd;
 
@@ -77,8 +81,8 @@ final class JournalReader {
         case "received", "lost" -> arrived = parser.getLongValue();
         case "by" -> lostBy = Optional.of(text());
         case "body" -> {
-          if (isBetweenNodes(src, dest)) {
-            body();
+          if (isBetweenNodes(src, dest) || NodeNames.isClient(src)) {
+            body(isBetweenNodes(src, dest));
           } else {
             parser.skipChildren();
           }
@@ -88,7 +92,17 @@ final class JournalReader {
     }
     columns.lastSent.merge(src, sent, Math::max);
     if (isBetweenNodes(src, dest)) {
-      columns.add(new Transmission(id, src, dest, type, sent, arrived, lostBy), bodyBegin, bodyEnd);
+      columns.add(
+          new Transmission(id, src, dest, type, sent, arrived, lostBy),
+          msgId,
+          inReplyTo,
+          bodyBegin,
+          bodyEnd);
+    } else if (NodeNames.isClient(src)
+        && type.equals("broadcast")
+        && lostBy.isEmpty()
+        && arrived != Transmission.NOT_YET) {
+      columns.broadcasts.arrived(dest, value, arrived);
     }
   }
 
@@ -100,17 +114,32 @@ final class JournalReader {
     return nodes.contains(src) && nodes.contains(dest) && !src.equals(dest);
   }
 
-  private void body() {
+  private long integer(JsonToken token) {
+    return token == JsonToken.VALUE_NUMBER_INT
+            && parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER
+        ? parser.getLongValue()
+        : MessageColumns.ABSENT;
+  }
+
+  private void body(boolean keepsNumbers) {
     type = "";
+    msgId = MessageColumns.ABSENT;
+    inReplyTo = MessageColumns.ABSENT;
     bodyBegin = begin + parser.currentTokenLocation().getByteOffset();
     while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
       String field = parser.currentName();
       JsonToken token = parser.nextToken();
-      if (field.equals("type")) {
-        type = token == JsonToken.VALUE_STRING ? text() : "";
-        parser.skipChildren();
-      } else {
+      switch (field) {
+        case "type" -> type = token == JsonToken.VALUE_STRING ? text() : "";
+        case "msg_id" -> msgId = integer(token);
+        case "in_reply_to" -> inReplyTo = integer(token);
+        case "message" -> value = integer(token);
+        default -> {}
+      }
+      if (keepsNumbers && !field.equals("type")) {
         numbers.read(field, token);
+      } else {
+        parser.skipChildren();
       }
     }
     bodyEnd = begin + parser.currentLocation().getByteOffset();

@@ -29,16 +29,20 @@ import java.util.stream.Stream;
  * #message} and {@link #values} refer to the current message. Not thread-safe.
  */
 public final class MessageColumns {
+  /** Stands for a field that a body lacks, or that is not an integer. */
+  public static final long ABSENT = Long.MIN_VALUE;
+
   /** A soft limit on the columns' total size, in {@code long}s: about a tenth of the heap. */
   private static final long DEFAULT_CAPACITY = Runtime.getRuntime().maxMemory() / 100;
 
   /** The approximate size of a message in {@code long}s, excluding the integers in its body. */
-  private static final int LONGS_PER_MESSAGE = 8;
+  private static final int LONGS_PER_MESSAGE = 10;
 
   private final Path journal;
   private final Set<String> nodes;
   private final long maxMessages;
   private final long capacity;
+  final BroadcastListener broadcasts;
 
   // One row for each message.
   private final Column ids = new Column();
@@ -48,6 +52,8 @@ public final class MessageColumns {
   private final Column sent = new Column();
   private final Column arrived = new Column();
   private final List<Optional<String>> lostBy = new ArrayList<>();
+  private final Column msgIds = new Column();
+  private final Column inReplyTos = new Column();
   private final Column bodyBegins = new Column(); // byte offsets in the journal
   private final Column bodyEnds = new Column();
   private final Column numberEnds = new Column();
@@ -69,27 +75,41 @@ public final class MessageColumns {
   private long chunkEnd; // the byte offset in the journal at which the next chunk starts
   private int row = -1;
 
+  /** Receives each client's broadcast that was delivered, possibly once in each pass. */
+  public interface BroadcastListener {
+    void arrived(String node, long value, long time);
+  }
+
   /**
    * Reads the first chunk of a journal, and positions the cursor before the first message.
    *
    * @param nodes the names of the nodes; only messages between two different nodes are read
    * @param maxMessages the maximum number of messages to read
    */
-  public MessageColumns(Path journal, Set<String> nodes, long maxMessages) throws IOException {
-    this(journal, nodes, maxMessages, DEFAULT_CAPACITY);
+  public MessageColumns(
+      Path journal, Set<String> nodes, long maxMessages, BroadcastListener broadcasts)
+      throws IOException {
+    this(journal, nodes, maxMessages, broadcasts, DEFAULT_CAPACITY);
   }
 
-  MessageColumns(Path journal, Set<String> nodes, long maxMessages, long capacity)
+  MessageColumns(
+      Path journal,
+      Set<String> nodes,
+      long maxMessages,
+      BroadcastListener broadcasts,
+      long capacity)
       throws IOException {
     this.journal = journal;
     this.nodes = nodes;
     this.maxMessages = maxMessages;
+    this.broadcasts = broadcasts;
     this.capacity = capacity;
     readChunk();
   }
 
   private void readChunk() throws IOException {
-    Stream.of(ids, sent, arrived, bodyBegins, bodyEnds, numberEnds, numbers).forEach(Column::clear);
+    Stream.of(ids, sent, arrived, msgIds, inReplyTos, bodyBegins, bodyEnds, numberEnds, numbers)
+        .forEach(Column::clear);
     Stream.of(srcs, dests, types, lostBy, numberPaths).forEach(List::clear);
     chunkEnd = JournalReader.read(journal, chunkEnd, nodes, this);
   }
@@ -108,7 +128,7 @@ public final class MessageColumns {
     numbers.add(number);
   }
 
-  void add(Transmission message, long bodyBegin, long bodyEnd) {
+  void add(Transmission message, long msgId, long inReplyTo, long bodyBegin, long bodyEnd) {
     ids.add(message.id());
     srcs.add(message.src());
     dests.add(message.dest());
@@ -116,6 +136,8 @@ public final class MessageColumns {
     sent.add(message.sent());
     arrived.add(message.arrived());
     lostBy.add(message.lostBy());
+    msgIds.add(msgId);
+    inReplyTos.add(inReplyTo);
     bodyBegins.add(bodyBegin);
     bodyEnds.add(bodyEnd);
     for (String name : pendingPaths) {
@@ -157,6 +179,16 @@ public final class MessageColumns {
         sent.at(row),
         arrived.at(row),
         lostBy.get(row));
+  }
+
+  /** Returns the current message's {@code msg_id}, or {@link #ABSENT}. */
+  public long msgId() {
+    return msgIds.at(row);
+  }
+
+  /** Returns the current message's {@code in_reply_to}, or {@link #ABSENT}. */
+  public long inReplyTo() {
+    return inReplyTos.at(row);
   }
 
   /** Whether the current message carries the given broadcast value. */

@@ -43,14 +43,16 @@ class MessageColumnsTest {
   void a_journal_that_does_not_fit_into_memory_is_read_part_by_part_in_each_pass()
       throws Exception {
     Path journal = journal();
-    MessageColumns whole = new MessageColumns(journal, NODES, Long.MAX_VALUE);
+    MessageColumns whole =
+        new MessageColumns(journal, NODES, Long.MAX_VALUE, (node, value, time) -> {});
     List<String> all = pass(whole);
     assertThat(all)
         .hasSize(9)
         .startsWith("0 arrived {\"type\":\"é\",\"messages\":[0,7]}0")
         .contains("4 did not arrive {\"type\":\"é\",\"messages\":[4,7]}4");
     for (int room = 1; room < 100; room += 10) {
-      MessageColumns parts = new MessageColumns(journal, NODES, Long.MAX_VALUE, room);
+      MessageColumns parts =
+          new MessageColumns(journal, NODES, Long.MAX_VALUE, (node, value, time) -> {}, room);
       assertThat(pass(parts)).isEqualTo(all);
       parts.rewind();
       parts.next();
@@ -61,7 +63,8 @@ class MessageColumnsTest {
   @Test
   void a_journal_that_fits_into_memory_is_read_once() throws Exception {
     Path journal = journal();
-    MessageColumns messages = new MessageColumns(journal, NODES, Long.MAX_VALUE);
+    MessageColumns messages =
+        new MessageColumns(journal, NODES, Long.MAX_VALUE, (node, value, time) -> {});
     Files.delete(journal);
     for (int pass = 0; pass < 2; pass++) {
       messages.rewind();
@@ -76,11 +79,12 @@ class MessageColumnsTest {
   @Test
   void at_most_the_wanted_number_of_messages_is_read_and_the_limit_is_named() throws Exception {
     for (int room : List.of(1, 100)) {
-      MessageColumns messages = new MessageColumns(journal(), NODES, 4, room);
+      MessageColumns messages =
+          new MessageColumns(journal(), NODES, 4, (node, value, time) -> {}, room);
       assertThat(pass(messages)).hasSize(4);
       assertThat(messages.limit()).hasValue(4);
     }
-    MessageColumns messages = new MessageColumns(journal(), NODES, 10);
+    MessageColumns messages = new MessageColumns(journal(), NODES, 10, (node, value, time) -> {});
     assertThat(pass(messages)).hasSize(9);
     assertThat(messages.limit()).isEmpty();
   }

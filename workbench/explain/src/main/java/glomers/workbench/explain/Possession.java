@@ -22,6 +22,7 @@ public final class Possession {
   public static final long NEVER = Long.MAX_VALUE;
 
   private final Calls calls;
+  private final HandlingTimes handling;
   private final Map<Long, Integer> columns = new LinkedHashMap<>(); // by value
   private final Map<String, List<Life>> lives = new LinkedHashMap<>(); // by node, in order
   private final Map<String, long[]> received = new LinkedHashMap<>(); // by node and column
@@ -40,6 +41,8 @@ public final class Possession {
     final Optional<InjectedFault> crash;
     final long end;
     final long[] since = new long[columns.size()];
+    // When the node first sent or showed each value, or could handle a peer's message with it.
+    final long[] handled = new long[columns.size()];
 
     Life(long begin, Optional<InjectedFault> crash) {
       this.begin = begin;
@@ -57,7 +60,8 @@ public final class Possession {
     }
   }
 
-  Possession(List<String> nodes, Calls calls, Crashes crashes) {
+  Possession(List<String> nodes, Calls calls, Crashes crashes, HandlingTimes handling) {
+    this.handling = handling;
     this.calls = calls;
     calls.all().stream()
         .map(ClientCall::begin)
@@ -81,6 +85,7 @@ public final class Possession {
   void forgetMessages() {
     received.values().forEach(times -> Arrays.fill(times, NEVER));
     lives.values().forEach(own -> own.forEach(life -> Arrays.fill(life.since, NEVER)));
+    lives.values().forEach(own -> own.forEach(life -> Arrays.fill(life.handled, NEVER)));
     lives.keySet().forEach(this::learnFromReads);
     for (ClientCall call : calls.all()) {
       if (call.begin().isBroadcast()) {
@@ -97,16 +102,21 @@ public final class Possession {
 
   /** Records a message that carried some values. */
   void learn(Transmission message, long[] values) {
-    // Only what it sends shows that a node got a value back from its disk.
-    Life sender = lifeAt(message.src(), message.sent()).filter(Life::isRestart).orElse(null);
+    Life sender = lifeAt(message.src(), message.sent()).orElse(null);
     Life receiver =
         message.isDelivered() ? lifeAt(message.dest(), message.arrived()).orElse(null) : null;
+    long handled = handling.of(message.dest(), message.arrived());
     for (long value : values) {
       if (sender != null) {
+        lower(sender.handled, value, message.sent());
+      }
+      // Only what it sends shows that a node got a value back from its disk.
+      if (sender != null && sender.isRestart()) {
         lower(sender.since, value, message.sent());
       }
       if (receiver != null) {
         lower(receiver.since, value, message.arrived());
+        lower(receiver.handled, value, handled);
       }
       if (message.isDelivered()) {
         lower(received.get(message.dest()), value, message.arrived());
@@ -120,6 +130,22 @@ public final class Possession {
         .filter(life -> life.since(value) < life.end)
         .map(life -> new Holding(life.since(value), life.end))
         .toList();
+  }
+
+  /** Like {@link #of}, for drawings: an interval begins when the node could handle the value. */
+  List<Holding> shown(String node, long value) {
+    return lives.get(node).stream()
+        .filter(life -> life.since(value) < life.end)
+        .map(life -> new Holding(Math.max(life.since(value), handled(life, node, value)), life.end))
+        .filter(held -> held.from < held.until)
+        .toList();
+  }
+
+  private long handled(Life life, String node, long value) {
+    return calls.broadcastsOf(value).stream()
+        .filter(call -> call.node().equals(node) && call.begin().time() >= life.since(value))
+        .mapToLong(handling::of)
+        .reduce(life.handled[columns.get(value)], Math::min);
   }
 
   /** When a node first had a value. */
@@ -217,6 +243,7 @@ public final class Possession {
         if (log.has(known)) {
           invents |= !columns.containsKey(log.valueAt(known));
           lower(life.since, log.valueAt(known), end.time());
+          lower(life.handled, log.valueAt(known), end.time());
         }
       }
     }

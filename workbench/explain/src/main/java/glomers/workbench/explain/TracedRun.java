@@ -67,8 +67,10 @@ public record TracedRun(
       return Optional.empty();
     }
     Calls calls = Calls.of(outcome.history(), outcome.failures());
-    MessageColumns messages = new MessageColumns(journal, new LinkedHashSet<>(nodes), most);
-    Possession possession = new Possession(nodes, calls, crashes);
+    HandlingTimes handling = new HandlingTimes(calls, outcome.injectedFaults());
+    MessageColumns messages =
+        new MessageColumns(journal, new LinkedHashSet<>(nodes), most, handling);
+    Possession possession = new Possession(nodes, calls, crashes, handling);
     Carriers.find(messages, possession);
     return Optional.of(
         new TracedRun(nodes, calls, messages, possession, crashes, FinalReads.of(outcome, calls)));
@@ -80,7 +82,7 @@ public record TracedRun(
    * that showed the value, or is left out if no read did.
    */
   public List<Holding> held(String node, long value) {
-    List<Holding> held = new ArrayList<>(possession.of(node, value));
+    List<Holding> held = new ArrayList<>(possession.shown(node, value));
     boolean lacks = finalReads.shown(node).filter(read -> !read.contains(value)).isPresent();
     if (lacks && !held.isEmpty() && held.get(held.size() - 1).until() == Possession.NEVER) {
       long from = held.remove(held.size() - 1).from();

@@ -1,5 +1,6 @@
 package glomers.workbench.page;
 
+import glomers.workbench.explain.Requests;
 import glomers.workbench.explain.TracedRun;
 import glomers.workbench.journal.Column;
 import glomers.workbench.journal.MessageColumns;
@@ -9,13 +10,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * The messages between nodes that a page has room for, as columns of numbers. When it is full, only
- * messages with one of the chosen values are added, and in the end no more. Not thread-safe.
+ * messages with one of the chosen values and their replies are added, and in the end no more. Not
+ * thread-safe.
  */
 public final class ShownMessages {
   /** How many numbers the columns may have, without and with messages of the chosen values. */
@@ -53,14 +56,18 @@ public final class ShownMessages {
     this.run = run;
     nodes = run.nodes();
     this.chosen = chosen;
-    Stream.of("id", "src", "dest", "sent", "took", "lostBy", "template", "valueCount")
+    Stream.of("id", "src", "dest", "sent", "took", "lostBy", "template", "valueCount", "request")
         .forEach(name -> columns.put(name, new Column()));
     MessageColumns messages = run.messages();
+    Requests ofChosen =
+        new Requests(messages, it -> LongStream.of(it.values()).anyMatch(chosen::contains));
+    Requests first = others ? new Requests(messages, it -> true) : ofChosen;
     messages.rewind();
     try (MessageColumns.Bodies bodies = messages.bodies()) {
       while (messages.next()) {
         long[] carried = messages.values();
-        boolean isChosen = LongStream.of(carried).anyMatch(chosen::contains);
+        Optional<Long> request = ofChosen.answeredBy(messages);
+        boolean isChosen = request.isPresent() || LongStream.of(carried).anyMatch(chosen::contains);
         if (size() > (isChosen ? ROOM_FOR_CHOSEN : ROOM)) {
           long sent = Math.max(0, RunData.micros(messages.message().sent()));
           LongStream.of(carried)
@@ -68,13 +75,17 @@ public final class ShownMessages {
               .forEach(value -> fullAtOfValue.merge(value, sent, Math::min));
           fullAt = fullAt == Column.NONE ? sent : Math.min(fullAt, sent);
         } else if (isChosen || others) {
-          add(messages.message(), carried, bodies.read());
+          add(
+              messages.message(),
+              carried,
+              bodies.read(),
+              request.or(() -> first.answeredBy(messages)));
         }
       }
     }
   }
 
-  private void add(Transmission message, long[] carried, String body) {
+  private void add(Transmission message, long[] carried, String body, Optional<Long> request) {
     columns.get("id").add(message.id());
     columns.get("src").add(nodes.indexOf(message.src()));
     columns.get("dest").add(nodes.indexOf(message.dest()));
@@ -86,6 +97,7 @@ public final class ShownMessages {
     columns.get("lostBy").add(message.lostBy().map(this::cause).orElse((int) Column.NONE));
     columns.get("template").add(templates.split(body, numbers));
     columns.get("valueCount").add(carried.length);
+    columns.get("request").add(message.id() - request.orElse(message.id()));
     LongStream.of(carried).forEach(values::add);
   }
 

@@ -109,12 +109,10 @@ public final class SpaceTimeDiagram {
         rows.put(message.arrived(), 0);
       }
     }
-    calls.forEach(call -> rows.put(call.begin().time(), 0));
+    calls.forEach(call -> rows.put(timeOf(call), 0));
     faults.forEach(fault -> rows.put(begin(fault), 0));
     faults.forEach(fault -> fault.end().ifPresent(end -> rows.put(end, 0)));
-    spread.held().values().stream()
-        .flatMap(held -> held.stream().skip(1)) // after a crash
-        .forEach(again -> rows.put(again.from(), 0));
+    nodes.forEach(node -> held(node).forEach(held -> rows.put(held.from(), 0)));
     Map<Long, Integer> atOnce = new TreeMap<>();
     for (Transmission message : arrows) {
       if (message.arrived() == message.sent()) {
@@ -228,6 +226,9 @@ public final class SpaceTimeDiagram {
         .filter(
             fault ->
                 fault.begin() <= last && fault.end().orElse(Long.MAX_VALUE) >= first
+                    || fault.fault().paused().stream()
+                        .flatMap(node -> held(node).stream())
+                        .anyMatch(held -> held.from() == fault.end().orElse(-1))
                     || replies.stream()
                         .anyMatch(reply -> reply.lostBy().equals(Optional.of(fault.name())))
                     || fault.fault().crashed().stream().anyMatch(node -> tookFrom(node, fault)))
@@ -240,15 +241,9 @@ public final class SpaceTimeDiagram {
     text("node", x, TOP - 12, node);
     line("lane", x, TOP - 6, x, bottom);
     for (Holding held : held(node)) {
-      Long row = rows.ceilingKey(held.from());
-      if (row != null) {
-        // The row of a crash may be a nanosecond late: see begin.
-        int end =
-            held.until() > rows.lastKey()
-                ? bottom
-                : top(rows.floorKey(Math.max(row, held.until() + 1)));
-        line("has", x, y(row), x, Math.max(y(row), end));
-      }
+      // The row of a crash may be a nanosecond late: see begin.
+      int end = held.until() > rows.lastKey() ? bottom : top(rows.floorKey(held.until() + 1));
+      line("has", x, y(held.from()), x, Math.max(y(held.from()), end));
     }
   }
 
@@ -311,7 +306,7 @@ public final class SpaceTimeDiagram {
 
   private void call(ClientCall call) {
     int x = x(call.node());
-    int y = y(call.begin().time());
+    int y = y(timeOf(call));
     boolean broadcast = call.begin().isBroadcast();
     boolean with = broadcast || call.shows(spread.value());
     svg.append(
@@ -320,6 +315,18 @@ public final class SpaceTimeDiagram {
     String what = broadcast ? "broadcast" : with ? "read shows it" : "read lacks it";
     boolean last = call.node().equals(nodes.get(nodes.size() - 1)) && nodes.size() > 1;
     text(last ? "halo end" : "halo", last ? x - 9 : x + 9, y + 4, what);
+  }
+
+  /** A call stands at its invocation, unless it has the value, and the node got that meanwhile. */
+  private long timeOf(ClientCall call) {
+    long begin = call.begin().time();
+    long end =
+        call.worked() && !call.lacks(spread.value()) ? call.end().orElseThrow().time() : begin;
+    return held(call.node()).stream()
+        .mapToLong(Holding::from)
+        .filter(from -> begin < from && from <= end)
+        .findFirst()
+        .orElse(begin);
   }
 
   private int x(String node) {
@@ -337,7 +344,7 @@ public final class SpaceTimeDiagram {
   }
 
   private boolean hasCall(long time) {
-    return calls.stream().anyMatch(call -> call.begin().time() == time);
+    return calls.stream().anyMatch(call -> timeOf(call) == time);
   }
 
   /** A crash in a handler follows the request that is handled, so it gets the next row. */

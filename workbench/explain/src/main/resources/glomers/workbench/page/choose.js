@@ -4,12 +4,15 @@
 export const MOST_MESSAGES = 400;
 const MOST_OPERATIONS = 400;
 const MOST_FAULTS = 60;
+/** More replies than these would hide how the value spread. */
+const MAX_REPLIES = 8;
 
 /**
  * What to show. Missing: everything.
  *
  * @typedef {object} Wanted
- * @property {number|null} value only messages with this value
+ * @property {number|null} value only messages with this value, their replies, and the messages that its trace names
+ * @property {boolean} allReplies also the replies that were not lost, even if there are many
  * @property {number|null} node only messages from or to this node
  * @property {string|null} type only messages of this type
  * @property {[number, number]} window only what happened between these times
@@ -23,10 +26,14 @@ const MOST_FAULTS = 60;
  * @typedef {{cause: string, count: number, first: number, last: number}} Repeats
  */
 
-/** @returns {{messages: number[], repeats: Repeats[], matching: number, operations: number[], faults: number[], stretch: [number, number], cutOff: number}} indices and times */
+/** @returns {{value: number|null, hasManyReplies: boolean, messages: number[], repeats: Repeats[], matching: number, operations: number[], faults: number[], stretch: [number, number], cutOff: number}} indices and times */
 export function choose(run, wanted, most = MOST_MESSAGES) {
   const { value = null, window = [0, run.end], skip = 0, fold = false } = wanted;
-  const all = matchingMessages(run, { ...wanted, value, window });
+  const matches = matchingMessages(run, { ...wanted, value, window });
+  const replies = new Set(value === null || wanted.type ? [] : run.messages?.repliesTo(value));
+  const isOptional = (i) => replies.has(i) && run.messages.lostBy(i) === null;
+  const hasManyReplies = replies.size > 0 && matches.filter(isOptional).length > MAX_REPLIES;
+  const all = hasManyReplies && !wanted.allReplies ? matches.filter((i) => !isOptional(i)) : matches;
   const { matching, repeats } = fold && value !== null ? folded(run.messages, all) : { matching: all, repeats: [] };
   const messages = matching.slice(skip, skip + most);
   const from = skip > 0 ? run.messages.sent(matching[skip] ?? matching[0]) : window[0];
@@ -35,7 +42,7 @@ export function choose(run, wanted, most = MOST_MESSAGES) {
   const operations = operationsOf(run, wanted, stretch);
   const faults = faultsOf(run, value, messages, operations, stretch);
   const cutOff = Math.min(pageCutOff(run, value), next === undefined ? Infinity : stretch[1]);
-  return { messages, repeats: repeats.filter(({ first }) => stretch[0] <= first && first <= stretch[1]), matching: matching.length, operations, faults, stretch, cutOff };
+  return { value, hasManyReplies, messages, repeats: repeats.filter(({ first }) => stretch[0] <= first && first <= stretch[1]), matching: matching.length, operations, faults, stretch, cutOff };
 }
 
 /** The time from which the page may lack messages with the value, or any messages if it is null; Infinity if it has them all. */
@@ -52,7 +59,7 @@ const FEW = 3;
 function folded(messages, all) {
   const seen = new Set();
   const again = all.filter((i) => {
-    const key = `${messages.src(i)} ${messages.dest(i)} ${messages.lostBy(i)}`;
+    const key = `${messages.src(i)} ${messages.dest(i)} ${messages.lostBy(i)} ${messages.isReply(i)}`;
     return messages.lostBy(i) !== null && (seen.has(key) || !seen.add(key));
   });
   const alike = d3.groups(again, (i) => messages.lostBy(i)).filter(([, some]) => some.length >= FEW);
@@ -71,9 +78,24 @@ function matchingMessages(run, { value, node = null, type = null, window: [from,
   const matches = (i) =>
     m.sent(i) <= to && m.arrived(i) >= from && types[m.columns.template[i]] && (node === null || m.src(i) === node || m.dest(i) === node);
   if (value !== null) {
-    return m.of(value).filter(matches).sort((a, b) => m.sent(a) - m.sent(b) || m.id(a) - m.id(b));
+    return m.bySending([...new Set([...m.of(value), ...m.repliesTo(value), ...tracedMessages(run, value)])].filter(matches));
   }
   return Array.from(m.inOrder.filter(matches));
+}
+
+/** Returns a test of whether the trace of a value has an event of a node at a time. A trace's times are rounded to milliseconds. */
+function inTrace(run, value) {
+  const told = run.trace && value === run.values.telling ? run.trace.events.filter(([, , , isTold]) => isTold) : [];
+  return (node, time) => told.some(([name, seconds]) => name === run.nodes[node] && Math.abs(parseFloat(seconds) * 1e6 - run.afterPauses(node, time)) <= 501);
+}
+
+/** The messages that the trace's events receive or send, and the requests that these answer. */
+function tracedMessages(run, value) {
+  const m = run.messages;
+  const isTold = inTrace(run, value);
+  const all = d3.range(run.trace ? m.count : 0);
+  const ids = new Set(all.filter((i) => isTold(m.src(i), m.sent(i)) || isTold(m.dest(i), m.arrived(i))).flatMap((i) => [m.id(i), m.request(i)]));
+  return all.filter((i) => ids.has(m.id(i)));
 }
 
 function operationsOf(run, { value = null, node = null, allOperations = false, noOperations = false }, [from, to]) {
@@ -81,6 +103,7 @@ function operationsOf(run, { value = null, node = null, allOperations = false, n
     return [];
   }
   const { operations } = run;
+  const isTold = inTrace(run, value);
   const chosen = [];
   const firstWith = new Map(); // by node
   const lastWithout = new Map();
@@ -90,7 +113,7 @@ function operationsOf(run, { value = null, node = null, allOperations = false, n
     if (operations.begin(i) > to || end < from || (node !== null && operations.node(i) !== node)) {
       continue;
     }
-    if (value === null || allOperations || (!operations.isRead(i) && operations.value(i) === value)) {
+    if (value === null || allOperations || (!operations.isRead(i) && (operations.value(i) === value || (run.trace && isTold(operations.node(i), run.timeOf(i)))))) {
       chosen.push(i);
     } else if (operations.isRead(i) && end >= run.values.begun(value)) {
       const shows = operations.shows(i, value);
@@ -113,7 +136,7 @@ function faultsOf(run, value, messages, operations, stretch) {
   let [from, to] = stretch;
   if (value !== null && messages.length > 0) {
     from = Math.max(from, Math.min(run.values.begun(value), run.messages.sent(messages[0])));
-    to = Math.min(to, Math.max(...messages.map((i) => (run.messages.arrived(i) === Infinity ? run.messages.sent(i) : run.messages.arrived(i)))));
+    to = Math.min(to, Math.max(...messages.map((i) => run.afterPauses(run.messages.dest(i), run.messages.lastTime(i)))));
   }
   const took = ({ begin, down }) => value !== null && stretch[0] <= begin && begin <= stretch[1] && down.some((n) => run.values.held(n, value).some(([, until]) => until === begin));
   return d3.range(run.faults.length).filter((f) => (run.faults[f].begin <= to && run.faults[f].end >= from) || took(run.faults[f])).slice(0, MOST_FAULTS);

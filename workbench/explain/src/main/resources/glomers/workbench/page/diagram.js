@@ -5,19 +5,21 @@ import { colour, kinds } from "glomers/bands";
 import { legendOf } from "glomers/chart";
 import { choose, MOST_MESSAGES } from "glomers/choose";
 import { onWidth, Part } from "glomers/parts";
-import { LEGEND } from "glomers/marks";
+import { LEGEND, replySwitch } from "glomers/marks";
 import { spaceTime } from "glomers/spacetime";
-import { picker, valuePanel } from "glomers/valuepanel";
+import { valuePanel } from "glomers/valuepanel";
+import { whyEmpty } from "glomers/words";
 import { windowControls, zoomable } from "glomers/zoom";
 
 export function diagram(run, selection) {
-  const wanted = { node: null, type: null, allOperations: false, noOperations: false, skip: 0 };
+  const wanted = { node: null, type: null, allOperations: false, noOperations: false, allReplies: false, skip: 0 };
   const view = { toScale: false };
   const plot = h("div", { class: "diagram-plot" });
   const panel = h("div", { class: "panel", "aria-live": "polite" });
   const note = h("p", { class: "note", role: "status" });
   const pages = h("span", { class: "pages" });
-  let drawn = null;
+  const replies = replySwitch((allReplies) => change({ allReplies }));
+  const chosenIn = (window) => choose(run, { value: selection.value, window, fold: !view.toScale, ...wanted });
   let followed = null;
 
   const draw = () => {
@@ -26,13 +28,13 @@ export function diagram(run, selection) {
       panel.replaceChildren(...valuePanel(run, followed));
       element.classList.toggle("follows", followed !== null || run.steps !== null);
     }
-    const started = { value: selection.value, window: selection.window, fold: !view.toScale, ...wanted };
-    const chosen = choose(run, started);
-    drawn = spaceTime(plot, run, { ...started, chosen, toScale: view.toScale });
+    const chosen = chosenIn(selection.window);
+    const drawn = spaceTime(plot, run, { value: selection.value, chosen, toScale: view.toScale });
+    replies.hidden = !chosen.hasManyReplies;
     if (view.toScale) {
       zoomable(drawn.svg, run, drawn.scale, (window) => selection.set({ window }));
     }
-    note.textContent = noteOf(run, chosen, wanted);
+    note.textContent = noteOf(run, chosen, wanted, selection);
     pages.replaceChildren(...pageButtons(chosen, wanted, (skip) => change({ skip })));
   };
   const change = (changes) => {
@@ -47,11 +49,10 @@ export function diagram(run, selection) {
     h(
       "details",
       {},
-      h("summary", {}, "Choose another value, node or time"),
+      h("summary", {}, "Filters and spacing"),
       h(
         "form",
         { class: "controls", submit: (event) => event.preventDefault(), "aria-label": "What the diagram shows" },
-        picker(run, selection),
         choice("Node", "pick-node", [["", "all"], ...run.nodes.map((node, n) => [n, node])], (value) => change({ node: value === "" ? null : Number(value) })),
         choice("Type", "pick-type", [["", "all"], ...typesOf(run).map((type) => [type, type])], (value) => change({ type: value === "" ? null : value })),
         choice("Operations", "pick-operations", [["", "for this value"], ["all", "all"], ["none", "none"]], (value) =>
@@ -64,10 +65,10 @@ export function diagram(run, selection) {
               part.change();
             }),
       ),
-      run.steps || run.isSmall ? null : windowControls(run, selection, () => drawn),
+      run.steps || run.isSmall ? null : windowControls(run, selection, chosenIn),
     ),
     legendOf([...LEGEND, ...kinds(run).map((kind) => [`band ${kind}`, kind, colour(run.faults.find((fault) => fault.kind === kind))])]),
-    h("div", { class: "journey" }, h("div", {}, plot, note, pages), h("div", { class: "beside" }, run.steps ? stepList(run) : null, panel)),
+    h("div", { class: "journey" }, h("div", {}, plot, replies, note, pages), h("div", { class: "beside" }, run.steps ? stepList(run) : null, panel)),
   );
 
   const part = new Part(element, draw);
@@ -91,7 +92,7 @@ function choice(name, id, options, onChange) {
 }
 
 /** What the diagram leaves out. */
-function noteOf(run, { messages, matching, repeats, stretch }, { skip }) {
+function noteOf(run, { messages, matching, repeats, stretch }, { skip, node, type }, selection) {
   if (!run.messages) {
     return "This run's messages are not available, so the diagram shows only operations and faults.";
   }
@@ -100,7 +101,7 @@ function noteOf(run, { messages, matching, repeats, stretch }, { skip }) {
     ? `Showing messages ${whole(skip + 1)} to ${whole(skip + messages.length)} of ${whole(matching)}. The diagram covers ${run.clock(stretch[0])} to ${run.clock(stretch[1])}. At most ${MOST_MESSAGES} messages are drawn at once.`
     : more > 0
       ? `Showing ${whole(matching)} of the ${whole(matching + more)} messages that match. Repeated losses on the same link are hidden.${run.steps ? "" : ' To see them, set Spacing to "to scale".'}`
-      : matching > 1 ? `Showing all ${whole(matching)} messages that match.` : matching === 1 ? "Showing the only message that matches." : "No messages match.";
+      : matching > 1 ? `Showing all ${whole(matching)} messages that match.` : matching === 1 ? "Showing the only message that matches." : whyEmpty(run, selection, node, type);
   const { count, total } = run.messages;
   return count < total ? `${drawn} This page includes only ${whole(count)} of the run's ${whole(total)} messages between nodes.` : drawn;
 }

@@ -1,8 +1,5 @@
 // The events of a space-time diagram in an order in which they can have happened, and the place of each: one step below the other, or by a scale of time.
-//
-// The records have the order in which messages were sent (their ids) and the order in which they arrived, but not how many arrived between two
-// sends at the same time. So of events at the same time, a message arrives as soon as it was sent: no node is shown to pass on what has not
-// come yet.
+import { Flow, KIND } from "glomers/flow";
 
 const STEP = 22;
 const TOP = 12;
@@ -17,67 +14,45 @@ class Event {
   }
 }
 
-/** When a mark of an operation is drawn: a broadcast when it begins, a read when it ends. */
-export function timeOf(operations, i) {
-  const end = operations.end(i);
-  return operations.isRead(i) && end !== Infinity ? end : operations.begin(i);
-}
-
 /**
  * @param messages indices of messages
  * @param operations indices of operations
  * @param faults indices of faults
  * @param repeats as choose.js has them
  */
-export function eventsOf(run, { messages, operations, faults, repeats = [] }) {
+export function eventsOf(run, { messages, operations, faults, repeats = [], value = null }) {
   const m = run.messages;
-  const sends = messages.map((i) => new Event("send", m.sent(i), m.src(i), i)).sort((a, b) => a.time - b.time || m.id(a.i) - m.id(b.i) || a.i - b.i);
-  const ends = messages
-    .filter((i) => m.arrived(i) !== Infinity)
-    .map((i) => new Event(m.isDelivered(i) ? "arrival" : "loss", m.arrived(i), m.dest(i), i))
-    .sort((a, b) => a.time - b.time || a.i - b.i);
-  const marks = operations.map((i) => new Event(run.operations.isRead(i) ? "read" : "broadcast", timeOf(run.operations, i), run.operations.node(i), i));
+  const marks = d3.sort(operations).map((i) => new Event(run.operations.isRead(i) ? "read" : "broadcast", run.timeOf(i, value), run.operations.node(i), i));
+  // A read follows the messages of its instant, unless it missed the value that one of them brought.
+  const isLast = ({ kind, time, node, i }) => kind === "read" && !(run.values.held(node, value).some(([from]) => from === time) && run.operations.shows(i, value) === false);
   const heals = faults.filter((f) => !run.faults[f].open).map((f) => new Event("heal", run.faults[f].end, null, f));
   const isInstant = ({ i }) => run.faults[i].begin === run.faults[i].end;
-  const first = [
+  const others = [
     ...heals.filter((heal) => !isInstant(heal)),
     ...faults.map((f) => new Event("fault", run.faults[f].begin, null, f)),
     ...heals.filter(isInstant),
-    ...marks.filter((mark) => mark.kind === "broadcast"),
+    ...marks.filter((mark) => !isLast(mark)),
     ...repeats.map((repeated) => new Event("repeats", repeated.first, null, repeated)),
+    ...marks.filter(isLast),
   ].sort((a, b) => a.time - b.time);
-  const last = marks.filter((mark) => mark.kind === "read").sort((a, b) => a.time - b.time);
-  return merged(first, sends, ends, last);
-}
-
-function merged(first, sends, ends, last) {
   const events = [];
-  const isSent = new Set();
-  const at = { first: 0, sends: 0, ends: 0, last: 0 };
-  const timeAt = (list, place) => list[place]?.time ?? Infinity;
-  for (;;) {
-    const times = [timeAt(first, at.first), timeAt(sends, at.sends), timeAt(ends, at.ends), timeAt(last, at.last)];
-    const time = Math.min(...times);
-    if (time === Infinity) {
-      return events;
+  const flow = m && new Flow(run, messages, value);
+  const add = (kind, i, time) => events.push(kind === KIND.SEND ? new Event("send", time, m.src(i), i) : new Event(m.isDelivered(i) ? "arrival" : "loss", time, m.dest(i), i));
+  for (const event of others) {
+    flow?.until(event.time, isLast(event), add);
+    if (event.kind === "broadcast") {
+      flow?.broadcast(event.i, event.time, add);
     }
-    if (times[0] === time) {
-      events.push(first[at.first++]);
-    } else if (times[2] === time && isSent.has(ends[at.ends].i)) {
-      events.push(ends[at.ends++]);
-    } else if (times[1] === time) {
-      isSent.add(sends[at.sends].i);
-      events.push(sends[at.sends++]);
-    } else {
-      events.push(last[at.last++]);
-    }
+    events.push(event);
   }
+  flow?.until(Infinity, false, add);
+  return events;
 }
 
 /** What a node sends within this time, in microseconds, it sends because of what it did before. */
 const AT_ONCE = 1000;
 
-/** The steps: each event has its own, but what a node sends shares the step of what it just did. */
+/** The steps: each event has its own, but what a node sends shares the step of what it just did, or of other nodes' sends at that instant. */
 export class Steps {
   constructor(events) {
     /** The events of each step; the first is what it is about. */
@@ -89,12 +64,19 @@ export class Steps {
     this.ofHeal = new Map();
     const places = { send: this.ofSend, arrival: this.ofEnd, loss: this.ofEnd, broadcast: this.ofOperation, read: this.ofOperation, fault: this.ofFault, heal: this.ofHeal, repeats: new Map() };
     const latest = new Map(); // the last step on each node's lane, where a loss has none
+    const isAmbiguous = new Set(); // steps after which a send may well be caused by an earlier arrival
     let before = null;
     for (const event of events) {
       let step = latest.get(event.node);
       const since = step === undefined ? Infinity : event.time - this.steps[step][0].time;
-      const shares = event.kind === "send" && (since === 0 || (since <= AT_ONCE && before?.node === event.node));
-      if (!shares) {
+      const shares = event.kind === "send" && (since === 0 || (since <= AT_ONCE && before?.node === event.node && !isAmbiguous.has(step)));
+      const [previous] = this.steps.at(-1) ?? [];
+      if (!shares && event.kind === "send" && previous?.kind === "send" && previous.time === event.time) {
+        step = this.steps.length - 1;
+      } else if (!shares) {
+        if (event.kind === "read" || (event.kind === "arrival" && this.steps[step]?.at(-1).kind === "arrival")) {
+          isAmbiguous.add(this.steps.length);
+        }
         step = this.steps.push([]) - 1;
       }
       this.steps[step].push(event);
@@ -132,7 +114,7 @@ export function numbered(run, events) {
 }
 
 /** Places by the number of the step, which is the time. */
-export function byNumber(run, { steps }, { room }) {
+export function byNumber(run, { steps }, { value, room }) {
   const place = (step) => TOP + (step - 0.5) * STEP + room(Math.floor(step) - 1);
   const m = run.messages;
   const ticks = steps.map((events, s) => ({ y: place(s + 1), time: s + 1, events }));
@@ -141,7 +123,7 @@ export function byNumber(run, { steps }, { room }) {
     after: (step) => place(step + 0.5),
     sent: (i) => place(m.sent(i)),
     arrived: (i) => place(m.arrived(i) === Infinity ? m.sent(i) + 1 : m.arrived(i)),
-    operation: (i) => place(timeOf(run.operations, i)),
+    operation: (i) => place(run.timeOf(i, value)),
     fault: (f) => [place(run.faults[f].begin), place(run.faults[f].end)],
     held: (n, value) => run.values.held(n, value).map(([from]) => [place(from), Infinity]),
     ticks,
@@ -149,7 +131,7 @@ export function byNumber(run, { steps }, { room }) {
 }
 
 /** Places by a scale of time. */
-export function byTime(run, window) {
+export function byTime(run, window, value) {
   const scale = d3.scaleLinear(window, [TOP, HEIGHT - TOP]);
   const m = run.messages;
   return {
@@ -158,7 +140,7 @@ export function byTime(run, window) {
     after: scale,
     sent: (i) => scale(m.sent(i)),
     arrived: (i) => scale(Math.min(m.arrived(i), run.end)),
-    operation: (i) => scale(timeOf(run.operations, i)),
+    operation: (i) => scale(run.timeOf(i, value)),
     fault: (f) => [Math.max(0, scale(run.faults[f].begin)), Math.min(HEIGHT, scale(run.faults[f].end))],
     held: (n, value) => run.values.held(n, value).map((times) => times.map((time) => (time === Infinity ? time : scale(time)))),
     ticks: scale.ticks(10).map((time) => ({ y: scale(time), time })),
@@ -174,10 +156,15 @@ export function byStep(run, steps, { value, rows, room }) {
     const step = steps.steps.findIndex(matches);
     return step < 0 ? null : place(step);
   };
-  const since = (n, [from, until]) => {
-    const shows = ({ kind, i }) => kind === "arrival" || kind === "broadcast" || (kind === "read" && run.operations.shows(i, value) === true);
-    return first(([event]) => event.time >= from && event.time < until && event.node === n && shows(event)) ?? first(([event]) => event.time >= from) ?? height;
+  const { messages, operations, faults } = run;
+  const shows = (n, { kind, node, i }) => {
+    if (kind === "heal" || node !== n || kind === "loss") {
+      return kind === "heal" && faults[i].paused.includes(n);
+    }
+    return kind === "read" ? operations.shows(i, value) : kind === "broadcast" ? operations.value(i) === value : messages.values(i).includes(value);
   };
+  // If the event that brought the value is not drawn, the bar begins between two rows.
+  const since = (n, [from]) => first((events) => events.some((event) => event.time === from && shows(n, event))) ?? (first((events) => events.at(-1).time > from) ?? height) - STEP / 2;
   return {
     height,
     after: (time) => (rows ? TOP + rows.after(time) * STEP : (first(([event]) => event.time > time) ?? height - TOP) - STEP / 2),

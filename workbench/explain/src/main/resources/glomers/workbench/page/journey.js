@@ -24,12 +24,14 @@ function source(run, node, value) {
     return { from: null, message: null };
   }
   const { operations, messages } = run;
+  const message = messages?.of(value).find((i) => messages.dest(i) === node && run.isHandledAt(i, had));
+  // A request that repeats the value may still be waiting when a peer's message arrives.
+  const isOvertaken = (i) => message !== undefined && operations.begin(i) > run.values.begun(value) && operations.begin(i) < had;
   for (let i = 0; i < operations.count; i++) {
-    if (!operations.isRead(i) && operations.value(i) === value && operations.node(i) === node && operations.begin(i) <= had) {
+    if (!operations.isRead(i) && operations.value(i) === value && operations.node(i) === node && operations.begin(i) <= had && !isOvertaken(i)) {
       return { from: "a client", message: null };
     }
   }
-  const message = messages?.of(value).find((i) => messages.dest(i) === node && messages.isDelivered(i) && messages.arrived(i) === had);
   return message === undefined ? { from: null, message: null } : { from: messages.src(message), message };
 }
 
@@ -103,10 +105,10 @@ export function neverText(run, value, { name, node, tries: failed }) {
 
 /** How the value spread, in one line. */
 export function spreadText(run, value, nodes) {
-  const asked = nodes.filter((each) => each.from === "a client").map((each) => each.name);
+  const asked = d3.sort(nodes.filter((each) => each.from === "a client"), (each) => each.had);
   const holders = nodes.filter((each) => each.had < Infinity);
-  const begun = run.values.begun(value);
-  const parts = [asked.length > 0 ? `${asked.join(" and ")} got the value from a client at ${run.clock(begun)}.` : "This page does not show which node got the value from a client."];
+  const begun = asked[0]?.had ?? run.values.begun(value);
+  const parts = [asked.length > 0 ? asked.map(({ name, had }) => `${name} got the value from a client at ${run.clock(had)}.`).join(" ") : "This page does not show which node got the value from a client."];
   const last = Math.max(...holders.map((each) => each.had));
   const within = run.steps ? `by ${run.clock(last)}` : `within ${millis(Math.max(0, last - begun))}`;
   const m = run.messages;
@@ -118,6 +120,8 @@ export function spreadText(run, value, nodes) {
     const isTraced = holders.every(({ from }) => from === "a client" || (from !== null && nodes[from].had < Infinity));
     parts.push(`The value spread to ${holders.length} of ${nodes.length} nodes${isTraced ? ` ${within}, in at most ${count(hops, "hop")}` : ""}.`);
     parts.push(`${count(all.length, "message")}${m.hasAllOf(value) ? "" : " on this page"} carried the value: ${brought} spread it to a new node, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
+    const replies = m.repliesTo(value).filter((i) => m.lostBy(i) !== null).length;
+    parts.push(...(replies > 0 ? [`${replies} of their replies ${replies === 1 ? "was" : "were"} lost.`] : []));
   }
   return parts.join(" ");
 }

@@ -14,6 +14,9 @@ export function knowledge(run, selection) {
   const [has, anywhere] = values.columns.held ? countersAfterCrashes(run) : counters(run);
   const isUnknown = (time) => time > (run.followed ?? Infinity);
   const lacks = (n, time) => (isUnknown(time) ? 0 : anywhere(time) - has[n](time));
+  // The page opens with a value, but this chart shows all values until the reader chooses one.
+  let isChosen = false;
+  selection.onChange((names) => (isChosen ||= names.includes("value")));
   return new Chart(run, selection, {
     id: "knowledge",
     title: "Who knows what, and when",
@@ -25,7 +28,7 @@ export function knowledge(run, selection) {
       chart.y(y, (node) => node);
       // The rows cover the bands of faults, which stay visible between them: a band must not change the colour of a cell.
       chart.plot.append("g").selectAll("rect").data(nodes).join("rect").attr("class", "row-paper").attr("width", chart.width).attr("y", (node) => y(node)).attr("height", y.bandwidth());
-      if (selection.value !== null && values.has(selection.value)) {
+      if (isChosen && values.has(selection.value)) {
         one(chart, y, run, selection.value);
         return;
       }
@@ -43,7 +46,7 @@ export function knowledge(run, selection) {
         isUnknown(time) ? "not known" : `has ${has[n](time)} of ${anywhere(time)} values`,
       ]);
       const part = values.count < values.total ? ` The chart covers only ${values.count} of the ${values.total} values.` : "";
-      chart.note.textContent = `The stronger the colour, the further a node lags behind the others. The largest lag shown is ${count(most, "value")}.${part}${unknownText(run)} Choose a value in the diagram to see only that value.`;
+      chart.note.textContent = `The stronger the colour, the more values a node lacks that others have. The largest lag shown is ${count(most, "value")}.${part}${unknownText(run)} Choose another value in the bar to see only that value.`;
     },
   });
 }

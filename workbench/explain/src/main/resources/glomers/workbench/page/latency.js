@@ -81,7 +81,7 @@ export function stableLatency(run, selection) {
         (r) => [columns.known[rows[r]], micros(rows[r])],
         y,
         (r) => [`value ${columns.value[rows[r]]}, ${FATES[columns.fate[rows[r]]]}: ${columns.latency[rows[r]]} ms`, `first acknowledged or read at ${seconds(columns.known[rows[r]])}`],
-        (r) => selection.set({ value: columns.value[rows[r]] }),
+        (r) => selection.follow(columns.value[rows[r]]),
       );
     },
   });

@@ -1,7 +1,7 @@
 // The marks of a space-time diagram: arrows, crosses, operations, bands. Each is drawn in a place that its caller decides.
 import { colour } from "glomers/bands";
 import { faultLines, messageLines, operationText } from "glomers/words";
-import { tooltip } from "glomers/dom";
+import { h, tooltip } from "glomers/dom";
 import { soon } from "glomers/parts";
 
 /** Where a message that did not arrive ends: between the lanes, as far from its sender's. */
@@ -30,8 +30,15 @@ export const LEGEND = [
   ["had-key", "has the value"],
 ];
 
+/** The note and the switch for diagrams that have too many replies to draw at first. */
+export function replySwitch(onChange) {
+  const note = h("span", {}, "Where a value has many replies, only the lost ones are drawn. ");
+  const box = h("input", { type: "checkbox", id: "all-replies", change: () => onChange((note.hidden = box.checked)) });
+  return h("p", { class: "hint replies" }, note, h("label", {}, box, " Draw all replies"));
+}
+
 /** Messages as arrows. One of them can have the keyboard's focus; the arrow keys move it. */
-export function arrows(group, run, messages, toScale, place) {
+export function arrows(group, run, { messages, value }, toScale, place) {
   const m = run.messages;
   const fate = (i) => (m.isDelivered(i) ? "delivered" : m.lostBy(i) === null ? "in-flight" : "lost");
   const directions = new Map(); // how many arrows were drawn from a place in a direction
@@ -46,7 +53,7 @@ export function arrows(group, run, messages, toScale, place) {
     const [middle, low] = [(x1 + x) / 2, (y1 + y2) / 2 + 2 * sag];
     const line = (type) => (sag === 0 ? make("line", { class: type, x1, y1, x2: x, y2 }) : make("path", { class: type, d: `M${x1} ${y1}Q${middle} ${low} ${x} ${y2}` }));
     const label = messageLines(run, i).join("; ");
-    return make("g", { class: `message ${fate(i)} ${m.isReply(i) ? "reply" : ""}`, "data-message": m.id(i), tabindex: at === 0 ? 0 : -1, role: "img", "aria-label": label }, [
+    return make("g", { class: `message ${fate(i)} ${m.isReply(i) ? "reply" : value === null || m.values(i).includes(value) ? "" : "other"}`, "data-message": m.id(i), tabindex: at === 0 ? 0 : -1, role: "img", "aria-label": label }, [
       line("reach"),
       line("arrow"),
       ENDS[fate(i)](x, y2, Math.atan2(y2 - low, x - middle)),

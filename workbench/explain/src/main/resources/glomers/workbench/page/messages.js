@@ -67,7 +67,28 @@ export class Messages {
   }
 
   isReply(i) {
-    return this.replies[this.columns.template[i]];
+    return this.replies[this.columns.template[i]] || this.request(i) !== null;
+  }
+
+  /** The id of the request that it answers; null if there is none, or if that is not known. */
+  request(i) {
+    return this.columns.request[i] > 0 ? this.id(i) - this.columns.request[i] : null;
+  }
+
+  /** The indices of the replies to the messages with a value, except those that carry the value themselves. */
+  repliesTo(value) {
+    const ids = new Set(this.of(value).map((i) => this.id(i)));
+    return (this.#followed.replies ??= d3.range(this.count).filter((i) => ids.has(this.request(i)) && !ids.has(this.id(i))));
+  }
+
+  /** Sorts indices into the order in which the messages were sent. */
+  bySending(indices) {
+    return indices.sort((a, b) => this.sent(a) - this.sent(b) || this.id(a) - this.id(b) || a - b);
+  }
+
+  /** When it was delivered or lost, or else sent. */
+  lastTime(i) {
+    return this.arrived(i) === Infinity ? this.sent(i) : this.arrived(i);
   }
 
   /** The values that it carries. */

@@ -1,7 +1,7 @@
 // The events of a run in one order, for the replay. Events at the same microsecond, as there are many in a simulation without latency, are put in
 // an order in which one can have led to the next: a message is sent before it arrives, and what a node sends comes right after what made it send.
 
-import { Flow, KIND } from "glomers/replay-flow";
+import { Flow, KIND } from "glomers/flow";
 import { Gains } from "glomers/replay-gains";
 
 export { KIND };
@@ -9,7 +9,7 @@ export { KIND };
 /** How many events are put in order in one step. */
 const STEP = 20_000;
 
-/** The events of a run; with a value, only those of its messages and broadcasts, and of the faults. */
+/** The events of a run; with a value, only those of its messages, their replies and its broadcasts, and of the faults. */
 export class Events {
   /**
    * They are there when order() is done.
@@ -63,7 +63,7 @@ export class Events {
     });
     for (let i = 0; i < run.operations.count; i++) {
       if (value === null || (!run.operations.isRead(i) && run.operations.value(i) === value)) {
-        others.push([run.operations.begin(i), KIND.INVOKE, i]);
+        others.push([run.operations.isRead(i) ? run.operations.begin(i) : run.timeOf(i), KIND.INVOKE, i]);
         if (run.operations.end(i) < Infinity) {
           others.push([run.operations.end(i), KIND.COMPLETE, i]);
         }
@@ -72,14 +72,16 @@ export class Events {
     // A crash may be over at once.
     const rank = ([time, kind, ref]) => (kind === KIND.FAULT_END && run.faults[ref].begin === time ? KIND.FAULT_BEGIN + 0.5 : kind);
     others.sort((a, b) => a[0] - b[0] || rank(a) - rank(b) || a[2] - b[2]);
-    const flow = run.messages ? new Flow(run.messages, messages) : null;
+    const flow = run.messages ? new Flow(run, messages, value) : null;
     yield;
     const add = (kind, ref, time) => this.#add(kind, ref, time);
     let next = STEP;
     for (const [time, kind, ref] of others) {
       flow?.until(time, kind === KIND.COMPLETE, add);
+      if (kind === KIND.INVOKE && !run.operations.isRead(ref)) {
+        flow?.broadcast(ref, time, add);
+      }
       add(kind, ref, time);
-      flow?.acts(kind === KIND.INVOKE ? run.operations.node(ref) : -1);
       if (this.count >= next) {
         next = this.count + STEP;
         yield;
@@ -138,5 +140,5 @@ function chosenMessages(run, value) {
   if (!m) {
     return [];
   }
-  return value === null ? m.inOrder : m.of(value).slice().sort((a, b) => m.sent(a) - m.sent(b) || m.id(a) - m.id(b) || a - b);
+  return value === null ? m.inOrder : m.bySending([...m.of(value), ...m.repliesTo(value)]);
 }

@@ -1,7 +1,7 @@
 // @ts-check
 // What each event of the replay changes in the values that nodes have.
 
-import { KIND } from "glomers/replay-flow";
+import { KIND } from "glomers/flow";
 
 /**
  * The events of a run, once they are in order.

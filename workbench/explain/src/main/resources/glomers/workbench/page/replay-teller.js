@@ -2,6 +2,7 @@
 import { count } from "glomers/format";
 import { KIND } from "glomers/replay-events";
 import { sentence } from "glomers/replay-words";
+import { whyEmpty } from "glomers/words";
 
 export class Teller {
   #until = 0;
@@ -16,7 +17,7 @@ export class Teller {
   }
 
   /** The words for where the player is; null if those from before stay. */
-  next({ cursor, events, first, isPlaying, time }) {
+  next({ cursor, events, first, last, isPlaying, time, selection }) {
     const now = performance.now();
     if (isPlaying && now < this.#until) {
       return null;
@@ -24,8 +25,12 @@ export class Teller {
     const lost = isPlaying ? losses(events, Math.max(first, this.#told), cursor.position) : [];
     this.#told = cursor.position;
     this.#until = now + (lost.length > 0 ? this.lossStays : this.stays);
+    if (cursor.position <= first) {
+      const hasMessages = cursor.inFlight.size > 0 || events.kind.subarray(first, last).includes(KIND.SEND);
+      return hasMessages ? "The replay is at the start of the period." : whyEmpty(events.run, selection);
+    }
     if (lost.length === 0) {
-      return cursor.position > first ? when(events, cursor, time) + sentence(events, cursor.lastStep()) : sentence(events, []);
+      return when(events, cursor, time) + sentence(events, cursor.lastStep());
     }
     const more = lost.length > 1 ? ` ${count(lost.length - 1, "other message")} ${lost.length === 2 ? "was" : "were"} lost earlier.` : "";
     return sentence(events, lost.slice(-1)) + more;

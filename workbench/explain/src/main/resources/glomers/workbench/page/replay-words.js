@@ -8,9 +8,6 @@ const MOST = 5;
 
 /** What happens in a step, in one sentence. */
 export function sentence(events, step) {
-  if (step.length === 0) {
-    return "Nothing has happened yet.";
-  }
   const { run, kind, ref } = events;
   const k = step[step.length - 1];
   const i = ref[k];

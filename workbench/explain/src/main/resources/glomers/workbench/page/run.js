@@ -21,7 +21,7 @@
 //   traffic      messages sent in each interval of time, by kind
 //   messages     between nodes, as columns, in the order in which they were delivered or lost: id, src, dest, sent, took, lostBy (an index
 //                in "causes"), template (an index in "templates"; each U+0001 in it stands for the next of "numbers"), valueCount (how many
-//                of "values" it carries); "total" is how many there were in the run; "whole" lists values all of whose messages are
+//                of "values" it carries), request (its id minus that of the request that it answers, or 0); "total" is how many there were in the run; "whole" lists values all of whose messages are
 //                here, whatever else is left out; "unseen" says whether values also reached nodes in ways that no message shows.
 //                "fullAt" is when the first message that did not fit in the page was sent; "kept" has the same, as [value, time], for each
 //                value whose messages get extra room. Missing if nothing is known about messages.
@@ -83,9 +83,36 @@ export class Run {
 
   /** Whether the page's records show that a node got a value at a time. If messages are left out, the time may only be that of a read. */
   showsArrival(node, value, time) {
+    const { messages, operations } = this;
+    const brings = (i) => messages.dest(i) === node && this.isHandledAt(i, time);
+    const asks = (i) => operations.node(i) === node && !operations.isRead(i) && operations.value(i) === value && operations.begin(i) <= time && time <= this.afterPauses(node, operations.end(i));
+    return messages.hasAllOf(value) || messages.of(value).some(brings) || d3.range(operations.count).some(asks);
+  }
+
+  /** The first moment from a time on at which a node is not paused. */
+  afterPauses(node, time) {
+    const pause = this.faults.find(({ paused, begin, end }) => begin <= time && time < end && paused.includes(node));
+    return pause ? this.afterPauses(node, pause.end) : time;
+  }
+
+  /** Whether a message arrived at a time, or was then waiting for its paused receiver. */
+  isHandledAt(i, time) {
     const { messages } = this;
-    const brings = (i) => messages.dest(i) === node && messages.isDelivered(i) && messages.arrived(i) === time;
-    return messages.hasAllOf(value) || time === this.values.broadcast.get(value) || messages.of(value).some(brings);
+    return messages.isDelivered(i) && messages.arrived(i) <= time && time <= this.afterPauses(messages.dest(i), messages.arrived(i));
+  }
+
+  /**
+   * The time at which an operation is drawn, between its request and its reply. A broadcast that had to wait stands where the node got its value.
+   * A read that lacks the followed value stands at its request, because the value may have arrived before the reply.
+   */
+  timeOf(i, followed = null) {
+    const { operations, values } = this;
+    const [node, begin, end] = [operations.node(i), operations.begin(i), operations.end(i)];
+    if (operations.isRead(i)) {
+      return end === Infinity || (followed !== null && operations.shows(i, followed) === false) ? begin : end;
+    }
+    const [got] = values.held(node, operations.value(i)).find(([from]) => begin < from && from <= end) ?? [];
+    return got === undefined || this.afterPauses(node, begin) > begin ? begin : got;
   }
 
   /** Whether a fault stops messages from a node to another at a time. */
@@ -112,8 +139,7 @@ function lastTime(run, data) {
   }
   if (run.messages) {
     for (let i = 0; i < run.messages.count; i++) {
-      const arrived = run.messages.arrived(i);
-      last = Math.max(last, arrived === Infinity ? run.messages.sent(i) : arrived);
+      last = Math.max(last, run.messages.lastTime(i));
     }
   }
   return Math.max(last, 1);

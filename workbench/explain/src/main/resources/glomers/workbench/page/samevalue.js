@@ -7,7 +7,7 @@ import { eventsOf, Steps } from "glomers/events";
 import { sentences } from "glomers/parting";
 import { Rows } from "glomers/rows";
 import { Run } from "glomers/run";
-import { LEGEND } from "glomers/marks";
+import { LEGEND, replySwitch } from "glomers/marks";
 import { spaceTime } from "glomers/spacetime";
 
 /** How many messages of a program are drawn at most, and how many rows if each step has its own. */
@@ -24,7 +24,7 @@ export function sameValue({ programs, scenarios }) {
   const names = programs.map((program) => program.label);
   const pairs = programs.map(({ before }, r) => [before, r]).filter(([before]) => before >= 0);
   const failsUser = ({ name, runs }) => programs.some((program, r) => !program.isOurs && !program.notWrittenFor.includes(name) && runs[r].results["valid?"] === false);
-  const chosen = { scenario: all.find(failsUser) ?? all.find((scenario) => scenario.journeys.telling) ?? all[0], value: null, toScale: false };
+  const chosen = { scenario: all.find(failsUser) ?? all.find((scenario) => scenario.journeys.telling) ?? all[0], value: null, toScale: false, allReplies: false };
   const parts = h("ul", { id: "parting" });
   const note = h("p", { class: "note" });
   const faults = h("p", { class: "note", id: "other-faults" });
@@ -36,6 +36,7 @@ export function sameValue({ programs, scenarios }) {
     all.map((scenario) => h("option", { value: scenario.name, selected: scenario === chosen.scenario }, `${scenario.name}: ${scenario.settings}`)),
   );
   const scale = h("button", { type: "button", "aria-pressed": "false", click: () => show({ toScale: !chosen.toScale }) }, "Draw time to scale");
+  const replies = replySwitch((allReplies) => show({ allReplies }));
   const runsOf = cached((scenario) => scenario.journeys.runs.map((data) => new Run(data)));
 
   function show(changes) {
@@ -53,9 +54,10 @@ export function sameValue({ programs, scenarios }) {
   }
 
   function draw(runs) {
-    const { value, toScale } = chosen;
+    const { value, toScale, allReplies } = chosen;
     const stretch = stretchOf(runs, value);
-    const picks = runs.map((run) => ({ ...choose(run, { value, window: stretch }, MOST_MESSAGES), stretch }));
+    const picks = runs.map((run) => ({ ...choose(run, { value, window: stretch, allReplies }, MOST_MESSAGES), stretch }));
+    replies.hidden = !picks.some((pick) => pick.hasManyReplies);
     const rows = new Rows(picks.map((pick, r) => new Steps(eventsOf(runs[r], pick))));
     const scaled = toScale || rows.count > MOST_ROWS;
     scale.disabled = rows.count > MOST_ROWS;
@@ -73,13 +75,14 @@ export function sameValue({ programs, scenarios }) {
     h(
       "p",
       { class: "hint" },
-      "Each node has a lane, and time runs downwards. Only messages that carry the value are drawn. Shaded bands mark faults.",
+      "Each node has a lane, and time runs downwards. Only messages that carry the value, and their replies, are drawn. Shaded bands mark faults.",
     ),
     h("p", { class: "controls" }, h("label", {}, "Scenario ", pickScenario), h("label", {}, "Value ", pickValue), scale),
     note,
     faults,
     parts,
     legendOf(LEGEND),
+    replies,
     columns,
   );
   return { element, draw: () => show({}) };
@@ -113,20 +116,20 @@ function fates(names, runs, value) {
     .join("; ");
 }
 
-/** From the value's broadcast to the last message with it, or the last time that a node lost it, in any run. */
+/** From the value's broadcast to the last message with it, or the last time that a node got or lost it, in any run. */
 function stretchOf(runs, value) {
   const begin = Math.min(...runs.map((run) => run.values.begun(value)));
-  const ends = runs.flatMap((run) => run.messages.of(value).map((i) => (run.messages.arrived(i) === Infinity ? run.messages.sent(i) : run.messages.arrived(i))));
-  const crashes = runs.flatMap((run) => run.nodes.flatMap((node, n) => run.values.held(n, value).map(([, until]) => until))).filter((time) => time < Infinity);
-  const end = Math.max(begin + 1000, ...ends, ...crashes);
+  const ends = runs.flatMap((run) => [...run.messages.of(value), ...run.messages.repliesTo(value)].map((i) => run.messages.lastTime(i)));
+  const changes = runs.flatMap((run) => run.nodes.flatMap((node, n) => run.values.held(n, value).flat())).filter((time) => time < Infinity);
+  const end = Math.max(begin + 1000, ...ends, ...changes);
   const room = (end - begin) / 20;
   return [Math.max(0, begin - room), end + room];
 }
 
 function about(run, value, pick) {
-  const drawn = pick.messages.length < pick.matching ? ` (${pick.messages.length} drawn)` : "";
+  const drawn = pick.messages.length < pick.matching ? " (not all are drawn)" : "";
   const read = run.followed ? `; messages after ${seconds(run.followed)} are not shown` : "";
-  return `${run.values.fate(value)}, carried by ${count(pick.matching, "message")}${drawn}${read}`;
+  return `${run.values.fate(value)}, carried by ${count(run.messages.of(value).length, "message")}${drawn}${read}`;
 }
 
 function noteOf(toScale, tooMany) {

@@ -36,7 +36,7 @@ export function spaceTime(element, run, options = {}) {
   const right = TIME_WIDTH + lanes.lane * run.nodes.length;
   const outer = Math.max(width, right);
   const lines = lanes.texts > 0 ? whats.map((text) => wrapped(text, (outer - right - BESIDE) / LETTER)) : [];
-  const y = toScale ? byTime(run, chosen.stretch) : (run.steps ? byNumber : byStep)(run, steps, { value, rows, room: roomOf(lines) });
+  const y = toScale ? byTime(run, chosen.stretch, value) : (run.steps ? byNumber : byStep)(run, steps, { value, rows, room: roomOf(lines) });
 
   const head = laneNames(run, value, x, lanes.lane).attr("width", outer);
   const svg = d3.create("svg").attr("class", `space-time ${toScale ? "to-scale" : "in-steps"}`).attr("width", outer).attr("height", y.height);
@@ -48,7 +48,7 @@ export function spaceTime(element, run, options = {}) {
     drawRepeats(svg, y, (TIME_WIDTH + right) / 2);
   }
   operationMarks(svg.append("g"), run, chosen.operations, value, (i) => ({ x: x(run.operations.node(i)), y: y.operation(i) }));
-  arrows(svg.append("g"), run, chosen.messages, toScale, (i) => ({ x1: x(run.messages.src(i)), y1: y.sent(i), x2: x(run.messages.dest(i)), y2: y.arrived(i) }));
+  arrows(svg.append("g"), run, chosen, toScale, (i) => ({ x1: x(run.messages.src(i)), y1: y.sent(i), x2: x(run.messages.dest(i)), y2: y.arrived(i) }));
   if (chosen.cutOff <= chosen.stretch[1]) {
     drawCutOff(svg, run.clock(chosen.cutOff), Math.max(0, y.after(chosen.cutOff)), right);
   }
@@ -155,13 +155,14 @@ function drawRepeats(svg, y, middle) {
 /** Marks where messages are no longer drawn, so that the lanes below it don't look silent. */
 function drawCutOff(svg, time, top, right) {
   svg.attr("height", Math.max(svg.attr("height"), top + 20));
-  const mark = svg.append("g").attr("class", "cut-off").attr("transform", `translate(0 ${top})`);
+  // Zooming sets the transform of the outer group.
+  const mark = svg.append("g").append("g").attr("class", "cut-off").attr("transform", `translate(0 ${top})`);
   mark.append("line").attr("x1", TIME_WIDTH).attr("x2", right);
   mark.append("text").attr("x", (TIME_WIDTH + right) / 2).attr("y", 15).text(`messages omitted after ${time}`);
 }
 
 function labelOf(run, chosen, value) {
   const lost = chosen.messages.filter((i) => run.messages.lostBy(i) !== null).length;
-  const of = value === null ? "" : ` with value ${value}`;
+  const of = value === null ? "" : ` about value ${value}`;
   return `Space-time diagram of ${count(run.nodes.length, "node")}: ${count(chosen.messages.length, "message")}${of}, ${lost} of them lost.`;
 }

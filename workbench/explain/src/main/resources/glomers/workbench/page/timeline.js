@@ -16,24 +16,16 @@ export function timeline(run, selection) {
     .filter((make) => (make !== traffic || run.traffic) && (make !== knowledge || run.values.areTraced) && (make !== stableLatency || !run.isAborted))
     .map((make) => make(run, selection));
   const strip = h("div", { class: "strip" });
-  const window = h("output", { class: "window" });
-  const reset = h("button", { type: "button", click: () => selection.set({ window: [0, run.end] }) }, "Show the whole run");
   const element = section(
     "timeline",
     "Over time",
     h("p", { class: "hint" }, "Drag across the strip below to select a period.", run.faults.length ? " The bands in the strip and in the charts show when each fault was active." : "", lastReads(run)),
     run.faults.length ? faultList(run, selection) : null,
     strip,
-    h("p", { class: "controls" }, window, reset),
     charts.map((chart) => chart.element),
   );
   const parts = charts.map((chart) => ({ chart, part: new Part(chart.element, () => chart.render()) }));
-  const choice = new Part(strip, () => {
-    drawStrip(strip, run, selection);
-    const [from, to] = selection.window;
-    window.textContent = `Shown: ${seconds(from)} to ${seconds(to)}`;
-    reset.hidden = from === 0 && to === run.end;
-  });
+  const choice = new Part(strip, () => drawStrip(strip, run, selection));
   const change = () => [choice, ...parts.map(({ part }) => part)].forEach((part) => part.change());
   selection.onChange((names) => (names.includes("window") ? change() : parts.filter(({ chart }) => chart.followsValue).forEach(({ part }) => part.change())));
   onWidth(element, change);
@@ -60,7 +52,7 @@ function faultList(run, selection) {
       "ol",
       {},
       run.faults.map((fault) =>
-        h("li", {}, describe(fault).join("; "), " ", h("button", { type: "button", click: () => selection.set({ window: around(fault) }) }, "Show")),
+        h("li", {}, describe(fault).join("; "), " ", h("button", { type: "button", click: () => selection.set({ value: null, window: around(fault) }) }, "Show")),
       ),
     ),
   );

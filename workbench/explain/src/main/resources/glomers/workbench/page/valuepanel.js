@@ -21,7 +21,7 @@ export function picker(run, selection) {
   ].filter(([, values]) => values.length > 0);
   const select = h(
     "select",
-    { id: "pick-value", change: (event) => selection.set({ value: event.target.value === "" ? null : Number(event.target.value) }) },
+    { id: "pick-value", change: (event) => selection.follow(event.target.value === "" ? null : Number(event.target.value)) },
     h("option", { value: "" }, "all values"),
     groups.map(([name, values]) =>
       h("optgroup", { label: `${name}: ${values.length}` }, values.slice(0, MOST_LISTED).map(([value, text]) => h("option", { value }, text))),
@@ -29,8 +29,8 @@ export function picker(run, selection) {
   );
   const other = h("option", { value: "", hidden: true });
   select.append(other);
-  const number = h("input", { id: "type-value", type: "number", step: 1, class: "short", placeholder: "any" });
-  number.addEventListener("change", () => selection.set({ value: number.value === "" ? null : Number(number.value) }));
+  const number = h("input", { id: "type-value", type: "number", step: 1, class: "short", placeholder: "type one", "aria-label": "or type a value" });
+  number.addEventListener("change", () => selection.follow(number.value === "" ? null : Number(number.value)));
   const show = () => {
     const { value } = selection;
     number.value = value ?? "";
@@ -41,7 +41,7 @@ export function picker(run, selection) {
   };
   selection.onChange(show);
   show();
-  return [h("label", { for: "pick-value" }, "Value ", select), h("label", { for: "type-value" }, "or type one ", number)];
+  return [h("label", { for: "pick-value" }, "Value ", select), h("label", { for: "type-value" }, "or ", number)];
 }
 
 /** What is known about a value; empty for none. */

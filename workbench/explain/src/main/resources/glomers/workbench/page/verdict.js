@@ -116,6 +116,6 @@ function explanations(run, onValue, followed) {
 /** Says that not all lost values are explained. */
 function further({ explanations: explained, workload }, canFollow) {
   const more = (workload["lost-count"] ?? 0) - explained.filter(({ outcome }) => outcome === "lost").length;
-  const what = `${count(more, "more value")} ${more === 1 ? "was" : "were"} lost.${canFollow ? " Choose a value in the diagram to see what happened to it." : ""}`;
+  const what = `${count(more, "more value")} ${more === 1 ? "was" : "were"} lost.${canFollow ? " Choose a value in the bar to see what happened to it." : ""}`;
   return more > 0 ? h("p", { class: "note" }, what) : null;
 }

@@ -24,12 +24,24 @@ export function textOf(run, events, value) {
     case "loss":
       return `${linkOf(run, event.i)} ${typeOf(run, event.i, value)} lost to ${messages.lostBy(event.i)}`;
     default: {
-      const sent = events.map((send) => send.i);
-      const types = [...new Set(sent.map((i) => typeOf(run, i, value)))];
-      const to = [...new Set(sent.map((i) => nodes[messages.dest(i)]))];
-      return `${nodes[event.node]} sends ${types.join(" and ")} to ${to.join(", ")}`;
+      const distinct = (sends, text) => [...new Set(sends.map(({ i }) => text(i)))];
+      const what = ([, sends]) => `${distinct(sends, (i) => typeOf(run, i, value)).join(" and ")} to ${distinct(sends, (i) => nodes[messages.dest(i)]).join(", ")}`;
+      const alike = d3.groups(d3.groups(events, ({ node }) => nodes[node]), what);
+      return alike.map(([text, senders]) => `${senders.map(([name]) => name).join(", ")} ${senders.length > 1 ? "send" : "sends"} ${text}`).join("; ");
     }
   }
+}
+
+/** Why a view has no messages: names each choice that narrows it. */
+export function whyEmpty(run, { value, window: [from, to], isWholeRun }, node = null, type = null) {
+  const choices = [
+    type === null ? "" : ` of type ${type}`,
+    node === null ? " between nodes" : ` from or to ${run.nodes[node]}`,
+    value === null ? "" : ` for value ${value}`,
+    isWholeRun ? "" : ` from ${run.clock(from)} to ${run.clock(to)}`,
+  ];
+  const buttons = [value === null ? [] : '"All values"', isWholeRun ? [] : '"Whole run"'].flat();
+  return `This page has no messages${choices.join("")}.${buttons.length > 0 ? ` To see more, choose ${buttons.join(" or ")}.` : ""}`;
 }
 
 /** What begins with a fault, or ends with it. */
@@ -57,9 +69,9 @@ function partsOf(fault) {
   return fault.detail.replace(/^[\w-]+( \([^)]*\))?: /, "");
 }
 
-/** The type of a message, and what it carries if that is not the value that all carry. */
+/** The type of a message, and what it carries unless it has the followed value. */
 function typeOf(run, i, value) {
-  const values = value === null ? run.messages.values(i) : [];
+  const values = run.messages.values(i).includes(value) ? [] : run.messages.values(i);
   const carried = values.length === 0 ? "" : values.length === 1 ? ` ${values[0]}` : ` (${values.length} values)`;
   return run.messages.type(i) + carried;
 }

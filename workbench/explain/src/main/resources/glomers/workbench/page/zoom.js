@@ -1,6 +1,5 @@
 // Chooses a stretch of time for the diagram: with buttons, as numbers, and with the pointer in a diagram to a scale of time.
 import { h } from "glomers/dom";
-import { seconds } from "glomers/format";
 
 /** The shortest stretch that can be shown, in microseconds. */
 const SHORTEST = 1000;
@@ -12,30 +11,12 @@ export function within(run, [from, to]) {
   return [Math.round(begin), Math.round(begin + length)];
 }
 
-/** @param drawn returns what the diagram shows now */
-export function windowControls(run, selection, drawn) {
-  const set = (window) => selection.set({ window: within(run, window) });
-  const scaled = (factor) => {
-    const [from, to] = selection.window;
-    const [middle, half] = [(from + to) / 2, ((to - from) / 2) * factor];
-    set([middle - half, middle + half]);
-  };
-  const moved = (share) => {
-    const [from, to] = selection.window;
-    set([from + (to - from) * share, to + (to - from) * share]);
-  };
-  const fit = () => {
-    const { messages } = drawn() ?? { messages: [] };
-    if (messages.length > 0) {
-      const times = messages.flatMap((i) => [run.messages.sent(i), Math.min(run.end, run.messages.arrived(i))]);
-      const room = Math.max(SHORTEST, (Math.max(...times) - Math.min(...times)) * 0.05);
-      set([Math.min(...times) - room, Math.max(...times) + room]);
-    }
-  };
+/** Fields that show and set the period. */
+export function periodFields(run, selection) {
   const [from, to] = ["from", "to"].map((name) => h("input", { id: `time-${name}`, type: "number", class: "short", min: 0, max: run.end / 1e6, step: "any" }));
   const typed = () => {
     if (from.value !== "" && to.value !== "" && Number(from.value) < Number(to.value)) {
-      set([Number(from.value) * 1e6, Number(to.value) * 1e6]);
+      selection.set({ window: within(run, [Number(from.value) * 1e6, Number(to.value) * 1e6]) });
     }
   };
   [from, to].forEach((input) => input.addEventListener("change", typed));
@@ -44,18 +25,41 @@ export function windowControls(run, selection, drawn) {
   };
   selection.onChange(show);
   show();
+  return [h("label", { for: "time-from" }, "Period ", from), h("label", { for: "time-to" }, "to ", to, " s")];
+}
+
+/** @param chosenIn returns what the diagram would show in a period */
+export function windowControls(run, selection, chosenIn) {
+  const set = (window) => selection.set({ window: within(run, window) });
+  const scaled = (factor) => {
+    const { messages, stretch } = factor < 1 ? chosenIn(selection.window) : { messages: [], stretch: selection.window };
+    const [from, to] = stretch;
+    // Zooming in keeps the middle message in sight.
+    const half = ((to - from) / 2) * factor;
+    const middle = messages.length > 0 ? Math.max(from + half, Math.min(to - half, run.messages.sent(messages[messages.length >> 1]))) : (from + to) / 2;
+    set([middle - half, middle + half]);
+  };
+  const moved = (share) => {
+    const [from, to] = selection.window;
+    set([from + (to - from) * share, to + (to - from) * share]);
+  };
+  const fit = () => {
+    const { messages } = chosenIn(chosenIn(selection.window).matching > 0 ? selection.window : [0, run.end]);
+    if (messages.length > 0) {
+      const times = messages.flatMap((i) => [run.messages.sent(i), Math.min(run.end, run.messages.arrived(i))]);
+      const room = Math.max(SHORTEST, (Math.max(...times) - Math.min(...times)) * 0.05);
+      set([Math.min(...times) - room, Math.max(...times) + room]);
+    }
+  };
   const button = (text, title, click) => h("button", { type: "button", title, "aria-label": text.length === 1 ? title : null, click }, text);
   return h(
     "form",
     { class: "controls times", submit: (event) => event.preventDefault(), "aria-label": "The period that the diagram shows" },
-    h("label", { for: "time-from" }, "From ", from),
-    h("label", { for: "time-to" }, "to ", to, " s"),
     button("+", "Zoom in", () => scaled(0.5)),
     button("−", "Zoom out", () => scaled(2)),
     button("↑", "Earlier", () => moved(-0.5)),
     button("↓", "Later", () => moved(0.5)),
-    button("Fit", "Zoom to fit the messages that are drawn", fit),
-    button("Whole run", `From the beginning to ${seconds(run.end)}`, () => set([0, run.end])),
+    button("Fit", "Zoom to fit the messages", fit),
     h("span", { class: "hint" }, "When the diagram is to scale, drag to pan and Ctrl+scroll to zoom."),
   );
 }

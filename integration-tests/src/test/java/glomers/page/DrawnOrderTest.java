@@ -1,0 +1,92 @@
+package glomers.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Holds the drawings of every value of a run against {@code messages.jsonl}. */
+class DrawnOrderTest {
+  @Test
+  void a_small_run_is_drawn_in_an_order_that_happened() throws Exception {
+    check(
+        "simulate 3c --node-count 3 --time-limit 2 --rate 20 --latency 100 --nemesis loss,pause --nemesis-interval 1 --seed 1");
+  }
+
+  static Stream<String> runs() {
+    List<String> settings =
+        List.of(
+            "--latency 100 --rate 50 --nemesis none --seed 1",
+            "--nemesis partition,loss,pause --seed 2",
+            "--latency 50 --latency-dist exponential --nemesis partition,loss,pause --seed 3");
+    return Stream.of("3b", "3c-flood", "3c-origin", "3c-batch")
+        .flatMap(
+            program ->
+                settings.stream()
+                    .map(
+                        flags ->
+                            "simulate "
+                                + program
+                                + " --time-limit 4 --nemesis-interval 1 "
+                                + flags));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("runs")
+  void each_program_is_drawn_in_an_order_that_happened(String command) throws Exception {
+    check(command);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(strings = {"3b --latency 100 --rate 100", "3c --latency 100 --nemesis pause"})
+  void in_a_picture_only_what_has_the_value_is_on_the_bar(String run, @TempDir Path directory)
+      throws Exception {
+    for (int value = 2; value < 8; value++) {
+      String command = "simulate %s --time-limit 3 --seed 1 --no-report --svg v.svg --svg-value %d";
+      Report.run(directory, command.formatted(run, value).split(" "));
+      String svg = Files.readString(directory.resolve("v.svg"));
+      Map<String, Integer> bars = new HashMap<>();
+      shapes(svg, "has").forEach(bar -> bars.put(bar.group(2), Integer.valueOf(bar.group(3))));
+      assertThat(shapes(svg, "mark|without|sent"))
+          .isNotEmpty()
+          .allSatisfy(
+              shape ->
+                  assertThat(Integer.parseInt(shape.group(3)) < bars.get(shape.group(2)))
+                      .as(shape.group() + " is above the bar")
+                      .isEqualTo(shape.group(1).equals("without")));
+    }
+  }
+
+  /** Finds the class and the first point of shapes. */
+  private static List<MatchResult> shapes(String svg, String classes) {
+    return Pattern.compile("class=\"(" + classes + ")\" \\w+=\"(\\d+)\" \\w+=\"(\\d+)\"")
+        .matcher(svg)
+        .results()
+        .toList();
+  }
+
+  private static void check(String command) throws Exception {
+    Report report = Report.of(command.split(" "));
+    try (Browser page = Browser.open(report.page())) {
+      page.run(
+          "window.journal = arguments[0]",
+          Files.readString(report.store().resolve("messages.jsonl")));
+      page.runAsync(Files.readString(Path.of("src/test/resources/page/drawn-order.js")));
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+}

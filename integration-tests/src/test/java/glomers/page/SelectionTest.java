@@ -1,0 +1,91 @@
+package glomers.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.acceptance.CommandRun;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The chosen value and period stay in view, and never hide each other silently. */
+@Tag("slow")
+class SelectionTest {
+  private static final String MESSAGES = "#diagram .message";
+
+  @Test
+  void a_fault_shows_all_values_and_a_value_shows_its_period() {
+    try (Browser page = open("simulate 3b --challenge 3c --seed 1")) {
+      assertThat(page.count("#knowledge .lacks")).as("the chart of all values").isPositive();
+      page.run("document.querySelectorAll('.faults button')[1].click()");
+      assertThat(page.one("#type-value").getDomProperty("value")).isEmpty();
+      assertThat(page.count(MESSAGES + ".lost")).isEqualTo(34);
+      page.select("type-value", 8);
+      assertThat(page.count(MESSAGES)).isEqualTo(4);
+
+      page.select("time-from", 15);
+      page.see("replay");
+      String why = "This page has no messages between nodes for value 8 from 15.000 s to 30.000 s.";
+      assertThat(page.texts("#diagram .note[role=status], #replay .now"))
+          .hasSize(2)
+          .allMatch(text -> text.startsWith(why));
+      assertThat(page.run("return selection.getBoundingClientRect().top")).isEqualTo(0L);
+      page.one("#whole-run").click();
+      assertThat(page.count(MESSAGES)).isEqualTo(4);
+      page.one("#all-values").click();
+      assertThat(page.count(MESSAGES)).isEqualTo(388);
+    }
+  }
+
+  @Test
+  void zooming_keeps_the_messages_in_sight_and_fitting_finds_them() {
+    try (Browser page = open("simulate 3b --challenge 3c --seed 1")) {
+      page.select("pick-scale", "time");
+      page.run("document.querySelector('[title=\"Zoom in\"]').click()");
+      assertThat(page.one("#time-to").getDomProperty("value")).isEqualTo("15");
+      assertThat(page.count(MESSAGES)).isEqualTo(4);
+      page.select("time-from", 10);
+      page.run("document.querySelector('[title^=\"Zoom to fit\"]').click()");
+      assertThat(page.count(MESSAGES)).isEqualTo(4);
+    }
+  }
+
+  @Test
+  void many_replies_are_drawn_on_request_and_an_omission_is_marked_at_its_time() {
+    try (Browser page = open("simulate 3c --seed 1")) {
+      assertThat(page.count(MESSAGES + ".reply")).isZero();
+      assertThat(page.one(".replies").getText()).contains("only the lost ones are drawn");
+      page.select("pick-type", "broadcast_ok");
+      assertThat(page.count(MESSAGES + ".reply")).isEqualTo(16);
+      page.select("pick-type", "");
+      page.one("#all-replies").click();
+      assertThat(page.count(MESSAGES + ".reply")).isEqualTo(16);
+
+      page.one("#all-values").click();
+      page.select("pick-scale", "time");
+      assertThat(page.one(".cut-off text").getRect().y)
+          .isGreaterThan(page.one("#diagram .time:last-of-type").getRect().y);
+    }
+  }
+
+  @Test
+  void the_page_of_learn_draws_the_reply_that_its_trace_blames(@TempDir Path directory)
+      throws Exception {
+    Path source = Path.of("../docs/practice/src/main/java/broadcast/BroadcastNode.java");
+    Files.copy(source, directory.resolve(source.getFileName()));
+    CommandRun.of(directory, "learn", ".", "--once");
+    try (Browser page = Browser.open(directory.resolve("target/learn/index.html"))) {
+      assertThat(page.texts("#smallest .what"))
+          .containsSubsequence(
+              "n1 sends gossip 100 to n0, n2",
+              "n0 → n1 gossip_ok arrives",
+              "client to n1: broadcast 101, acknowledged",
+              "n2 → n1 gossip_ok arrives");
+    }
+  }
+
+  private static Browser open(String command) {
+    return Browser.open(Report.of(command.split(" ")).page());
+  }
+}
