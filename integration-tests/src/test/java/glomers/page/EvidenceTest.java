@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.LearnerProgram;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,10 +24,9 @@ class EvidenceTest {
     try (Browser page = open("simulate mine --challenge 3b --seed 1")) {
       assertThat(page.texts(".lines dd")).contains("0 of 97 values are on every node at the end");
       assertThat(page.count("#diagram line.had")).isEqualTo(1);
-      assertThat(page.texts(".frontier .lacked"))
-          .hasSize(4)
-          .allMatch(
-              row -> row.contains("unknown (not in any read)") && !row.contains("Nobody sent"));
+      assertThat(page.texts(".frontier .lacked th").get(0).split(", ", -1)).hasSize(4);
+      assertThat(page.texts(".frontier .lacked td")).startsWith("unknown (not in any read)");
+      assertThat(page.texts(".frontier").get(0)).doesNotContain("Nobody sent");
       assertThat(page.complaints()).isEmpty();
     }
     try (Browser page = open("compare mine 3b --challenge 3b")) {
@@ -111,7 +111,10 @@ class EvidenceTest {
           .contains("The value spread to 25 of 25 nodes within 0 ms, in at most 1 hop.");
       page.select("type-value", 96);
       assertThat(page.texts(".spread").get(0)).contains("The value spread to 25 of 25 nodes.");
-      assertThat(page.texts(".frontier td")).filteredOn("an unknown time"::equals).hasSize(24);
+      assertThat(page.texts(".frontier tbody tr"))
+          .filteredOn(row -> row.contains("an unknown time"))
+          .flatMap(row -> List.of(row.split(", ", -1)))
+          .hasSize(24);
       assertThat(page.texts("#knowledge .note").get(0)).contains("later arrival times are unknown");
     }
   }

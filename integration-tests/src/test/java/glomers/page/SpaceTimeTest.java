@@ -36,13 +36,14 @@ class SpaceTimeTest {
       assertThat(page.count("#diagram .message .head")).isEqualTo(with.size() - lost.size());
       assertThat(page.count("#diagram rect.band"))
           .isEqualTo(report.results().get("nemesis").get("faults").size());
-      List<String> missing = page.texts("#diagram .frontier .lacked th");
+      List<String> missing =
+          List.of(page.texts("#diagram .frontier .lacked th").get(0).split(", ", -1));
       assertThat(missing)
           .containsExactlyElementsOf(
               lost.stream().map(message -> message.get("dest").asString()).sorted().toList());
       assertThat(page.count("#diagram line.had")).isEqualTo(5 - missing.size());
-      assertThat(page.texts("#diagram .frontier .lacked td:nth-of-type(2)"))
-          .hasSize(missing.size())
+      assertThat(page.texts("#diagram .frontier tfoot td"))
+          .hasSize(1)
           .allMatch(text -> text.contains("stopped by partition 1 (0.000 s to 5.921 s)"))
           .allMatch(text -> text.contains("partition 1 ended at 5.921 s"));
       // The last reads of the nodes without it, as the history has them.
@@ -80,11 +81,14 @@ class SpaceTimeTest {
     Report report = Report.of("simulate", "3b", "--challenge", "3c", "--seed", "1");
     try (Browser page = Browser.open(report.page())) {
       page.select("pick-value", 1);
-      List<String> last = page.texts("#diagram .frontier td:last-child");
-      assertThat(last).hasSize(5).allMatch(text -> text.endsWith(" at 30.000 s"));
+      assertThat(page.texts("#diagram .frontier .held td:last-child"))
+          .containsOnly("shows it at 30.000 s");
+      assertThat(page.texts("#diagram .frontier .lacked td:last-child"))
+          .containsOnly("lacks it at 30.000 s");
+      String holders = String.join(", ", page.texts("#diagram .frontier .held th"));
       List<String> drawn = page.texts("#diagram text.what.read");
       for (int node = 0; node < 5; node++) {
-        String shows = last.get(node).startsWith("shows it") ? "shows" : "lacks";
+        String shows = holders.contains("n" + node) ? "shows" : "lacks";
         assertThat(drawn.subList(drawn.size() - 5, drawn.size()))
             .contains("client to n" + node + ": read " + shows + " value 1");
       }
@@ -104,13 +108,10 @@ class SpaceTimeTest {
       page.select("pick-value", value);
       assertThat(page.texts("#diagram .stable-latency").get(0))
           .contains(latency.replace("latency ", "latency is "));
-      assertThat(page.texts("#diagram .frontier td:nth-of-type(2) div"))
-          .filteredOn(text -> text.contains(" times"))
+      assertThat(page.texts("#diagram .frontier tfoot td"))
+          .filteredOn(text -> text.contains(" between "))
           .isNotEmpty()
-          .allMatch(
-              text ->
-                  text.matches(
-                      "n\\d sent the value \\d+ times between .*, before n\\d had it\\. .*"));
+          .allMatch(text -> text.matches(".* in \\d+ messages between .*, before .* had it\\. .*"));
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -6,7 +6,7 @@ import { count, millis, seconds } from "glomers/format";
  *
  * @returns for each node {name, node, had, from, message, hops, lastRead, tries}: when it first had the value (Infinity for never), which node
  *     (or "a client", or "a read", or null if that is not known) it is known from, and the messages with it that were sent to the node before
- *     it had it and did not arrive, by sender
+ *     it had it and did not arrive
  */
 export function journeyOf(run, value) {
   const nodes = run.nodes.map((name, node) => ({ name, node, had: run.values.had(node, value), ...source(run, node, value), lastRead: lastRead(run, node, value), tries: [] }));
@@ -50,31 +50,30 @@ function lastRead(run, node, value) {
 function tries(run, value, { node, had }) {
   const m = run.messages;
   const own = (m?.of(value) ?? []).filter((i) => m.dest(i) === node && m.sent(i) <= had);
-  const counted = new Set(own.filter((i) => m.isDelivered(i)).map((i) => m.id(i)));
-  const bySource = new Map();
-  for (const i of own) {
-    if (!counted.has(m.id(i))) {
-      counted.add(m.id(i));
-      const of = bySource.get(m.src(i)) ?? { from: run.nodes[m.src(i)], count: 0, first: Infinity, last: 0, stoppedBy: new Map() };
-      const by = m.lostBy(i); // null if it is still in flight
-      of.count++;
-      of.first = Math.min(of.first, m.sent(i));
-      of.last = Math.max(of.last, m.sent(i));
-      of.stoppedBy.set(by, (of.stoppedBy.get(by) ?? 0) + 1);
-      bySource.set(m.src(i), of);
-    }
-  }
-  return [...bySource.values()];
+  const delivered = new Set(own.filter((i) => m.isDelivered(i)).map((i) => m.id(i)));
+  return d3.groups(own.filter((i) => !delivered.has(m.id(i))), (i) => m.id(i)).map(([, [first]]) => first);
 }
 
-/** Tries on one link in words: such as "n4 sent the value at 0.179 s. That message was stopped by partition 1.". Several are counted until the node had it. */
-export function tryText(run, { from, count: times, first, last, stoppedBy }, { name, had }) {
-  const when = times === 1 ? `at ${run.clock(first)}` : `${times} times between ${run.clock(first)} and ${run.clock(last)}${had === Infinity ? "" : `, before ${name} had it`}`;
+/** Describes the undelivered messages to some nodes, such as "n4 sent the value to n1 at 0.179 s. That message was stopped by partition 1.". */
+export function tryText(run, nodes) {
+  const m = run.messages;
+  const failed = nodes.flatMap((each) => each.tries);
+  if (failed.length === 0) {
+    return null;
+  }
+  const senders = d3.sort(new Set(failed.map((i) => m.src(i)))).map((node) => run.nodes[node]);
+  const [first, last] = d3.extent(failed, (i) => m.sent(i)).map((time) => run.clock(time));
+  const before = nodes[0].had === Infinity ? "" : `, before ${those(nodes)} had it`;
+  const when = first === last ? `at ${first}` : `in ${count(failed.length, "message")} between ${first} and ${last}${before}`;
+  const stoppedBy = d3.rollup(failed, (alike) => alike.length, (i) => m.lostBy(i));
   const causes = [...stoppedBy].map(
-    ([by, number]) => `${stoppedBy.size > 1 ? count(number, "message") : times === 1 ? "That message" : "Those messages"} ${number === 1 ? "was" : "were"} ${by === null ? "still in flight when the run ended" : `stopped by ${by}${during(run, by)}`}`,
+    ([by, number]) => `${stoppedBy.size > 1 ? count(number, "message") : number === 1 ? "That message" : "Those messages"} ${number === 1 ? "was" : "were"} ${by === null ? "still in flight when the run ended" : `stopped by ${by}${during(run, by)}`}`,
   );
-  return `${from} sent the value ${when}. ${causes.join(", and ")}.`;
+  return `${list(senders)} sent the value to ${list(nodes.map((each) => each.name))} ${when}. ${causes.join(", and ")}.`;
 }
+
+const list = (names, type = "conjunction") => new Intl.ListFormat("en-GB", { type }).format(names);
+const those = (nodes) => (nodes.length === 1 ? nodes[0].name : "those nodes");
 
 function during(run, name) {
   const fault = run.faults.find((each) => each.name === name);
@@ -88,19 +87,20 @@ export function neverGot({ values, messages, operations }, node, value) {
   return values.had(node, value) === Infinity && messages.hasAllOf(value) && !messages.of(value).some(brings) && !d3.range(operations.count).some(asks);
 }
 
-/** What is known about a node that does not have the value in the end; nothing is said that the page can't know. */
-export function neverText(run, value, { name, node, tries: failed }) {
-  if (!neverGot(run, node, value)) {
+/** Says when the attempts to reach some nodes ended; null unless the records prove that the value never reached them. */
+export function neverText(run, value, nodes) {
+  if (!nodes.every(({ node }) => neverGot(run, node, value))) {
     return null;
   }
+  const failed = nodes.flatMap((each) => each.tries);
   if (failed.length === 0) {
-    return `Nobody sent the value to ${name}.`;
+    return `Nobody sent the value to ${list(nodes.map((each) => each.name), "disjunction")}.`;
   }
-  const last = Math.max(...failed.map((each) => each.last));
-  const stops = failed.flatMap((each) => [...each.stoppedBy.keys()]);
+  const last = d3.max(failed, (i) => run.messages.sent(i));
+  const stops = failed.map((i) => run.messages.lostBy(i));
   const over = run.faults.filter((fault) => stops.includes(fault.name) && !fault.open && fault.end > last);
   const ended = over.map((fault) => `${fault.name} ended at ${run.clock(fault.end)}`).join(" and ");
-  return `Nobody sent the value to ${name} after ${run.clock(last)}${ended ? `, even though ${ended}` : ""}.`;
+  return `Nobody sent the value to ${those(nodes)} after ${run.clock(last)}${ended ? `, even though ${ended}` : ""}.`;
 }
 
 /** How the value spread, in one line. */

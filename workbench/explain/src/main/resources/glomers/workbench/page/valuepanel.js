@@ -96,27 +96,33 @@ function latencyText(run, value) {
   return `The value's stable latency is ${columns.latency[i]} ms. A node first acknowledged or showed the value at ${run.clock(columns.known[i])}, but a read ${columns.latency[i]} ms later still lacked it.`;
 }
 
-/** The frontier: who had it, and what stopped it on the way to the others. */
+/** The frontier: who had it, and what stopped it on the way to the others. Nodes that are alike share a row or a paragraph. */
 function table(run, value, nodes) {
+  const alike = (key) => [...d3.group(nodes, (each) => JSON.stringify(key(each))).values()];
+  const state = ({ node }) => (run.values.since(node, value) === Infinity ? "lacked" : "held");
+  const cells = (each) => [hadText(run, value, each), each.lastRead === null ? "" : `${each.lastRead.shows ? "shows it" : "lacks it"} at ${run.clock(each.lastRead.time)}`];
+  const sendersAndCauses = ({ tries }) => d3.sort(new Set(tries.map((i) => `${run.messages.src(i)} ${run.messages.lostBy(i)}`)));
+  const undelivered = alike((each) => [sendersAndCauses(each), each.had === Infinity, neverGot(run, each.node, value)])
+    .map((group) => [tryText(run, group), neverText(run, value, group)].join(" ").trim())
+    .filter((text) => text !== "");
   return h(
     "table",
     { class: "frontier" },
     h("caption", {}, `Which nodes had value ${value}`),
-    h("thead", {}, h("tr", {}, ["Node", "Had it", "Undelivered messages", "Last read"].map((name) => h("th", { scope: "col" }, name)))),
+    h("thead", {}, h("tr", {}, ["Nodes", "Had it", "Last read"].map((name) => h("th", { scope: "col" }, name)))),
     h(
       "tbody",
       {},
-      nodes.map((each) =>
+      alike((each) => [state(each), cells(each)]).map((group) =>
         h(
           "tr",
-          { class: run.values.since(each.node, value) === Infinity ? "lacked" : "held", "data-node": each.name },
-          h("th", { scope: "row" }, each.name),
-          h("td", {}, prose(hadText(run, value, each))),
-          h("td", {}, each.tries.map((failed) => h("div", {}, prose(tryText(run, failed, each)))), prose(neverText(run, value, each) ?? "")),
-          h("td", {}, prose(each.lastRead === null ? "" : `${each.lastRead.shows ? "shows it" : "lacks it"} at ${run.clock(each.lastRead.time)}`)),
+          { class: state(group[0]) },
+          h("th", { scope: "row" }, group.map((each) => each.name).join(", ")),
+          cells(group[0]).map((text) => h("td", {}, prose(text))),
         ),
       ),
     ),
+    h("tfoot", {}, undelivered.map((text) => h("tr", {}, h("td", { colspan: 3 }, prose(text))))),
   );
 }
 

@@ -1,0 +1,40 @@
+package glomers.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The table beside the diagram, which shows the nodes that had a value. */
+@Tag("slow")
+class NodeTableTest {
+  @Test
+  void senders_that_one_fault_stopped_share_a_sentence() {
+    try (Browser page = Browser.open(Report.of("simulate", "3c", "--seed", "1").page())) {
+      assertThat(page.texts(".frontier").get(0)).containsOnlyOnce("stopped by");
+      assertThat(page.texts(".frontier tfoot td"))
+          .containsExactly(
+              "n0, n1, n2 and n4 sent the value to n3 in 40 messages between 15.301 s and 19.801 s,"
+                  + " before n3 had it. Those messages were stopped by partition 2 (15.014 s to"
+                  + " 20.000 s).");
+      assertThat(page.texts(".frontier tbody th")).containsExactly("n0, n2, n4", "n1", "n3");
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void nodes_that_are_alike_share_a_row_and_a_sentence() {
+    Report report =
+        Report.of("simulate", "3b", "--challenge", "3c", "--node-count", "25", "--seed", "1");
+    try (Browser page = Browser.open(report.page())) {
+      assertThat(page.count(".frontier tbody tr")).isEqualTo(3);
+      assertThat(String.join(", ", page.texts(".frontier tbody th")).split(", ", -1))
+          .hasSize(25)
+          .doesNotHaveDuplicates();
+      assertThat(page.texts(".frontier").get(0))
+          .containsOnlyOnce("stopped by")
+          .containsOnlyOnce("Nobody sent the value to those nodes after 0.836 s");
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+}
