@@ -105,7 +105,7 @@ class ReportPageTest {
   @Tag("slow")
   @Test
   void the_page_of_a_passing_run_has_a_mark_for_each_operation_and_value() throws Exception {
-    Report report = Report.of("simulate", "3c", "--seed", "1");
+    Report report = Report.of("simulate", "3c", "--latency", "10", "--seed", "1");
     JsonNode results = report.results();
     try (Browser page = Browser.open(report.page())) {
       assertThat(page.texts(".verdict .badge")).containsExactly("Valid");

@@ -10,6 +10,16 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class TimelineTest {
   @Test
+  void a_sentence_replaces_the_chart_of_waiting_times_if_no_client_waited() {
+    try (Browser page = Browser.open(Report.of("simulate", "3c", "--seed", "1").page())) {
+      assertThat(page.count("#operation-latency svg")).isZero();
+      assertThat(page.texts("#operation-latency"))
+          .containsExactly("No client waited for a reply: every operation took 0 ms.");
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
   void faults_have_a_named_row_for_each_kind_and_texts_in_a_chart_do_not_cover_each_other()
       throws Exception {
     Report report =

@@ -1,5 +1,5 @@
 // Two charts of latencies: of the clients' operations, and of values until they are in all reads.
-import { tooltip } from "glomers/dom";
+import { h, tooltip } from "glomers/dom";
 import { count, millis, seconds } from "glomers/format";
 import { Chart, dots } from "glomers/chart";
 import { FATES } from "glomers/run";
@@ -11,11 +11,15 @@ const KINDS = [
   ["read, not ok", "failed-read"],
 ];
 
-/** How long clients waited, by kind and outcome. */
+/** How long clients waited, by kind and outcome. A sentence replaces the chart if every operation succeeded at once. */
 export function operationLatency(run, selection) {
   const { operations } = run;
   const took = (i) => (operations.end(i) === Infinity ? run.end - operations.begin(i) : operations.end(i) - operations.begin(i));
   const most = d3.max(d3.range(operations.count), took) ?? 0;
+  if (most === 0 && operations.count > 0 && d3.range(operations.count).every((i) => operations.outcome(i) === "ok")) {
+    const text = operations.count < operations.total ? `Each of the first ${count(operations.count, "operation")} took 0 ms.` : "No client waited for a reply: every operation took 0 ms.";
+    return { element: h("p", { id: "operation-latency" }, text), render() {} };
+  }
   const present = new Set(d3.range(operations.count).map((i) => operations.kind(i)));
   return new Chart(run, selection, {
     id: "operation-latency",
