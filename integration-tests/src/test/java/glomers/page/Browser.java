@@ -97,6 +97,11 @@ final class Browser implements AutoCloseable {
         Map.of("features", List.of(Map.of("name", "prefers-" + feature, "value", value))));
   }
 
+  /** Applies the page's styles for printing. */
+  void usePrintStyles() {
+    driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
+  }
+
   /** The page draws what is not on the screen a little later. */
   private void waitUntilDrawn() {
     waitUntil("return document.documentElement.dataset.ready === 'true'");

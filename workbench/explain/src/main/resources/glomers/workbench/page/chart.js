@@ -39,6 +39,7 @@ export class Chart {
       .join("svg")
       .attr("width", outer)
       .attr("height", this.height + MARGIN.top + MARGIN.bottom)
+      .call(scalable)
       .attr("role", "img")
       .attr("aria-label", this.label(this.run));
     svg.selectAll("*").remove();
@@ -114,6 +115,11 @@ export class Chart {
     texts.push(chosen);
     return chosen;
   }
+}
+
+/** Gives an SVG a viewBox of its own size, so that printing can shrink it to fit the paper. */
+export function scalable(svg) {
+  svg.attr("viewBox", `0 0 ${svg.attr("width")} ${svg.attr("height")}`);
 }
 
 /** @param entries a class, a text, and for a fault its colour */

@@ -1,5 +1,6 @@
 // A space-time diagram: a lane a node, time down, messages as arrows. For any part of the page, and for any page.
 import { h } from "glomers/dom";
+import { scalable } from "glomers/chart";
 import { choose } from "glomers/choose";
 import { byNumber, byStep, byTime, eventsOf, LINE, numbered, roomOf, Steps } from "glomers/events";
 import { count } from "glomers/format";
@@ -52,7 +53,7 @@ export function spaceTime(element, run, options = {}) {
   if (chosen.cutOff <= chosen.stretch[1]) {
     drawCutOff(svg, run.clock(chosen.cutOff), Math.max(0, y.after(chosen.cutOff)), right);
   }
-  element.replaceChildren(h("div", { class: "scroll" }, head.node(), svg.node()));
+  element.replaceChildren(h("div", { class: "scroll" }, head.call(scalable).node(), svg.call(scalable).node()));
   return { ...chosen, svg, scale: y.scale };
 }
 
