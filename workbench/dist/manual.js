@@ -8,7 +8,12 @@ const MOST = 12; // sections that a search lists
 
 /** An index that finds hyphenated names, such as not-everywhere, as a whole and by their parts. */
 function makeIndex() {
-  lunr.tokenizer.separator = /\s+/;
+  lunr.tokenizer.separator = /[^\w-]+/;
+  // Lunr merges the states of its word graph by this key. Its own key joins labels and ids without a separator, so it
+  // confuses states whose labels are digits, and a search for a number can throw.
+  lunr.TokenSet.prototype.toString = function () {
+    return JSON.stringify([this.final, Object.entries(this.edges).map(([label, next]) => [label, next.id])]);
+  };
   return lunr(function (/** @type {any} */ builder) {
     builder.ref("place");
     builder.field("title", { boost: 5 });
@@ -22,11 +27,11 @@ function makeIndex() {
 /** The sections with the words that were typed: first what has them in its title, then the glossary, then other sections that have them as typed. @param {string} typed */
 function find(typed) {
   index ??= makeIndex();
-  const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = typed.toLowerCase().match(/\w+(-\w+)*/g) ?? [];
   const hits = index.query((/** @type {any} */ query) => {
     for (const word of words) {
       query.term(lunr.tokenizer(word), { boost: 10 });
-      query.term(word.replace(/^\W+/, ""), { wildcard: lunr.Query.wildcard.TRAILING, usePipeline: false });
+      query.term(word, { wildcard: lunr.Query.wildcard.TRAILING, usePipeline: false });
     }
   });
   /** @type {Section[]} */
@@ -34,12 +39,14 @@ function find(typed) {
   const has = (/** @type {string} */ text) => text.toLowerCase().includes(typed.toLowerCase());
   const rank = (/** @type {Section} */ { title, link, text }) =>
     has(title) ? 0 : !has(text) ? 3 : link.startsWith("glossary.html") ? 1 : 2;
-  return found.sort((a, b) => rank(a) - rank(b)).slice(0, MOST);
+  // A query without words, such as "--", matches every section.
+  return found.filter(({ text }) => words.length > 0 || has(text)).sort((a, b) => rank(a) - rank(b)).slice(0, MOST);
 }
 
 /** @type {any} */
 let index; // once somebody searches
 const search = /** @type {HTMLInputElement} */ (document.querySelector("search input"));
+const menu = /** @type {HTMLElement} */ (document.querySelector("nav"));
 const list = /** @type {HTMLOListElement} */ (document.querySelector("search ol"));
 
 search.addEventListener("input", () => {
@@ -66,7 +73,16 @@ search.addEventListener("input", () => {
 document.addEventListener("keydown", (event) => {
   if (event.key === "/" && document.activeElement !== search) {
     event.preventDefault();
+    if (search.offsetParent === null) {
+      menu.showPopover();
+    }
     search.focus();
+  }
+});
+
+menu.addEventListener("click", ({ target }) => {
+  if (target instanceof window.HTMLAnchorElement) {
+    menu.togglePopover(false);
   }
 });
 

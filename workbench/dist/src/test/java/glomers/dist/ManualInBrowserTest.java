@@ -12,11 +12,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogType;
 
 /** The manual as its readers open it: from files, in a browser without a network. */
 @Execution(ExecutionMode.SAME_THREAD)
@@ -28,7 +32,7 @@ class ManualInBrowserTest {
   @BeforeAll
   static void start() {
     ChromeOptions options = new ChromeOptions();
-    options.addArguments("--window-size=1280,900", "--host-resolver-rules=MAP * ~NOTFOUND");
+    options.addArguments("--host-resolver-rules=MAP * ~NOTFOUND");
     browser = Chromium.start(options);
     browser.manage().timeouts().implicitlyWait(Duration.ofSeconds(20));
   }
@@ -48,6 +52,46 @@ class ManualInBrowserTest {
     assertThat(found("--seed")).isNotEmpty();
     assertThat(found("topologies")).anyMatch(title -> title.startsWith("Topologies"));
     assertThat(found("qwertyuiop")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"exit status 2", "2", "runLater()", "partition?", "\"quiescence\""})
+  void a_search_may_contain_numbers_and_punctuation(String words) {
+    open("index.html");
+    List<String> titles = found(words);
+    assertThat(browser.manage().logs().get(LogType.BROWSER)).isEmpty();
+    assertThat(titles).isNotEmpty();
+  }
+
+  @Test
+  void no_character_makes_a_search_throw() {
+    open("index.html");
+    browser.executeScript(
+        """
+        const field = document.querySelector("search input");
+        for (let code = 33; code < 127; code++) {
+          for (const times of [1, 2]) {
+            field.value = String.fromCharCode(code).repeat(times);
+            field.dispatchEvent(new Event("input"));
+          }
+        }
+        """);
+    assertThat(browser.manage().logs().get(LogType.BROWSER)).isEmpty();
+  }
+
+  @Test
+  void a_slash_opens_the_search_in_a_narrow_window() {
+    open("index.html", 500);
+    browser.findElement(By.tagName("body")).sendKeys("/");
+    assertThat(browser.switchTo().activeElement().getDomAttribute("type")).isEqualTo("search");
+  }
+
+  @Test
+  void choosing_a_section_closes_the_menu_in_a_narrow_window() {
+    open("part-3a.html", 500);
+    browser.findElement(By.cssSelector("[popovertarget]")).click();
+    browser.findElement(By.cssSelector("nav [aria-current] li a")).click();
+    assertThat(browser.findElement(By.tagName("nav")).isDisplayed()).isFalse();
   }
 
   @Test
@@ -123,6 +167,11 @@ class ManualInBrowserTest {
   }
 
   private static void open(String page) {
+    open(page, 1280);
+  }
+
+  private static void open(String page, int width) {
+    browser.manage().window().setSize(new Dimension(width, 900));
     browser.get(MANUAL.resolve(page).toUri().toString());
   }
 
