@@ -42,33 +42,34 @@ export function diagram(run, selection) {
     part.change();
   };
 
+  const filters = h(
+    "details",
+    {},
+    h("summary", {}, "Filters and spacing"),
+    h(
+      "form",
+      { class: "controls", submit: (event) => event.preventDefault(), "aria-label": "What the diagram shows" },
+      choice("Node", "pick-node", [["", "all"], ...run.nodes.map((node, n) => [n, node])], (value) => change({ node: value === "" ? null : Number(value) })),
+      choice("Type", "pick-type", [["", "all"], ...typesOf(run).map((type) => [type, type])], (value) => change({ type: value === "" ? null : value })),
+      choice("Operations", "pick-operations", [["", "for this value"], ["all", "all"], ["none", "none"]], (value) =>
+        change({ allOperations: value === "all", noOperations: value === "none" }),
+      ),
+      run.steps
+        ? null
+        : choice("Spacing", "pick-scale", [["", "one row per event"], ["time", "to scale"]], (value) => {
+            view.toScale = value === "time";
+            part.change();
+          }),
+    ),
+    run.steps || run.isSmall ? null : windowControls(run, selection, chosenIn),
+  );
   const element = section(
     "diagram",
     "Space-time diagram",
     h("p", { class: "hint" }, `Each node has a lane, and ${run.steps ? "each step has a row" : "time runs downwards"}. To read a message, hover over it, or select it with Tab and the arrow keys.`),
-    h(
-      "details",
-      {},
-      h("summary", {}, "Filters and spacing"),
-      h(
-        "form",
-        { class: "controls", submit: (event) => event.preventDefault(), "aria-label": "What the diagram shows" },
-        choice("Node", "pick-node", [["", "all"], ...run.nodes.map((node, n) => [n, node])], (value) => change({ node: value === "" ? null : Number(value) })),
-        choice("Type", "pick-type", [["", "all"], ...typesOf(run).map((type) => [type, type])], (value) => change({ type: value === "" ? null : value })),
-        choice("Operations", "pick-operations", [["", "for this value"], ["all", "all"], ["none", "none"]], (value) =>
-          change({ allOperations: value === "all", noOperations: value === "none" }),
-        ),
-        run.steps
-          ? null
-          : choice("Spacing", "pick-scale", [["", "one row per event"], ["time", "to scale"]], (value) => {
-              view.toScale = value === "time";
-              part.change();
-            }),
-      ),
-      run.steps || run.isSmall ? null : windowControls(run, selection, chosenIn),
-    ),
+    h("div", { class: "filters" }, filters, replies),
     legendOf([...LEGEND, ...kinds(run).map((kind) => [`band ${kind}`, kind, colour(run.faults.find((fault) => fault.kind === kind))])]),
-    h("div", { class: "journey" }, h("div", {}, plot, replies, note, pages), h("div", { class: "beside" }, run.steps ? stepList(run) : null, panel)),
+    h("div", { class: "journey" }, h("div", {}, plot, note, pages), h("div", { class: "beside" }, run.steps ? stepList(run) : null, panel)),
   );
 
   const part = new Part(element, draw);
