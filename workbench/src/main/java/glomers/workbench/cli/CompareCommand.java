@@ -29,7 +29,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "compare",
     description = {
-      "Compares programs side by side in challenges 3a to 3d.",
+      "Compares programs side by side in challenges 3a to 3c, and with 25 nodes.",
       "If you name only one program, our solutions run too. The name 3c selects 3c-flood and"
           + " 3c-origin. Use flags such as --nemesis to run a custom scenario instead of the"
           + " challenges.",

@@ -115,14 +115,14 @@ public record Comparison(
     }
     List<Row> counted = planned.select(rows, counting::contains);
     ExitStatus status = ExitStatus.ofOneSeed(about(lineup.judged()), counted, lessons);
-    List<ProgramSweep> failed =
+    List<ProgramSweep> troubled =
         counting.stream()
             .filter(it -> !sweeps.isEmpty() && it.settings().equals(costed.get()))
             .map(it -> sweeps.get(it.program()))
-            .filter(it -> it.first(Verdict.INVALID).isPresent())
+            .filter(it -> it.first(Verdict.INVALID).isPresent() || it.whyCutShort().isPresent())
             .toList();
-    if (!failed.isEmpty()) {
-      status = status.withFailures(costed.get(), failed);
+    if (!troubled.isEmpty()) {
+      status = status.withFailures(costed.get(), troubled);
     } else if (given.isEmpty() && !isOneScenario && !stop.isRequested()) {
       status = status.ofParts();
     }
@@ -146,7 +146,7 @@ public record Comparison(
         System.out.print(new Overview(lessons, costs, lineup.aimsAtTargets()).text(paint));
         notes.stream().map(Overview::wrapped).forEach(System.out::println);
       }
-      printVerdict(status, failed);
+      printVerdict(status, troubled);
       printEnd(status, page, sweeps.isEmpty(), stopped);
     }
     output.open(page);

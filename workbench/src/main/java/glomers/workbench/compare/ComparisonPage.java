@@ -133,7 +133,7 @@ public final class ComparisonPage {
       Scenario scenario = own.get(0).row().outcome().scenario();
       Map<String, Object> map = new LinkedHashMap<>();
       map.put("name", ComparisonTable.displayName(entry.getKey()));
-      map.put("heading", byScenario.size() > 1 ? Overview.heading(own.get(0).row()) : null);
+      map.put("heading", byScenario.size() > 1 ? Overview.heading(own.get(0).row(), false) : null);
       map.put("settings", ScenarioText.settings(scenario));
       map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
       map.put("nodes", scenario.nodeCount());

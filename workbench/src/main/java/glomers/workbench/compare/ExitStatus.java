@@ -6,6 +6,7 @@ import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.VerdictText;
+import glomers.workbench.run.SeedResult;
 import glomers.workbench.scenario.Challenge;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,17 +56,19 @@ record ExitStatus(Verdict verdict, String text) {
         : this;
   }
 
-  /** Makes the verdict invalid, because programs that count failed a seed of the costs. */
+  /** Adds programs that count, and that failed a seed of the costs, or could not run all seeds. */
   ExitStatus withFailures(String challenge, List<ProgramSweep> failed) {
-    String seeds =
-        failed.stream()
-            .map(
-                it ->
-                    "The program %s fails challenge %s with seed %d."
-                        .formatted(
-                            it.name(), challenge, it.first(Verdict.INVALID).orElseThrow().seed()))
-            .collect(Collectors.joining(" "));
-    return new ExitStatus(Verdict.INVALID, verdict == Verdict.VALID ? seeds : text + ". " + seeds);
+    Verdict all = verdict;
+    List<String> sentences = new ArrayList<>(verdict == Verdict.VALID ? List.of() : List.of(text));
+    for (ProgramSweep program : failed) {
+      Optional<Long> seed = program.first(Verdict.INVALID).map(SeedResult::seed);
+      all = all.and(seed.isPresent() ? Verdict.INVALID : Verdict.UNKNOWN);
+      String what =
+          seed.map(it -> "fails challenge " + challenge + " with seed " + it)
+              .orElse("has no verdict in challenge " + challenge + ", because the memory ran out");
+      sentences.add("The program " + program.name() + " " + what);
+    }
+    return new ExitStatus(all, String.join(". ", sentences) + ".");
   }
 
   /** Returns the programs that decide the exit status of {@code --seeds}. There is at least one. */

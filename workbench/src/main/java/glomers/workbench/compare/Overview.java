@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTargets) {
   private static final int WIDTH = 80;
+  private static final int MAX_WIDE_COLUMNS = 4;
 
   String text(Paint paint) {
     return lessons.get(0).rows().isEmpty()
@@ -56,9 +57,10 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
 
   private String grid(Paint paint) {
     List<Row> challenges = lessons.get(0).rows();
+    boolean isNarrow = challenges.size() > MAX_WIDE_COLUMNS;
     List<List<String>> rows = new ArrayList<>();
-    rows.add(challenges.stream().map(it -> heading(it).get(0)).toList());
-    rows.add(challenges.stream().map(it -> heading(it).get(1)).toList());
+    rows.add(challenges.stream().map(it -> heading(it, isNarrow).get(0)).toList());
+    rows.add(challenges.stream().map(it -> heading(it, isNarrow).get(1)).toList());
     for (Lesson lesson : lessons) {
       Stream<String> cells = lesson.rows().stream().map(it -> cell(it.outcome()));
       rows.add(Stream.concat(cells, Stream.generate(() -> "-")).limit(challenges.size()).toList());
@@ -75,12 +77,12 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
   }
 
   /** Returns the two lines that head a run's column, in the terminal and on the page. */
-  static List<String> heading(Row row) {
+  static List<String> heading(Row row, boolean isNarrow) {
     if (row.settings().equals(Challenge.C3D.id())) {
       return List.of(Lesson.LARGE_RUN.split("(?<=,) ", 2));
     }
     Scenario scenario = row.outcome().scenario();
-    return scenario.hasCrashes()
+    return isNarrow
         ? List.of("challenge", row.settings())
         : List.of("challenge " + row.settings(), ScenarioText.difficulty(scenario));
   }

@@ -40,6 +40,12 @@ class OverviewTest {
   }
 
   @Test
+  void five_columns_leave_room_for_the_names() {
+    List<Row> five = Stream.concat(rows.stream(), Stream.of(row(Challenge.CRASH))).toList();
+    assertThat(text(List.of(lesson("my-batch-crash", five)))).contains("  my-batch-crash  valid");
+  }
+
+  @Test
   void a_long_name_gets_a_line_of_its_own() {
     String name = "long".repeat(15);
 

@@ -52,7 +52,11 @@ public record CostTable(String title, List<ProgramSweep> programs) {
       if (!HeapWatch.isCauseOf(e)) {
         throw e;
       }
-      sweep.cutShort("the workbench ran out of memory");
+      sweep.cutShort(
+          "the workbench ran out of memory before seed "
+              + sweep.runs().size()
+              + " ended. "
+              + HeapWatch.advice());
     }
     return sweep;
   }
@@ -94,7 +98,7 @@ public record CostTable(String title, List<ProgramSweep> programs) {
   public List<String> notes() {
     List<String> notes = new ArrayList<>(List.of(RunFigures.DELAY));
     for (ProgramSweep runs : programs) {
-      runs.whyCutShort().ifPresent(why -> notes.add(runs.name() + " has no figures: " + why));
+      runs.whyCutShort().ifPresent(why -> notes.add("no figures for " + runs.name() + ": " + why));
     }
     return notes;
   }

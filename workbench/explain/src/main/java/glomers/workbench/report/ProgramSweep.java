@@ -46,7 +46,8 @@ public final class ProgramSweep {
     whyCutShort = Optional.of(why);
   }
 
-  Optional<String> whyCutShort() {
+  /** Returns why the program did not run all seeds; empty if it did. */
+  public Optional<String> whyCutShort() {
     return whyCutShort;
   }
 

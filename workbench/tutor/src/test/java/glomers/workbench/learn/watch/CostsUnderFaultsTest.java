@@ -24,7 +24,7 @@ class CostsUnderFaultsTest {
   void an_aborted_run_is_the_last_and_leaves_no_figures() throws Exception {
     Costs.Table table = measure(() -> new MistakenNode("sends on for ever, but not back"));
     assertThat(table.rows().get(1)).containsExactly("yours", "0 of 1", "-", "-", "-");
-    assertThat(table.notes()).contains("yours has no figures: the run with seed 0 was aborted");
+    assertThat(table.notes()).contains("no figures for yours: the run with seed 0 was aborted");
   }
 
   @Test
@@ -36,7 +36,7 @@ class CostsUnderFaultsTest {
               error.setStackTrace(new StackTraceElement[0]); // not thrown by the program's own code
               throw error;
             });
-    assertThat(table.notes()).contains("yours has no figures: the workbench ran out of memory");
+    assertThat(table.notes()).anyMatch(it -> it.contains("ran out of memory before seed 0 ended"));
     assertThat(table.remarks()).isEmpty();
   }
 
