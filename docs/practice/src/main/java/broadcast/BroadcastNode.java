@@ -45,7 +45,7 @@ public final class BroadcastNode implements NodeProgram {
     node.on(Read.class, this::read);
     node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
     node.on(Gossip.class, this::gossip);
-    node.runLater(Duration.ofMillis(200), this::flush);
+    node.every(Duration.ofMillis(200), this::flush);
   }
 
   private synchronized void broadcast(Request<Broadcast> request) {
@@ -75,7 +75,6 @@ public final class BroadcastNode implements NodeProgram {
             .thenAccept(ok -> acknowledged(peer));
       }
     }
-    node.runLater(Duration.ofMillis(200), this::flush);
   }
 
   private synchronized void acknowledged(String peer) {

@@ -51,9 +51,11 @@ final class FailureLog {
   /**
    * Runs the task of a timer, and logs an exception that it throws. If it had set no other timer by
    * then, the log says so: a task that should run again and again has ended.
+   *
+   * @param isPeriodic whether the caller will set the next timer
    */
-  void runTask(Runnable task) {
-    HAS_SET_TIMER.set(false);
+  void runTask(Runnable task, boolean isPeriodic) {
+    HAS_SET_TIMER.set(isPeriodic);
     try {
       task.run();
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {

@@ -98,7 +98,30 @@ public final class Node {
       throw new IllegalArgumentException("delay must not be negative, but is " + delay);
     }
     runtime.failures.timerSet();
-    return runtime.environment.runLater(bounded(delay), () -> runtime.failures.runTask(task));
+    return runtime.environment.runLater(
+        bounded(delay), () -> runtime.failures.runTask(task, false));
+  }
+
+  /**
+   * Runs the task again and again. The first run is one interval after {@code init}, or after this
+   * call if that is later. Each further run is one interval after the last has ended, so runs never
+   * overlap. If the task throws an exception, that is logged, and the task still runs again.
+   *
+   * <p>Under Maelstrom, peers are sure to exist only once {@code topology} has arrived. If a task
+   * sends messages even when the node has no values, start it in the handler for {@code topology}.
+   *
+   * @param interval more than zero
+   * @return a timer that any thread, or the task itself, can cancel; a run that has begun finishes
+   */
+  public Environment.Timer every(Duration interval, Runnable task) {
+    Objects.requireNonNull(interval, "interval must not be null");
+    Objects.requireNonNull(task, "task must not be null");
+    if (interval.isZero() || interval.isNegative()) {
+      throw new IllegalArgumentException("interval must be more than zero, but is " + interval);
+    }
+    PeriodicTask periodic = new PeriodicTask(runtime, interval, task);
+    runtime.startAfterInit(periodic);
+    return periodic;
   }
 
   /** The time since an arbitrary origin, in nanoseconds: simulated if the environment is. */

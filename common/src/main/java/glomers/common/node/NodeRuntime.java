@@ -13,7 +13,9 @@ import glomers.common.protocol.Unreadable;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Dispatches a node's incoming messages to its handlers and pending RPCs. Processes, simulations
@@ -26,6 +28,7 @@ public final class NodeRuntime {
   final PendingRpcs rpcs;
   volatile Cluster cluster = new Cluster("", List.of(), List.of());
   private final Map<String, Registration<?>> handlers = new ConcurrentHashMap<>();
+  private final Queue<PeriodicTask> unstarted = new ConcurrentLinkedQueue<>();
   private final Node node;
 
   /** The cluster's membership. All fields are empty until the {@code init} message arrives. */
@@ -91,6 +94,19 @@ public final class NodeRuntime {
     }
   }
 
+  void startAfterInit(PeriodicTask task) {
+    unstarted.add(task); // before the check, so that a concurrent init can't miss it
+    if (initialized()) {
+      startPeriodicTasks();
+    }
+  }
+
+  private void startPeriodicTasks() {
+    for (PeriodicTask task = unstarted.poll(); task != null; task = unstarted.poll()) {
+      task.scheduleNext();
+    }
+  }
+
   private void serve(Request<Body> request) {
     Body body = request.body();
     if (body instanceof Init init) {
@@ -115,6 +131,7 @@ public final class NodeRuntime {
       cluster = new Cluster(init.nodeId(), init.nodeIds(), peers);
     }
     node.reply(request, new InitOk());
+    startPeriodicTasks();
   }
 
   private void handle(Request<Body> request) {

@@ -1,5 +1,6 @@
 package glomers.common.protocol;
 
+import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JacksonException.Reference;
 import tools.jackson.databind.JavaType;
@@ -64,10 +66,28 @@ final class BindingProblem {
         + (found.isEmpty() ? "but is " + Fields.text(value) : found);
   }
 
+  /** The declaration of the innermost record component that was being read, if there was one. */
+  static Optional<String> componentOf(JacksonException exception) {
+    return exception.getPath().stream()
+        .flatMap(
+            step ->
+                step.from() instanceof Class<?> type && type.isRecord()
+                    ? declared(type, step.getPropertyName())
+                    : Stream.empty())
+        .reduce((outer, inner) -> inner)
+        .map(
+            it ->
+                it.getGenericType().getTypeName().replaceAll("\\w+[.$]", "") + " " + it.getName());
+  }
+
+  private static Stream<RecordComponent> declared(Class<?> record, String field) {
+    return Arrays.stream(record.getRecordComponents())
+        .filter(it -> BodyFormat.snakeCase(it.getName()).equals(field));
+  }
+
   /** The type of a record's component, or of what its {@code Optional} holds. */
   private static Optional<JavaType> component(JavaType record, String field) {
-    return Arrays.stream(record.getRawClass().getRecordComponents())
-        .filter(component -> BodyFormat.snakeCase(component.getName()).equals(field))
+    return declared(record.getRawClass(), field)
         .map(component -> TYPES.constructType(component.getGenericType()))
         .map(type -> type.isReferenceType() ? type.getContentType() : type)
         .findFirst();

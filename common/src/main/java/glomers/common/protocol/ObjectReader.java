@@ -11,6 +11,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.async.ByteArrayFeeder;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
@@ -20,6 +21,8 @@ import tools.jackson.core.json.JsonFactory;
  * parser costs about as much as reading a line. Not thread-safe.
  */
 final class ObjectReader {
+  private static final int MAX_REASON_CHARS = 160;
+
   private final JsonFactory json;
   private JsonParser parser;
 
@@ -45,10 +48,40 @@ final class ObjectReader {
         }
       }
     } catch (JacksonException e) {
-      // Its message is about the parser, not about the line.
+      // This parser counts positions from the first line, so another one finds the place.
     }
     parser = newParser(); // the old one may wait for the rest of the line
-    throw new MalformedMessageException("not a JSON object");
+    throw new MalformedMessageException("not a JSON object" + syntaxError(line));
+  }
+
+  /** Says where a line is not valid JSON, and why. Empty if the line is another JSON value. */
+  private String syntaxError(byte[] line) {
+    try (JsonParser whole =
+        json.createParser(ObjectReadContext.empty(), new String(line, StandardCharsets.UTF_8))) {
+      whole.nextToken();
+      whole.skipChildren();
+      return whole.nextToken() == null ? "" : at(whole.currentTokenLocation(), "A second value");
+    } catch (JacksonException e) {
+      // The rest of Jackson's text is about its own settings.
+      return at(
+          e.getLocation(),
+          e.getOriginalMessage()
+              .replaceFirst(
+                  "(?s)(: enable| \\(?(start marker|for \\w+ starting|not recog|\\d+, from)).*",
+                  ""));
+    }
+  }
+
+  private static String at(TokenStreamLocation location, String reason) {
+    String column =
+        location == null || location.getColumnNr() < 1
+            ? ""
+            : " at column " + location.getColumnNr();
+    return column
+        + ": "
+        + reason
+            .substring(0, Math.min(reason.length(), MAX_REASON_CHARS))
+            .replaceAll("\\p{C}", "?");
   }
 
   private JsonParser newParser() {

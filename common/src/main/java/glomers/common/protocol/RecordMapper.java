@@ -110,8 +110,15 @@ public final class RecordMapper {
     try {
       return JSON.readValue(JsonText.of(body.fields()), type);
     } catch (InvalidDefinitionException e) {
-      throw new IllegalArgumentException(
-          type.getSimpleName() + " can't be read from JSON" + reason(e), e);
+      String text = type.getSimpleName() + " can't be read from JSON" + reason(e);
+      IllegalArgumentException problem = new IllegalArgumentException(text);
+      if (e.getPath().isEmpty()) {
+        problem.initCause(e);
+      } else {
+        // Each such message is logged, and its stack trace would show only the library.
+        problem.setStackTrace(new StackTraceElement[0]);
+      }
+      throw problem;
     } catch (JacksonException e) {
       String text = BindingProblem.of(e, body, JSON.constructType(type));
       return new Unreadable(body.type(), new Body.Error(ErrorCode.MALFORMED_REQUEST, text));
@@ -123,7 +130,12 @@ public final class RecordMapper {
     if (message.endsWith(OPAQUE)) {
       return ": " + message;
     }
-    return message.contains("Key deserializer") ? KEYS : "";
+    if (message.contains("Key deserializer")) {
+      return KEYS;
+    }
+    return BindingProblem.componentOf(e)
+        .map(": the type of the component `%s` can't be constructed. Use a record"::formatted)
+        .orElse("");
   }
 
   /**

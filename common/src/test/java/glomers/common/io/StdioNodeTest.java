@@ -102,7 +102,7 @@ class StdioNodeTest {
     assertThat(status).isZero();
     assertThat(answers()).hasSize(2);
     assertThat(log.toString(UTF_8))
-        .startsWith("line 2 of STDIN is not a message (not a JSON object): ")
+        .startsWith("line 2 of STDIN is not a message (not a JSON object at column ")
         .endsWith(": oo?ps\n")
         .hasLineCount(1);
   }

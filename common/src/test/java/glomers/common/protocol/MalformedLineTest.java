@@ -173,6 +173,13 @@ class MalformedLineTest {
     codec.decode(codec.encode(Message.reply(message.dest(), message.src(), 1, error)));
   }
 
+  @Test
+  void invalid_json_is_refused_with_the_place_and_the_reason() {
+    assertRefused("{\"a\":1,}", "not a JSON object at column 8: Unexpected character ('}'");
+    assertRefused("{\"a\":1", "not a JSON object at column 7: Unexpected end-of-input");
+    assertRefused("{} {}", "not a JSON object at column 4: A second value");
+  }
+
   private void assertRefused(String line, String reason) {
     assertThatThrownBy(() -> decode(line))
         .isInstanceOf(MalformedMessageException.class)

@@ -80,7 +80,7 @@ public final class AntiEntropyBroadcast implements NodeProgram {
       started = true;
     }
     if (first && !node.peers().isEmpty()) {
-      node.runLater(INTERVAL, this::syncWithSomePeer);
+      node.every(INTERVAL, this::syncWithSomePeer);
     }
     node.reply(request, new TopologyOk());
   }
@@ -88,7 +88,6 @@ public final class AntiEntropyBroadcast implements NodeProgram {
   private void syncWithSomePeer() {
     List<String> peers = node.peers();
     node.send(peers.get(node.random().nextInt(peers.size())), new Sync(copy()));
-    node.runLater(INTERVAL, this::syncWithSomePeer);
   }
 
   private void sync(Request<Sync> request) {

@@ -55,7 +55,7 @@ public final class GroupCommitBroadcast implements NodeProgram {
     node.on(Read.class, this::read);
     node.on(Topology.class, this::topology);
     node.on(Batch.class, this::batch);
-    node.runLater(SEND_INTERVAL, this::sendBatches);
+    node.every(SEND_INTERVAL, this::sendBatches);
   }
 
   private synchronized void broadcast(Request<Broadcast> request) {
@@ -116,7 +116,6 @@ public final class GroupCommitBroadcast implements NodeProgram {
             .thenAccept(ok -> acknowledged(peer, batch));
       }
     }
-    node.runLater(SEND_INTERVAL, this::sendBatches);
   }
 
   private synchronized void acknowledged(String peer, List<Long> batch) {

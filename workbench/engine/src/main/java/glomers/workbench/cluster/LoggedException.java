@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * @param time when, on the test's clock, in nanoseconds; a process logs no times
  * @param source what threw it
  * @param message the body of the message that a handler failed on; otherwise empty
- * @param exception the simple name of its class
+ * @param exception the simple name of its class, and why a message was unreadable, if that caused
+ *     it
  * @param place the innermost line of the program's source, such as {@code Node.java:12}
  * @param cause the last cause of a Java exception, with its place
  * @param ended whether it ended a thread, a task, or a timer task that had not set the next timer
@@ -100,7 +101,12 @@ public record LoggedException(
       if (source != null) {
         String message = entry instanceof LogEntry.HandlerFailed failed ? failed.body() : "";
         boolean ended = entry instanceof LogEntry.TimerFailed timer && timer.wasLast();
-        String name = log.get(i + 1).split(":", 2)[0].replaceFirst(".*[.$]", "");
+        String[] thrown = log.get(i + 1).split(":", 2);
+        // No line of the program shows why a message is unreadable, so the library's text must.
+        boolean isUnreadable = thrown.length > 1 && thrown[1].contains("can't be read from JSON:");
+        String name =
+            thrown[0].replaceFirst(".*[.$]", "")
+                + (isUnreadable ? " (" + thrown[1].strip() + ")" : "");
         JavaTrace trace = new JavaTrace(log.subList(i + 2, log.size()));
         // A failed RPC is what a callback is given, and not a mistake in the program.
         Optional<String> cause =

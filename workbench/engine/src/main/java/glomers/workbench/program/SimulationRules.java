@@ -27,11 +27,11 @@ import javax.lang.model.util.Types;
 final class SimulationRules extends TreePathScanner<Void, Void> {
   private static final String THREAD =
       "can use another thread or process, but simulated code must run in handlers,"
-          + " timers or callbacks\nTo do something later: node.runLater(delay, task)";
+          + " timers or callbacks\nTo do something later: node.runLater(delay, task) or node.every(interval, task)";
 
   private static final String WAITING =
       "can pause the thread, which would freeze all nodes and the clock in a simulation\n"
-          + "To do something later: node.runLater(delay, task)";
+          + "To do something later: node.runLater(delay, task) or node.every(interval, task)";
 
   private static final String CLOCK =
       "reads the machine's clock, but a simulation has its own clock\n"

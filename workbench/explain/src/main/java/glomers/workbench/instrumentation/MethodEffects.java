@@ -198,6 +198,7 @@ public record MethodEffects(
         && (name.equals("reply")
             || name.equals("send")
             || name.equals("rpc")
+            || name.equals("every")
             || name.equals("runLater"));
   }
 

@@ -46,7 +46,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
   private static final Pattern READ_ONLY_METHOD =
       Pattern.compile(
           "contains\\w*|copyOf|entrySet|equals|get(OrDefault|Key|Value)?|hasNext|id|isEmpty|iterator"
-              + "|keySet|next|of|peers|reply|rpc|runLater|send|size|stream|valueOf|values");
+              + "|every|keySet|next|of|peers|reply|rpc|runLater|send|size|stream|valueOf|values");
 
   private final List<Site> sites;
   private final List<Execution> executions = new ArrayList<>();
@@ -308,11 +308,10 @@ final class EffectRecorder implements ReplayObserver, Journal {
   }
 
   @Override
-  public boolean shouldCancel(int timer) {
+  public void onCancel(int timer) {
     flushPendingWrite();
     SourceLocation location = SourceLocation.current();
     record(location, new Action.Cancel(timer), nextOccurrence(location), captureStack());
-    return true;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.common.node.Environment;
 import glomers.workbench.instrumentation.AccessKind;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.trace.Effect.Occurrence;
@@ -58,13 +59,14 @@ final class Experiment implements ReplayObserver {
   }
 
   @Override
-  public boolean shouldCancel(int timer) {
-    return !(occurrence.site() instanceof SourceLocation && shouldAlter(SourceLocation.current()));
-  }
-
-  @Override
   public boolean before(Object[] arguments, int site) {
-    return shouldAlter(site);
+    // A cancellation is known only by its location. The whole call is skipped, because a periodic
+    // task would remember it.
+    boolean cancels =
+        occurrence.site() instanceof SourceLocation
+            && sites.get(site).call().name().equals("cancel")
+            && arguments[0] instanceof Environment.Timer;
+    return cancels ? shouldAlter(SourceLocation.current()) : shouldAlter(site);
   }
 
   /** Returns a stand-in for the skipped call's result: null, false or zero. */

@@ -56,14 +56,13 @@ final class Replay implements NodeLog {
     this.maxWork = maxWork;
   }
 
-  /** The timer handle given to the program. It lets the observer veto a cancellation. */
+  /** The timer handle given to the program. It reports a cancellation to the observer. */
   record NumberedTimer(int number, Environment.Timer timer, ReplayObserver observer)
       implements Environment.Timer {
     @Override
     public void cancel() {
-      if (observer.shouldCancel(number)) {
-        timer.cancel();
-      }
+      observer.onCancel(number);
+      timer.cancel();
     }
   }
 

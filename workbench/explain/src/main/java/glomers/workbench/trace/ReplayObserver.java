@@ -23,8 +23,8 @@ interface ReplayObserver extends Observer {
   boolean shouldJump(
       ProbePoint point, boolean wouldJump, int comparison, Object left, Object right);
 
-  /** Called when the program cancels a timer. Returns false to ignore the cancellation. */
-  boolean shouldCancel(int timer);
+  /** Called when the program cancels a timer. */
+  default void onCancel(int timer) {}
 
   default void onEventEnd() {
     flushPendingWrite();

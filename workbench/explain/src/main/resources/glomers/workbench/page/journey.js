@@ -121,7 +121,7 @@ export function spreadText(run, value, nodes) {
     parts.push(`The value spread to ${holders.length} of ${nodes.length} nodes${isTraced ? ` ${within}, in at most ${count(hops, "hop")}` : ""}.`);
     parts.push(`${count(all.length, "message")}${m.hasAllOf(value) ? "" : " on this page"} carried the value: ${brought} spread it to a new node, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
     const replies = m.repliesTo(value).filter((i) => m.lostBy(i) !== null).length;
-    parts.push(...(replies > 0 ? [`${replies} of their replies ${replies === 1 ? "was" : "were"} lost.`] : []));
+    parts.push(...(replies > 0 ? [`On the way back, ${replies} ${replies === 1 ? "reply was" : "replies were"} lost.`] : []));
   }
   return parts.join(" ");
 }

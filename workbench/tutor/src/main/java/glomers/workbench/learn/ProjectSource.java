@@ -8,6 +8,7 @@ import glomers.workbench.program.EditedPart;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.OurProgram;
+import glomers.workbench.program.OutdatedLibrary;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.ProgramProcess;
@@ -36,6 +37,7 @@ public final class ProjectSource implements Source {
   private final Optional<String> part;
   private final Optional<String> remark;
   private final Optional<Path> processLogs;
+  private volatile Optional<String> outdatedLibrary = Optional.empty(); // for the latest attempt
 
   /**
    * @param args the program's arguments
@@ -89,7 +91,7 @@ public final class ProjectSource implements Source {
   public Attempt attempt() {
     try {
       if (processLogs.isPresent()) {
-        SystemUnderTest system = asProcesses(compiler.load(project, name(), Optional.empty()));
+        SystemUnderTest system = asProcesses(load(Optional.empty()));
         Path logs = processLogs.get();
         return new Attempt.Ready(
             new ProgramSubject(
@@ -97,13 +99,19 @@ public final class ProjectSource implements Source {
       }
       String word = part.orElse(RepeatCommand.word(project.directory()));
       String real = RepeatCommand.ofRealClimb(word, climbFlags, args);
-      return new Attempt.Ready(subject(compiler.load(project, name(), Optional.of(real))));
+      return new Attempt.Ready(subject(load(Optional.of(real))));
     } catch (RefusedSourceException e) {
       return new Attempt.Broken(
           e.compiles() ? Status.REFUSED : Status.DOES_NOT_COMPILE, e.briefLines());
     } catch (ProgramException e) {
       return new Attempt.Broken(Status.REFUSED, List.of(e.getMessage()));
     }
+  }
+
+  private LoadedProgram load(Optional<String> realCommand) throws ProgramException {
+    LoadedProgram program = compiler.load(project, name(), realCommand);
+    outdatedLibrary = OutdatedLibrary.remark(program.compiled());
+    return program;
   }
 
   /** Writes the classes to where processes find them: for an exercise, a temporary directory. */
@@ -162,7 +170,7 @@ public final class ProjectSource implements Source {
 
   @Override
   public Optional<String> remark() {
-    return remark.or(project::problemForMaven);
+    return remark.or(project::problemForMaven).or(() -> outdatedLibrary);
   }
 
   /** Writes the classes, so that the project's script {@code node} runs this version. */

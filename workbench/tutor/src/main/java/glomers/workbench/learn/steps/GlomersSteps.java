@@ -216,7 +216,7 @@ final class GlomersSteps {
                               + " value?"))
                   .withJavaHint(
                       "The CompletionStage that node.rpc returns tells you whether a reply arrived."
-                          + " node.runLater runs a task after a delay."),
+                          + " node.runLater runs a task after a delay, and node.every repeats one."),
               Check.All.of(
                   MistakeCheck.race(Sharing.TIMERS),
                   check(40, Scenarios::partition, Scenarios.partition(0), Scenarios.partition(30)),
@@ -298,7 +298,7 @@ final class GlomersSteps {
                           "The targets allow a one-second delay. How could a node use that time to"
                               + " send fewer messages?",
                           PARTITION_HINT))
-                  .withJavaHint("node.runLater runs a task after a delay.")));
+                  .withJavaHint("node.every runs a task at regular intervals.")));
 
   private GlomersSteps() {}
 
