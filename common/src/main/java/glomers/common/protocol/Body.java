@@ -22,9 +22,9 @@ import java.util.Map;
  * Message envelope}, and the runtime sets them.
  *
  * <p>A component of a program's own record is a number, string, boolean, enum, list, map, another
- * record, or an {@code Optional} of these: anything that Jackson's data binding can write and read.
- * All components except an {@code Optional} must be present and not null. A node sends what the
- * record holds at that moment, and each receiver gets its own copy, as over a network.
+ * record, or an {@code Optional} of these. All components except an {@code Optional} must be
+ * present and not null. A node sends what the record holds at that moment, and each receiver gets
+ * its own copy, as over a network.
  *
  * <p>The predefined bodies are immutable and safe to share between threads.
  */
