@@ -42,7 +42,7 @@ class PeriodicTwinsTest {
         }
         synchronized List<Long> add(List<Long> more) { values.addAll(more); return List.copyOf(values); }
         synchronized void queue(long value) {
-          values.add(value);
+          values.add(value); // queued
           node.peers().forEach(peer -> outbox.computeIfAbsent(peer, any -> new TreeSet<>()).add(value));
         }
         synchronized void flush() {
@@ -54,7 +54,6 @@ class PeriodicTwinsTest {
         }
         synchronized void done(String peer, List<Long> batch) {
           outbox.get(peer).removeAll(batch);
-          // done
         }
       }
       """;
@@ -66,9 +65,9 @@ class PeriodicTwinsTest {
       delimiter = '|',
       textBlock =
           """
-          // done                 | ''              | All steps pass
+          // queued               | ''              | All steps pass
           removeAll(batch)        | clear()         | timer flush
-          // done                 | timer.cancel(); | > 36  cancels timer flush
+          // queued               | timer.cancel(); | > 24  cancels timer
           synchronized void flush | void flush      | no lock prevents this
           removeAll(batch)        | size()          | remark
           """)
@@ -121,7 +120,8 @@ class PeriodicTwinsTest {
     for (String twin : List.of(source, byHand)) {
       Files.writeString(
           Files.createDirectories(directory.resolve("mine")).resolve("Mine.java"), twin);
-      outputs.add(CommandRun.of(directory, command.split(" ")).output().replaceAll("took .*", ""));
+      outputs.add(
+          CommandRun.of(directory, command.split(" ")).output().replaceAll("(took|report) .*", ""));
     }
     return outputs;
   }

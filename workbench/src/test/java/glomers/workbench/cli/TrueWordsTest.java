@@ -95,6 +95,23 @@ class TrueWordsTest {
   }
 
   @Test
+  void a_component_that_can_not_be_constructed_is_named_with_its_type() throws Exception {
+    String sealed =
+        """
+        sealed interface Item {}
+        record One(long value) implements Item {}
+        record Share(List<Item> newItems) implements Body {}
+        void add(long value) {
+          values.add(value);
+          node.peers().forEach(peer -> node.send(peer, new Share(List.of(new One(value)))));
+        }
+        void share(Share share) {}
+        """;
+    assertThat(run(sealed, "learn", "--once"))
+        .contains("the type of the component `List<Item> newItems` can't be constructed");
+  }
+
+  @Test
   void a_table_with_lines_of_several_files_names_them() throws Exception {
     Files.writeString(
         Files.createDirectory(directory.resolve("mine")).resolve("Box.java"),
