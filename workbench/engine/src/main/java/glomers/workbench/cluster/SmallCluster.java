@@ -141,7 +141,7 @@ public final class SmallCluster {
 
   /**
    * Removes and returns the first waiting task that matches {@code filter}, so that the caller can
-   * choose when to run it.
+   * choose when to run it. The clock advances to the time at which the task is due.
    */
   public Optional<NodeTask> take(Predicate<NodeTask> filter) {
     Optional<EventLoop.Event> found =
@@ -149,6 +149,7 @@ public final class SmallCluster {
             .filter(entry -> filter.test(entry.getValue()))
             .findFirst()
             .map(Map.Entry::getKey);
+    found.ifPresent(loop::skipTo);
     found.ifPresent(loop::cancel);
     return found.map(waiting::remove);
   }

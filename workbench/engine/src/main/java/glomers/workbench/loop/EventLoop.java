@@ -167,12 +167,20 @@ public final class EventLoop {
     virtualNow = Math.max(virtualNow, time);
   }
 
+  /**
+   * Advances the virtual clock to an event's time without running anything. Earlier events run
+   * late.
+   */
+  public void skipTo(Event event) {
+    virtualNow = Math.max(virtualNow, event.time);
+  }
+
   /** Runs the next due event, or else the next posted action; false if there is neither. */
   private boolean runNext() {
     Event next = queue.peek();
     if (next != null && (!real || next.time <= now())) {
       queue.remove(next);
-      virtualNow = next.time;
+      virtualNow = Math.max(virtualNow, next.time);
       next.action.run();
       return true;
     }

@@ -1,8 +1,6 @@
 package glomers.workbench.instrumentation;
 
 import glomers.workbench.instrumentation.LibraryCall.Use;
-import java.lang.reflect.RecordComponent;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,14 +14,18 @@ import org.objectweb.asm.Handle;
  * @param readsElements whether it also reads the objects inside an array argument, such as varargs
  * @param writtenIndex the index of the argument that the method modifies, or -1 if there is none.
  *     The receiver of an instance method counts as argument 0
+ * @param traversal how the method reaches the objects inside the arguments that it reads
  */
-public record ArgumentEffects(boolean reads, boolean readsElements, int writtenIndex) {
+public record ArgumentEffects(
+    boolean reads, boolean readsElements, int writtenIndex, Traversal traversal) {
   private static final int NO_ARGUMENT = -1;
 
-  static final ArgumentEffects NONE = new ArgumentEffects(false, false, NO_ARGUMENT);
+  static final ArgumentEffects NONE =
+      new ArgumentEffects(false, false, NO_ARGUMENT, Traversal.SHALLOW);
 
   /** The effects of a copy constructor. */
-  static final ArgumentEffects COPY = new ArgumentEffects(true, false, NO_ARGUMENT);
+  static final ArgumentEffects COPY =
+      new ArgumentEffects(true, false, NO_ARGUMENT, Traversal.SHALLOW);
 
   private static final Pattern READS =
       Pattern.compile(
@@ -70,7 +72,10 @@ public record ArgumentEffects(boolean reads, boolean readsElements, int writtenI
       writtenIndex = 1;
     }
     return new ArgumentEffects(
-        READS.matcher(name).matches(), READS_ELEMENTS.matcher(name).matches(), writtenIndex);
+        READS.matcher(name).matches(),
+        READS_ELEMENTS.matcher(name).matches(),
+        writtenIndex,
+        Traversal.of(owner, name));
   }
 
   /**
@@ -98,31 +103,14 @@ public record ArgumentEffects(boolean reads, boolean readsElements, int writtenI
       }
       ArrayRange elements = ArrayRange.accessedBy(call.name(), arguments, i);
       if (i == writtenIndex || reads) {
-        find(argument, i == writtenIndex ? Use.WRITE : Use.READ, elements, listener);
+        listener.onAccess(argument, i == writtenIndex ? Use.WRITE : Use.READ, elements);
+        if (readsElements && argument instanceof Object[] array) {
+          Stream.of(array)
+              .filter(element -> element != null && !element.getClass().isArray())
+              .forEach(element -> listener.onAccess(element, Use.READ, ArrayRange.all(element)));
+        }
       } else {
         listener.onAccess(argument, Use.UNKNOWN, elements);
-      }
-    }
-  }
-
-  /** Reports the accesses to one argument. For a record, reports the collections inside it. */
-  private void find(Object argument, Use use, ArrayRange elements, AccessListener listener) {
-    if (argument instanceof Record body) {
-      for (RecordComponent component : body.getClass().getRecordComponents()) {
-        if (Iterable.class.isAssignableFrom(component.getType())
-            || Map.class.isAssignableFrom(component.getType())) {
-          Object collection = componentValue(component, body);
-          if (collection != null) {
-            listener.onAccess(collection, use, elements);
-          }
-        }
-      }
-    } else {
-      listener.onAccess(argument, use, elements);
-      if (readsElements && argument instanceof Object[] array) {
-        Stream.of(array)
-            .filter(element -> element != null && !element.getClass().isArray())
-            .forEach(element -> find(element, Use.READ, ArrayRange.all(element), listener));
       }
     }
   }
@@ -132,14 +120,5 @@ public record ArgumentEffects(boolean reads, boolean readsElements, int writtenI
     return argument.getClass().isArray()
         && !(argument instanceof char[])
         && (call.name().equals("print") || call.name().equals("println"));
-  }
-
-  private static Object componentValue(RecordComponent component, Object body) {
-    try {
-      component.getAccessor().setAccessible(true); // the program's record class may be private
-      return component.getAccessor().invoke(body);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

@@ -1,6 +1,7 @@
 package glomers.workbench.instrumentation;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -13,6 +14,7 @@ public final class LibraryCall {
   private final MethodEffects effects;
   private final Object[] arguments;
   private final Views views;
+  private IdentityHashMap<Object, Object> visited; // nested objects may form a cycle; null if none
   private List<Operand>
       operands; // computed on demand, because many calls have no concurrent thread
 
@@ -89,6 +91,9 @@ public final class LibraryCall {
             receiverUse(),
             receiverMonitor(),
             ArrayRange.all(views.backingObject(receiver())));
+        if (effects.name().equals("toString") && !traversal().leavesToProgram(receiver())) {
+          addParts(receiver(), receiverMonitor());
+        }
       }
       effects.onArguments().find(effects, arguments, this::addArgument);
     }
@@ -110,23 +115,45 @@ public final class LibraryCall {
   }
 
   private void addArgument(Object argument, Use use, ArrayRange elements) {
+    addArgument(argument, use, elements, null);
+  }
+
+  /**
+   * Adds an object, and the objects inside it that the call reads.
+   *
+   * @param outerMonitor the monitor of an enclosing collection that the call holds, or null
+   */
+  private void addArgument(Object argument, Use use, ArrayRange elements, Object outerMonitor) {
     Object monitor = effects.returnsView() ? null : views.monitor(argument);
-    boolean bypassesLock =
-        use == Use.READ
-            && monitor != null
-            && !(argument instanceof CharSequence)
-            && ArgumentEffects.usesIterator(effects, receiver(), views.backingObject(receiver()));
-    // The library reads such a collection through the program's code, which reports its accesses.
-    boolean isReadByProgram =
-        ThreadSafety.hasProgramMethod(argument, "toArray")
-            || ThreadSafety.hasProgramMethod(argument, "iterator")
-            || ThreadSafety.hasProgramMethod(argument, "entrySet");
-    add(
-        argument,
-        false,
-        isReadByProgram ? Use.UNKNOWN : use,
-        bypassesLock ? null : monitor,
-        elements);
+    if (monitor == null || (use == Use.READ && bypassesLock(argument))) {
+      monitor = outerMonitor;
+    }
+    boolean isLeftToProgram =
+        traversal().leavesToProgram(argument)
+            || traversal().leavesToProgram(views.backingObject(argument));
+    add(argument, false, isLeftToProgram ? Use.UNKNOWN : use, monitor, elements);
+    if (use == Use.READ && !isLeftToProgram) {
+      addParts(argument, monitor);
+    }
+  }
+
+  private void addParts(Object object, Object monitor) {
+    for (Object part : traversal().inside(object)) {
+      visited = visited == null ? new IdentityHashMap<>() : visited;
+      if (visited.put(part, part) == null) {
+        addArgument(part, Use.READ, ArrayRange.all(part), monitor);
+      }
+    }
+  }
+
+  private boolean bypassesLock(Object argument) {
+    return !(argument instanceof CharSequence)
+        && (traversal() == Traversal.ENCODING
+            || ArgumentEffects.usesIterator(effects, receiver(), views.backingObject(receiver())));
+  }
+
+  private Traversal traversal() {
+    return effects.onArguments().traversal();
   }
 
   private void add(

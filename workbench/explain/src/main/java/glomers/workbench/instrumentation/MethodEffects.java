@@ -204,13 +204,13 @@ public record MethodEffects(
 
   /**
    * Whether calling this method with these arguments runs the program's own override instead of
-   * library code. Only method names are compared, not signatures.
+   * library code.
    */
   public boolean isOverridden(Object[] arguments) {
     return !isStatic
         && !isSuper
         && arguments[0] != null
-        && ThreadSafety.hasProgramMethod(arguments[0], name);
+        && ThreadSafety.hasProgramMethod(arguments[0], name, descriptor);
   }
 
   private static String returnedClass(String descriptor) {

@@ -33,6 +33,7 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
+import org.objectweb.asm.Type;
 
 /** Classifies JDK objects by how they behave under concurrent access. */
 public enum ThreadSafety {
@@ -79,22 +80,26 @@ public enum ThreadSafety {
         }
       };
 
-  /** For each class, caches the names of the methods that the program's own code declares. */
+  /** For each class, caches the signatures of the methods that the program's own code declares. */
   private static final ClassValue<Set<String>> PROGRAM_METHODS =
       new ClassValue<>() {
         @Override
         protected Set<String> computeValue(Class<?> type) {
-          Set<String> names = new HashSet<>();
+          Set<String> signatures = new HashSet<>();
           Class<?> base = baseOf(type);
           for (Class<?> current = type; current != base; current = current.getSuperclass()) {
             if (current.getName().startsWith("glomers.common.")) {
               break; // classes in the common module are library code, so skip their methods
             }
             for (Method method : current.getDeclaredMethods()) {
-              names.add(method.getName());
+              // The methods that the compiler writes for a record are final, and run in the JDK.
+              if (!current.isRecord()
+                  || method.getModifiers() != (Modifier.PUBLIC | Modifier.FINAL)) {
+                signatures.add(signature(method.getName(), Type.getMethodDescriptor(method)));
+              }
             }
           }
-          return names;
+          return signatures;
         }
       };
 
@@ -107,9 +112,23 @@ public enum ThreadSafety {
     return KINDS.get(object.getClass());
   }
 
-  /** Whether the program, rather than a library, declares the named method of {@code object}. */
-  public static boolean hasProgramMethod(Object object, String method) {
-    return PROGRAM_METHODS.get(object.getClass()).contains(method);
+  /** Whether the program, rather than a library, declares this method of {@code object}. */
+  static boolean hasProgramMethod(Object object, String name, String descriptor) {
+    Set<String> declared = PROGRAM_METHODS.get(object.getClass());
+    return !declared.isEmpty() && declared.contains(signature(name, descriptor));
+  }
+
+  /**
+   * Whether libraries read this collection through the program's code, which reports its accesses.
+   */
+  static boolean isReadByProgram(Object object) {
+    return hasProgramMethod(object, "toArray", "()")
+        || hasProgramMethod(object, "iterator", "()")
+        || hasProgramMethod(object, "entrySet", "()");
+  }
+
+  private static String signature(String name, String descriptor) {
+    return name + descriptor.substring(0, descriptor.indexOf(')'));
   }
 
   /** Returns the simple name of an object's class, or of its superclass if it is anonymous. */

@@ -35,6 +35,7 @@ final class Clients implements SmallCluster.Surroundings {
   private final Map<Long, Message> replies = new LinkedHashMap<>(); // first reply, by request ID
   private final List<LoggedException> exceptions = new ArrayList<>();
   private final Map<String, Set<Long>> acknowledgedBefore = new HashMap<>();
+  boolean isDropping; // whether messages between nodes are lost
 
   Clients(
       Supplier<NodeProgram> program,
@@ -116,7 +117,7 @@ final class Clients implements SmallCluster.Surroundings {
 
   @Override
   public OptionalLong latency(Message message) {
-    return LATENCY_NANOS;
+    return isDropping ? OptionalLong.empty() : LATENCY_NANOS;
   }
 
   @Override

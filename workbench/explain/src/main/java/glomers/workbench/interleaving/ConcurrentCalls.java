@@ -52,11 +52,7 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
 
   static final List<ConcurrentCalls> ALL =
       List.of(
-          singleNode(
-              clients ->
-                  List.of(
-                      broadcast(clients, "c1", FIRST_VALUE),
-                      broadcast(clients, "c2", SECOND_VALUE))),
+          singleNode(ConcurrentCalls::twoBroadcasts),
           singleNode(
               clients ->
                   List.of(
@@ -65,12 +61,7 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
           singleNode(
               clients -> List.of(broadcast(clients, "c1", FIRST_VALUE), read(clients, "c2"))),
           singleNode(settled(clients -> List.of(read(clients, "c1"), read(clients, "c2")))),
-          singleNode(
-              settled(
-                  clients ->
-                      List.of(
-                          broadcast(clients, "c1", FIRST_VALUE),
-                          broadcast(clients, "c2", SECOND_VALUE)))),
+          singleNode(settled(ConcurrentCalls::twoBroadcasts)),
           singleNode(
               settled(
                   clients -> List.of(broadcast(clients, "c1", FIRST_VALUE), read(clients, "c2")))),
@@ -81,12 +72,7 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
                       broadcast(clients, "c2", SECOND_VALUE),
                       broadcast(clients, "c3", THIRD_VALUE))),
           singleNode(ConcurrentCalls::twoTimers),
-          peers(
-              3,
-              clients ->
-                  List.of(
-                      broadcast(clients, "c1", FIRST_VALUE),
-                      broadcast(clients, "c2", SECOND_VALUE))),
+          peers(3, ConcurrentCalls::twoBroadcasts),
           peers(2, settled(clients -> withMessage(clients, broadcast(clients, "c2", FIRST_VALUE)))),
           peers(3, settled(ConcurrentCalls::twoMessages)),
           peers(
@@ -101,6 +87,22 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
           timers(settled(clients -> withTimer(clients, 0, read(clients, "c2")))),
           timers(settled(ConcurrentCalls::replyAndTimer)),
           timers(settled(ConcurrentCalls::broadcastAndConsequences)));
+
+  /**
+   * The sets that the search also tries while it drops the calls' messages to peers. In each, a new
+   * value enters the node's outbox, from which only a retry can then send it.
+   */
+  static final List<ConcurrentCalls> WITH_DROPS =
+      List.of(
+          timers(ConcurrentCalls::twoBroadcasts),
+          timers(settled(ConcurrentCalls::twoBroadcasts)),
+          timers(settled(clients -> withReply(clients, broadcast(clients, "c2", SECOND_VALUE)))),
+          timers(settled(clients -> withMessage(clients, broadcast(clients, "c2", SECOND_VALUE)))),
+          timers(settled(clients -> withTimer(clients, 0, broadcast(clients, "c2", SECOND_VALUE)))),
+          timers(
+              settled(
+                  clients ->
+                      withTimer(clients, REPLIED_MILLIS, broadcast(clients, "c2", SECOND_VALUE)))));
 
   private static ConcurrentCalls singleNode(Function<Clients, List<Call>> calls) {
     return new ConcurrentCalls(Sharing.CLIENTS, 1, calls);
@@ -151,6 +153,10 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
     clients.deliverRequest("c1", "n0", new Body.Broadcast(FIRST_VALUE));
     clients.cluster().advance(millis);
     return bothOrNone(timer(clients), Optional.of(other));
+  }
+
+  private static List<Call> twoBroadcasts(Clients clients) {
+    return List.of(broadcast(clients, "c1", FIRST_VALUE), broadcast(clients, "c2", SECOND_VALUE));
   }
 
   private static List<Call> twoTimers(Clients clients) {

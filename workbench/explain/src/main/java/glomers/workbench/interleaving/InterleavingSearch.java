@@ -26,6 +26,11 @@ final class InterleavingSearch implements ProgramGuard.Watched {
    */
   private static final int MAX_RUNS = 400;
 
+  /** The limits of a search that drops messages. It has fewer runs, but they may be much longer. */
+  private static final int MAX_RUNS_WITH_DROPS = 100;
+
+  private static final int MAX_TASKS_WITH_DROPS = 100_000;
+
   /** The limit on state accesses across all runs, in case the program has long loops. */
   private static final int MAX_ACCESSES = 2_000_000;
 
@@ -39,7 +44,9 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   private final boolean usesReference; // whether every run gives each node its own class loader
   private final Predicate<FindingKind> counts; // the search continues past other failures
   private final ProgramGuard guard;
+  private final boolean drops; // whether the calls' messages to peers are lost
   private int runs;
+  private int taskCount;
   private int accessCount;
   private long longestSequentialCall;
   boolean isRefuted; // true if a failure could not be reproduced with freshly loaded classes
@@ -90,7 +97,9 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       RewrittenProgram program,
       boolean usesReference,
       Predicate<FindingKind> counts,
+      boolean drops,
       ProgramGuard guard) {
+    this.drops = drops;
     this.program = program;
     this.usesReference = usesReference;
     this.counts = counts;
@@ -111,7 +120,9 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       if (found.isPresent()) {
         return found;
       }
-      frontiers.add(frontier);
+      if (!drops || frontier.sequentialFailures.isEmpty()) {
+        frontiers.add(frontier);
+      }
     }
     for (int count = 0; count <= maxPreemptions; count++) {
       for (Frontier frontier : frontiers) {
@@ -141,7 +152,10 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   }
 
   private boolean shouldStop() {
-    return isRefuted || runs >= MAX_RUNS || accessCount >= MAX_ACCESSES;
+    return isRefuted
+        || runs >= MAX_RUNS
+        || accessCount >= MAX_ACCESSES
+        || (drops && (runs >= MAX_RUNS_WITH_DROPS || taskCount >= MAX_TASKS_WITH_DROPS));
   }
 
   /**
@@ -197,7 +211,8 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   private Optional<InterleavingFailure> concurrencyFailure(Frontier frontier, ScheduledRun run) {
     Set<InterleavingFailure> failures = new LinkedHashSet<>(run.failures());
     failures.removeAll(frontier.sequentialFailures);
-    if (failures.isEmpty() && run.timers() > frontier.harmlessTimers) {
+    failures.remove(RetryJudge.UNDECIDED);
+    if (!drops && failures.isEmpty() && run.timers() > frontier.harmlessTimers) {
       extraTimers(frontier.concurrentCalls, run)
           .ifPresentOrElse(failures::add, () -> frontier.harmlessTimers = run.timers());
     }
@@ -246,7 +261,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       ConcurrentCalls concurrentCalls, ThreadSchedule schedule, Mode mode) {
     long maxSteps =
         mode == Mode.SEQUENTIAL ? Long.MAX_VALUE : EXTRA_STEPS + 10 * longestSequentialCall;
-    int maxTasks = mode == Mode.PROLONGED ? TaskChains.MAX_TASKS : Clients.MAX_TASKS;
+    int maxTasks = drops || mode == Mode.PROLONGED ? TaskChains.MAX_TASKS : Clients.MAX_TASKS;
     Scheduler scheduler =
         new Scheduler(program.sites(), schedule, guard, mode == Mode.DETAILED, maxSteps);
     try {
@@ -254,7 +269,11 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       Supplier<NodeProgram> nodes = isReference ? program.nodes()::reference : program.nodes();
       Clients clients =
           new Clients(nodes, program.args(), concurrentCalls.nodes(), maxTasks, scheduler, guard);
+      if (drops) {
+        clients.cluster().ids().forEach(clients.cluster()::start);
+      }
       List<ConcurrentCalls.Call> calls = concurrentCalls.calls().apply(clients);
+      clients.isDropping = drops;
       List<ControlledThread> threads = new ArrayList<>();
       for (ConcurrentCalls.Call call : calls) {
         threads.add(new ControlledThread(threads.size(), call.name(), call.code(), scheduler));
@@ -267,10 +286,15 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       } else if (!calls.isEmpty()) {
         scheduler.runConcurrently(threads);
       }
-      Set<InterleavingFailure> failures =
-          calls.isEmpty() || mode == Mode.PROLONGED
-              ? Set.of()
-              : InterleavingJudge.finishAndJudge(clients, scheduler);
+      clients.isDropping = false;
+      Set<InterleavingFailure> failures = Set.of();
+      if (!calls.isEmpty() && mode != Mode.PROLONGED) {
+        failures =
+            drops
+                ? RetryJudge.finishAndJudge(clients, scheduler)
+                : InterleavingJudge.finishAndJudge(clients, scheduler);
+      }
+      taskCount += clients.cluster().tasksRun();
       // Exceptions that occur sequentially are not reported as failures, but they may hide bugs.
       if (mode == Mode.SEQUENTIAL) {
         clients.exceptions().forEach(thrown -> recordProblem(thrown.words()));

@@ -43,16 +43,32 @@ public final class Interleavings {
       Sharing sharing,
       boolean usesReference,
       Predicate<FindingKind> counts) {
+    Report report = search(program, sharing, usesReference, counts, false);
+    // A message that arrives hides an entry that a race has erased from the sender's outbox.
+    return report.found.isEmpty() && sharing == Sharing.TIMERS
+        ? new Report(search(program, sharing, usesReference, counts, true).found, report.problem)
+        : report;
+  }
+
+  private static Report search(
+      RewrittenProgram program,
+      Sharing sharing,
+      boolean usesReference,
+      Predicate<FindingKind> counts,
+      boolean drops) {
     ProgramGuard guard = new ProgramGuard();
-    InterleavingSearch search = new InterleavingSearch(program, usesReference, counts, guard);
+    InterleavingSearch search =
+        new InterleavingSearch(program, usesReference, counts, drops, guard);
     List<ConcurrentCalls> callSets =
-        ConcurrentCalls.ALL.stream().filter(calls -> calls.sharing() == sharing).toList();
+        drops
+            ? ConcurrentCalls.WITH_DROPS
+            : ConcurrentCalls.ALL.stream().filter(calls -> calls.sharing() == sharing).toList();
     Optional<InterleavingSearch.FailingRun> found =
         guard.run(
             () -> search.find(callSets, MAX_PREEMPTIONS),
             overrun -> search.recordProblem(overrun.text()));
     return search.isRefuted
-        ? find(program, sharing, true, counts)
+        ? search(program, sharing, true, counts, drops)
         : new Report(found.map(failing -> explain(failing, program)), search.problem);
   }
 

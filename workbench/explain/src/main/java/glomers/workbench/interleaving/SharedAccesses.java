@@ -206,7 +206,11 @@ final class SharedAccesses {
         call.operands().stream()
             .filter(
                 operand ->
-                    operand.use() != Use.UNKNOWN || !ThreadSafety.of(operand.state()).needsLock())
+                    operand.use() != Use.UNKNOWN
+                        || !ThreadSafety.of(operand.state()).needsLock()
+                        // Views of a part of an array are not tracked, so making one counts as the
+                        // read.
+                        || (call.effects().returnsView() && operand.state().getClass().isArray()))
             .map(operand -> accessTo(operand, call))
             .toList();
     if (!accesses.isEmpty() || call.effects().isConstructor()) {

@@ -45,7 +45,9 @@ final class AccessedState {
 
   /** Remembers which container holds a collection, so that race reports can name the collection. */
   void nameElement(Object collection, Object container) {
-    if (ThreadSafety.of(collection) == ThreadSafety.PLAIN && names.containsKey(container)) {
+    ThreadSafety safety = ThreadSafety.of(collection);
+    if ((safety == ThreadSafety.PLAIN || safety == ThreadSafety.SYNCHRONIZED)
+        && names.containsKey(container)) {
       names.putIfAbsent(views.backingObject(collection), names.get(container).element(collection));
     }
   }

@@ -1,0 +1,92 @@
+package glomers.workbench.instrumentation;
+
+import glomers.common.protocol.Body;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** How a library method that reads an object reaches the objects inside it. */
+public enum Traversal {
+  /** Reads the object itself, or a record's components, as {@code equals} does. */
+  SHALLOW,
+  /** Calls {@code toString} at any depth, which takes a synchronized wrapper's lock. */
+  PRINTING,
+  /** Writes a message as JSON, which iterates at any depth, and takes no wrapper's lock. */
+  ENCODING;
+
+  private static final Pattern PRINTS =
+      Pattern.compile("append|format(ted)?|print(f|ln)?|toString|valueOf");
+
+  static Traversal of(String owner, String method) {
+    if (owner.equals("glomers/common/node/Node")) {
+      return ENCODING;
+    }
+    return PRINTS.matcher(method).matches() ? PRINTING : SHALLOW;
+  }
+
+  /** Whether the object is read by the program's own code, which reports its accesses. */
+  boolean leavesToProgram(Object object) {
+    return ThreadSafety.isReadByProgram(object)
+        || (this == PRINTING && ThreadSafety.hasProgramMethod(object, "toString", "()"))
+        || (this == SHALLOW
+            && object instanceof Record
+            && (ThreadSafety.hasProgramMethod(object, "hashCode", "()")
+                || ThreadSafety.hasProgramMethod(object, "equals", "(Ljava/lang/Object;)")));
+  }
+
+  /** Returns the objects directly inside {@code object} that are read, and may hold state. */
+  List<Object> inside(Object object) {
+    List<Object> parts = new ArrayList<>();
+    try {
+      if (object instanceof Record && !(object instanceof Body.Predefined)) {
+        for (RecordComponent component : object.getClass().getRecordComponents()) {
+          component.getAccessor().setAccessible(true); // the program's record may be private
+          parts.add(
+              component.getType().isPrimitive() ? null : component.getAccessor().invoke(object));
+        }
+      } else if (this != SHALLOW) {
+        addContents(object, parts);
+      }
+    } catch (ReflectiveOperationException | ConcurrentModificationException e) {
+      return List.of(); // the call itself will fail in the same way
+    }
+    // Only encoding reads a nested array's elements.
+    parts.removeIf(
+        part ->
+            part == null
+                || part instanceof Long
+                || part instanceof String
+                || (this != ENCODING && part.getClass().isArray()));
+    return parts;
+  }
+
+  private void addContents(Object object, List<Object> parts) throws IllegalAccessException {
+    if (object instanceof Collection<?> collection) {
+      collection.iterator().forEachRemaining(parts::add);
+    } else if (object instanceof Map<?, ?> map) {
+      addContents(map.values(), parts);
+    } else if (object instanceof Optional<?> optional) {
+      optional.ifPresent(parts::add);
+    } else if (this == ENCODING && object instanceof Object[] array) {
+      Collections.addAll(parts, array);
+    } else if (this == ENCODING && object.getClass().getSuperclass() == Object.class) {
+      for (Field field : object.getClass().getDeclaredFields()) {
+        // The model would miss the ordering that comes from reading a volatile field.
+        int skipped = Modifier.STATIC | Modifier.TRANSIENT | Modifier.VOLATILE;
+        if ((field.getModifiers() & skipped) == 0
+            && !field.isSynthetic()
+            && field.trySetAccessible()) {
+          parts.add(field.get(object));
+        }
+      }
+    }
+  }
+}
