@@ -71,6 +71,15 @@ class DrawnOrderTest {
     }
   }
 
+  @Tag("slow")
+  @Test
+  void an_explanation_mentions_the_pause_that_delays_the_bar() {
+    String command =
+        "simulate 3c --nemesis pause,partition --nemesis-interval 1 --time-limit 6 --rate 30 --seed 2";
+    assertThat(Report.of(command.split(" ")).results().get("explanations").toString())
+        .containsPattern("\\. But n\\d was paused until ");
+  }
+
   /** Finds the class and the first point of shapes. */
   private static List<MatchResult> shapes(String svg, String classes) {
     return Pattern.compile("class=\"(" + classes + ")\" \\w+=\"(\\d+)\" \\w+=\"(\\d+)\"")

@@ -35,6 +35,10 @@ class SelectionTest {
       assertThat(page.count(MESSAGES)).isEqualTo(4);
       page.one("#all-values").click();
       assertThat(page.count(MESSAGES)).isEqualTo(388);
+
+      page.select("time-to", 5);
+      page.select("time-from", 10);
+      assertThat(page.one("#time-to").getDomProperty("value")).isEqualTo("30");
     }
   }
 

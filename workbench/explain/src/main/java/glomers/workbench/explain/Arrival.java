@@ -19,7 +19,14 @@ final class Arrival {
         ? asked(node, question, calls)
             .or(() -> firstRead(node, question, calls))
             .orElseGet(() -> neverRead(node, question, calls))
-        : route(node, path);
+        : route(node, path) + pause(path.get(path.size() - 1), dissemination);
+  }
+
+  private static String pause(Transmission hop, Dissemination dissemination) {
+    long handled = dissemination.handledAt(hop);
+    return handled == hop.arrived() || handled == Possession.NEVER
+        ? ""
+        : " But " + hop.dest() + " was paused until " + seconds(handled) + ".";
   }
 
   private static String route(String node, List<Transmission> path) {

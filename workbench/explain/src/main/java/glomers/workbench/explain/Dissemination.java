@@ -99,6 +99,11 @@ final class Dissemination {
     return possession.had(node, question.value());
   }
 
+  /** When the receiver of a delivered message could handle it. */
+  long handledAt(Transmission message) {
+    return possession.handling.of(message.dest(), message.arrived());
+  }
+
   /** Whether a node had the value at a time. */
   boolean holds(String node, long time) {
     return possession.holds(node, question.value(), time);

@@ -22,7 +22,7 @@ public final class Possession {
   public static final long NEVER = Long.MAX_VALUE;
 
   private final Calls calls;
-  private final HandlingTimes handling;
+  final HandlingTimes handling;
   private final Map<Long, Integer> columns = new LinkedHashMap<>(); // by value
   private final Map<String, List<Life>> lives = new LinkedHashMap<>(); // by node, in order
   private final Map<String, long[]> received = new LinkedHashMap<>(); // by node and column

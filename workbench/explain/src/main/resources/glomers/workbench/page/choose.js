@@ -46,7 +46,7 @@ export function choose(run, wanted, most = MOST_MESSAGES) {
 }
 
 /** The time from which the page may lack messages with the value, or any messages if it is null; Infinity if it has them all. */
-function pageCutOff({ messages, followed = Infinity }, value) {
+export function pageCutOff({ messages, followed = Infinity }, value) {
   const { fullAt = -1, kept = [] } = messages?.columns ?? {};
   const time = new Map(kept).get(value) ?? fullAt;
   return Math.min(followed, time < 0 ? Infinity : time);

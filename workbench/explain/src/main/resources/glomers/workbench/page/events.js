@@ -163,8 +163,10 @@ export function byStep(run, steps, { value, rows, room }) {
     }
     return kind === "read" ? operations.shows(i, value) : kind === "broadcast" ? operations.value(i) === value : messages.values(i).includes(value);
   };
-  // If the event that brought the value is not drawn, the bar begins between two rows.
-  const since = (n, [from]) => first((events) => events.some((event) => event.time === from && shows(n, event))) ?? (first((events) => events.at(-1).time > from) ?? height) - STEP / 2;
+  // If the event that brought or took the value is not drawn, the bar begins or ends between two rows.
+  const between = (time) => (first((events) => events.at(-1).time > time) ?? height) - STEP / 2;
+  const since = (n, [from]) => first((events) => events.some((event) => event.time === from && shows(n, event))) ?? between(from);
+  const until = (n, [, time]) => (time === Infinity ? time : (first(([{ kind, i }]) => kind === "fault" && faults[i].begin === time && faults[i].down.includes(n)) ?? between(time)));
   return {
     height,
     after: (time) => (rows ? TOP + rows.after(time) * STEP : (first(([event]) => event.time > time) ?? height - TOP) - STEP / 2),
@@ -172,7 +174,7 @@ export function byStep(run, steps, { value, rows, room }) {
     arrived: (i) => (steps.ofEnd.has(i) ? place(steps.ofEnd.get(i)) : place(steps.ofSend.get(i)) + STEP),
     operation: (i) => place(steps.ofOperation.get(i)),
     fault: (f) => [place(steps.ofFault.get(f)), steps.ofHeal.has(f) ? place(steps.ofHeal.get(f)) : height],
-    held: (n) => run.values.held(n, value).map((held) => [since(n, held), first(([event]) => event.time >= held[1]) ?? Infinity]),
+    held: (n) => run.values.held(n, value).map((held) => [since(n, held), until(n, held)]),
     ticks: steps.steps.map((events, s) => ({ y: place(s), time: steps.time(s), events })).map((tick, s, all) => ({ ...tick, same: s > 0 && run.clock(all[s - 1].time) === run.clock(tick.time) })),
   };
 }

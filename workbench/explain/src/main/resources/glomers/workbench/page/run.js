@@ -111,8 +111,7 @@ export class Run {
     if (operations.isRead(i)) {
       return end === Infinity || (followed !== null && operations.shows(i, followed) === false) ? begin : end;
     }
-    const [got] = values.held(node, operations.value(i)).find(([from]) => begin < from && from <= end) ?? [];
-    return got === undefined || this.afterPauses(node, begin) > begin ? begin : got;
+    return values.held(node, operations.value(i)).find(([from]) => begin < from && from <= end)?.[0] ?? begin;
   }
 
   /** Whether a fault stops messages from a node to another at a time. */

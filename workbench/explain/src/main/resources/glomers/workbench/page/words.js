@@ -1,5 +1,6 @@
 // What happened, in words: for the labels and tooltips of a space-time diagram.
 import { describe } from "glomers/bands";
+import { pageCutOff } from "glomers/choose";
 import { millis } from "glomers/format";
 
 /** What a step of a diagram is about. */
@@ -34,6 +35,10 @@ export function textOf(run, events, value) {
 
 /** Why a view has no messages: names each choice that narrows it. */
 export function whyEmpty(run, { value, window: [from, to], isWholeRun }, node = null, type = null) {
+  const cutOff = pageCutOff(run, value);
+  if (cutOff <= Math.max(from, run.values.begun(value))) {
+    return `This page has no room for the messages after ${run.clock(cutOff)}.`;
+  }
   const choices = [
     type === null ? "" : ` of type ${type}`,
     node === null ? " between nodes" : ` from or to ${run.nodes[node]}`,

@@ -14,10 +14,10 @@ export function within(run, [from, to]) {
 /** Fields that show and set the period. */
 export function periodFields(run, selection) {
   const [from, to] = ["from", "to"].map((name) => h("input", { id: `time-${name}`, type: "number", class: "short", min: 0, max: run.end / 1e6, step: "any" }));
-  const typed = () => {
-    if (from.value !== "" && to.value !== "" && Number(from.value) < Number(to.value)) {
-      selection.set({ window: within(run, [Number(from.value) * 1e6, Number(to.value) * 1e6]) });
-    }
+  // If one end passes the other, that one moves to the edge of the run.
+  const typed = ({ target }) => {
+    const [begin, end] = [Number(from.value) * 1e6, Number(to.value) * 1e6 || run.end];
+    selection.set({ window: within(run, begin < end ? [begin, end] : target === from ? [begin, run.end] : [0, end]) });
   };
   [from, to].forEach((input) => input.addEventListener("change", typed));
   const show = () => {
