@@ -102,6 +102,18 @@ class PeriodicTwinsTest {
   }
 
   @Test
+  void an_unreadable_reply_is_named_for_both() throws Exception {
+    String source =
+        PROGRAM
+            .replace(
+                "record BatchOk()",
+                "interface Item {} record One() implements Item {} record BatchOk(Item item)")
+            .replace("new BatchOk()", "new BatchOk(new One())");
+    assertThat(runBoth(source, "learn mine --once"))
+        .allSatisfy(output -> assertThat(output).contains("the component `Item item`"));
+  }
+
+  @Test
   void a_library_that_lacks_every_gets_a_remark_only_if_the_program_calls_it() throws Exception {
     Path lib = Files.createDirectories(directory.resolve("mine/lib"));
     new ZipOutputStream(Files.newOutputStream(lib.resolve("common.jar"))).close();

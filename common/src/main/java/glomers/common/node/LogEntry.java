@@ -46,6 +46,17 @@ public sealed interface LogEntry {
     }
   }
 
+  /** Reports that an RPC's reply type can't be read from JSON. The exception follows in the log. */
+  record ReplyUnreadable(String src) implements LogEntry {
+    private static final Pattern LINE =
+        Pattern.compile("a reply from (\\S+) can't be converted to a record");
+
+    @Override
+    public String text() {
+      return "a reply from " + src + " can't be converted to a record";
+    }
+  }
+
   /** Reports that an RPC timed out without a reply. */
   record Expired(long request, String dest, long millis) implements LogEntry {
     private static final Pattern LINE =
@@ -85,6 +96,9 @@ public sealed interface LogEntry {
     Matcher match = HandlerFailed.LINE.matcher(line);
     if (match.matches()) {
       return Optional.of(new HandlerFailed(match.group(1), match.group(2)));
+    }
+    if (match.usePattern(ReplyUnreadable.LINE).matches()) {
+      return Optional.of(new ReplyUnreadable(match.group(1)));
     }
     if (match.usePattern(Expired.LINE).matches()) {
       long request = Long.parseLong(match.group(1));

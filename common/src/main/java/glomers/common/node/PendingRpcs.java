@@ -101,7 +101,7 @@ final class PendingRpcs {
           body = RecordMapper.read(unbound, replyType);
         }
       } catch (IllegalArgumentException e) {
-        failures.add("a reply from " + dest + " can't be converted to a record", e);
+        failures.add(new LogEntry.ReplyUnreadable(dest).text(), e);
         body = new Body.Error(ErrorCode.CRASH, e.toString());
       }
       if (replyType.isInstance(body)) {

@@ -57,7 +57,9 @@ final class ObjectReader {
   /** Says where a line is not valid JSON, and why. Empty if the line is another JSON value. */
   private String syntaxError(byte[] line) {
     try (JsonParser whole =
-        json.createParser(ObjectReadContext.empty(), new String(line, StandardCharsets.UTF_8))) {
+        json.createParser(
+            ObjectReadContext.empty(),
+            new String(line, StandardCharsets.UTF_8).replace('\r', ' '))) {
       whole.nextToken();
       whole.skipChildren();
       return whole.nextToken() == null ? "" : at(whole.currentTokenLocation(), "A second value");
@@ -67,7 +69,7 @@ final class ObjectReader {
           e.getLocation(),
           e.getOriginalMessage()
               .replaceFirst(
-                  "(?s)(: enable| \\(?(start marker|for \\w+ starting|not recog|\\d+, from)).*",
+                  "(?s)(: enable| \\(?(start marker|for \\w+ starting|not recog|consider|\\d+, from)).*",
                   ""));
     }
   }

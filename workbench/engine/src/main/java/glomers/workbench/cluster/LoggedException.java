@@ -37,6 +37,7 @@ public record LoggedException(
   public enum Source {
     TIMER("timer task"),
     CALLBACK("RPC callback"),
+    RPC("RPC"),
     HANDLER("handler"),
     TASK("task"),
     THREAD("thread");
@@ -54,6 +55,8 @@ public record LoggedException(
           Source.TIMER,
           LogEntry.CallbackFailed.class,
           Source.CALLBACK,
+          LogEntry.ReplyUnreadable.class,
+          Source.RPC,
           LogEntry.HandlerFailed.class,
           Source.HANDLER);
 
@@ -95,7 +98,7 @@ public record LoggedException(
   public static List<LoggedException> in(List<String> log, String node, OptionalLong time) {
     List<LoggedException> exceptions = new ArrayList<>();
     for (int i = 0; i + 1 < log.size(); i++) {
-      // All three entries begin like this, and parsing each line of a long log is slow.
+      // All these entries begin like this, and parsing each line of a long log is slow.
       LogEntry entry = log.get(i).startsWith("a ") ? LogEntry.parse(log.get(i)).orElse(null) : null;
       Source source = entry == null ? null : SOURCES.get(entry.getClass());
       if (source != null) {

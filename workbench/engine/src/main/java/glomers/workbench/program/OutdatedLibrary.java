@@ -11,7 +11,7 @@ import org.objectweb.asm.ClassReader;
 
 /**
  * Notices a call of {@code Node.every} in a project whose {@code lib} lacks it. The steps use the
- * workbench's own library, so only Maven and the project's script {@code node} would fail.
+ * workbench's own library, so only Maven and real processes would fail.
  */
 public final class OutdatedLibrary {
   private static final int METHOD_REFERENCE = 10; // the tag of CONSTANT_Methodref
@@ -30,8 +30,8 @@ public final class OutdatedLibrary {
       return Optional.empty(); // the project has no library of its own
     }
     return Optional.of(
-        "Your program calls node.every, which the library in its directory lib lacks, so Maven and"
-            + " the script node will fail. To update the library, run: "
+        "Your program calls node.every, which the library in its directory lib lacks, so it can't run as a process"
+            + " or build with Maven. To update the library, run: "
             + RepeatCommand.of(List.of("new", "--update", project.toString()), List.of()));
   }
 

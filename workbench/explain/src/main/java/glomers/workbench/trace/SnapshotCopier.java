@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.common.node.Environment;
 import glomers.workbench.guard.Orders;
 import glomers.workbench.trace.Snapshot.Form;
 import java.lang.reflect.Array;
@@ -132,6 +133,9 @@ final class SnapshotCopier {
     }
     if (object instanceof Replay.NumberedTimer timer) {
       return Snapshot.timer(timer.number());
+    } else if (object instanceof Environment.Timer
+        && object.getClass().getPackage() == Environment.class.getPackage()) {
+      return Snapshot.leaf("periodic timer");
     }
     if (ancestors.stream().anyMatch(outer -> outer == object)) {
       return Snapshot.leaf("^" + paths.get(object));
