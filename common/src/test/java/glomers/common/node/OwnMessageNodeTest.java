@@ -152,10 +152,12 @@ class OwnMessageNodeTest {
     Map<String, Object> fields = Map.of("shapes", List.of(Map.of()));
     Message drawing = Message.request("n1", "n0", 7, new Unbound("drawing", fields));
     runtime.receive(drawing);
-    String text = "java.lang.IllegalArgumentException: Drawing can't be read from JSON";
+    String text =
+        "java.lang.IllegalArgumentException: Drawing can't be read from JSON: the type of the"
+            + " component `List<Shape> shapes` can't be constructed. Use a record";
     assertThat(environment.takeSent())
         .containsExactly(Message.reply("n0", "n1", 7, new Body.Error(13, text)));
-    assertThat(environment.log().get(0)).contains("Caused by: ");
+    assertThat(environment.log().get(0)).endsWith(" from n1\n" + text);
     node.rpc("n1", new Gossip(List.of()), Drawing.class, TIMEOUT)
         .exceptionally(
             error -> {
@@ -165,7 +167,7 @@ class OwnMessageNodeTest {
     runtime.receive(Message.reply("n1", "n0", id(environment.takeSent().get(0)), drawing.body()));
     assertThat(handled).containsExactly("error 13: " + text);
     assertThat(environment.log().get(1))
-        .startsWith("a reply from n1 can't be converted to a record\n" + text + "\n\tat ");
+        .isEqualTo("a reply from n1 can't be converted to a record\n" + text);
   }
 
   @Test
