@@ -91,6 +91,13 @@ class MissingValuesTest {
   }
 
   @Test
+  void a_run_and_its_analysis_begin_their_values_with_the_same_figure() throws Exception {
+    String row = "values        35 missing; Maelstrom counts 97 broadcast: 91 stable";
+    assertThat(run("simulate 3b --challenge 3c --seed 1 --no-report").output()).contains(row);
+    assertThat(run("analyze store/latest --no-report").output()).contains(row);
+  }
+
+  @Test
   @Tag("slow")
   void slow_gossip_counts_in_3d_only_if_that_challenge_is_chosen() throws Exception {
     LearnerProgram.SLOW_GOSSIP.writeTo(directory);

@@ -147,20 +147,26 @@ public record Analysis(Path file, boolean strict, Output output) {
       String title = (strict ? "with --strict: " : "under Maelstrom: ") + lastingName();
       Pictures.write(recording, Optional.empty(), title, directory.picture());
       Map<String, Object> data = RunPage.data(title, recording, results, List.of());
-      data.put("lines", RunData.lines(ResultRows.of(recording.outcome(), run.verdict())));
+      data.put("lines", RunData.lines(rows(run)));
       luck(run).ifPresent(text -> data.put("remark", text));
       RunPage.write(directory.report(), data);
     } else {
       String title = "the history " + lastingName();
-      HistoryPage.write(directory.report(), title, run.history(), run.checked(), results);
+      HistoryPage.write(directory.report(), title, run.history(), rows(run), results);
     }
+  }
+
+  private static List<Row> rows(AnalyzedRun run) {
+    int missing = run.verdict() == Verdict.INVALID ? run.missing().orElse(0) : 0;
+    return run.recording()
+        .map(it -> ResultRows.of(it.outcome(), run.verdict()))
+        .orElseGet(() -> ResultRows.of(run.checked(), missing));
   }
 
   private static void print(AnalyzedRun run, Optional<Path> page, String test, String strictly) {
     List<Finding> findings = run.findings();
     Verdict verdict = run.verdict();
-    List<Row> rows = run.history().isEmpty() ? List.of() : ResultRows.of(run.checked());
-    rows = run.recording().map(it -> ResultRows.of(it.outcome(), verdict)).orElse(rows);
+    List<Row> rows = run.history().isEmpty() && run.recording().isEmpty() ? List.of() : rows(run);
     String block = VerdictText.block(rows, findings, verdict, run.explanations(), strictly);
     Paint paint = Paint.stdout();
     System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));

@@ -33,7 +33,7 @@ import picocli.CommandLine.ParentCommand;
       "If you name only one program, our solutions run too. The name 3c selects 3c-flood and"
           + " 3c-origin. Use flags such as --nemesis to run a custom scenario instead of the"
           + " challenges.",
-      "The manual page `side-by-side` explains which runs decide the exit status."
+      "The manual page `test` explains which runs decide the exit status."
     },
     customSynopsis = "glomers compare [PROGRAM]... [flags] [-- node args]",
     footerHeading = "%nExamples:%n",

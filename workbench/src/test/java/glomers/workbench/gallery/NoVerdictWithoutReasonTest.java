@@ -187,7 +187,7 @@ class NoVerdictWithoutReasonTest {
         notValid++;
         String block =
             VerdictText.block(
-                ResultRows.of(checkResult),
+                ResultRows.of(checkResult, 0),
                 Reasons.of(history, checkResult, Failures.withoutCrashes(process -> "n" + process)),
                 checkResult.verdict(),
                 Explainer.explain(history, checkResult.workload()),

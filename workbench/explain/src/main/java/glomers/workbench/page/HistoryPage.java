@@ -1,11 +1,10 @@
 package glomers.workbench.page;
 
-import glomers.workbench.checker.CheckResult;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Column;
 import glomers.workbench.maelstrom.Partitions;
-import glomers.workbench.report.ResultRows;
+import glomers.workbench.report.Row;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -27,16 +26,12 @@ public final class HistoryPage {
    * @param results the results map
    */
   public static void write(
-      Path file,
-      String title,
-      List<Operation> history,
-      CheckResult checkResult,
-      Map<String, Object> results)
+      Path file, String title, List<Operation> history, List<Row> rows, Map<String, Object> results)
       throws IOException {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("format", RunPage.FORMAT);
     data.put("title", title);
-    data.put("lines", RunData.lines(ResultRows.of(checkResult)));
+    data.put("lines", RunData.lines(rows));
     data.put("results", results);
     data.put("nodes", List.of());
     data.put("workloadEnd", 0);

@@ -55,10 +55,18 @@ public final class ResultRows {
     return appendTrailingRows(rows, outcome.workload());
   }
 
-  /** Returns the summary rows for a checked history. They include no network statistics. */
-  public static List<Row> of(CheckResult checkResult) {
+  /**
+   * Returns the summary rows for a checked history. They include no network statistics.
+   *
+   * @param missing the number of missing values if the run is invalid and that is known; otherwise
+   *     0
+   */
+  public static List<Row> of(CheckResult checkResult, int missing) {
     return appendTrailingRows(
-        leadingRows(checkResult.stats(), checkResult.workload(), values(checkResult.workload())),
+        leadingRows(
+            checkResult.stats(),
+            checkResult.workload(),
+            damage(missing) + values(checkResult.workload())),
         checkResult.workload());
   }
 
@@ -110,7 +118,7 @@ public final class ResultRows {
     List<Long> missing = MissingValues.of(outcome);
     String counts = values(outcome.workload());
     if (verdict == Verdict.INVALID && !missing.isEmpty()) {
-      return missing.size() + " missing; Maelstrom counts " + counts;
+      return damage(missing.size()) + counts;
     }
     long count =
         missing.stream()
@@ -120,6 +128,10 @@ public final class ResultRows {
     return count == 0
         ? counts
         : counts + "; at the end, some nodes lacked %d of the stable values".formatted(count);
+  }
+
+  private static String damage(int missing) {
+    return missing == 0 ? "" : missing + " missing; Maelstrom counts ";
   }
 
   private static String latencies(Map<String, Long> quantiles) {
