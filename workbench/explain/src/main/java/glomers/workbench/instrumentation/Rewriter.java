@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 
 /**
@@ -39,7 +40,9 @@ public final class Rewriter {
   private byte[] rewrite(byte[] classFile, ProgramClasses programClasses) {
     ClassReader reader = new ClassReader(classFile);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-    reader.accept(new RewrittenClass(writer, programClasses, sites), 0);
+    ClassVisitor rewritten = new RewrittenClass(writer, programClasses, sites);
+    boolean isRecord = "java/lang/Record".equals(reader.getSuperName());
+    reader.accept(isRecord ? new RecordMethods(reader, rewritten) : rewritten, 0);
     return writer.toByteArray();
   }
 }

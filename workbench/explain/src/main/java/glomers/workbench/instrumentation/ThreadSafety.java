@@ -92,9 +92,9 @@ public enum ThreadSafety {
               break; // classes in the common module are library code, so skip their methods
             }
             for (Method method : current.getDeclaredMethods()) {
-              // The methods that the compiler writes for a record are final, and run in the JDK.
-              if (!current.isRecord()
-                  || method.getModifiers() != (Modifier.PUBLIC | Modifier.FINAL)) {
+              // A record's generated methods run in the JDK. Only they are final: see
+              // RecordMethods.
+              if (!current.isRecord() || !Modifier.isFinal(method.getModifiers())) {
                 signatures.add(signature(method.getName(), Type.getMethodDescriptor(method)));
               }
             }

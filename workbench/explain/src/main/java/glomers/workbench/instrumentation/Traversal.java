@@ -3,7 +3,6 @@ package glomers.workbench.instrumentation;
 import glomers.common.protocol.Body;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -47,15 +46,11 @@ public enum Traversal {
     List<Object> parts = new ArrayList<>();
     try {
       if (object instanceof Record && !(object instanceof Body.Predefined)) {
-        for (RecordComponent component : object.getClass().getRecordComponents()) {
-          component.getAccessor().setAccessible(true); // the program's record may be private
-          parts.add(
-              component.getType().isPrimitive() ? null : component.getAccessor().invoke(object));
-        }
+        addFields(object, parts);
       } else if (this != SHALLOW) {
         addContents(object, parts);
       }
-    } catch (ReflectiveOperationException | ConcurrentModificationException e) {
+    } catch (IllegalAccessException | ConcurrentModificationException e) {
       return List.of(); // the call itself will fail in the same way
     }
     // Only encoding reads a nested array's elements.
@@ -77,15 +72,28 @@ public enum Traversal {
       optional.ifPresent(parts::add);
     } else if (this == ENCODING && object instanceof Object[] array) {
       Collections.addAll(parts, array);
-    } else if (this == ENCODING && object.getClass().getSuperclass() == Object.class) {
-      for (Field field : object.getClass().getDeclaredFields()) {
-        // The model would miss the ordering that comes from reading a volatile field.
-        int skipped = Modifier.STATIC | Modifier.TRANSIENT | Modifier.VOLATILE;
-        if ((field.getModifiers() & skipped) == 0
-            && !field.isSynthetic()
-            && field.trySetAccessible()) {
-          parts.add(field.get(object));
-        }
+    } else if (object instanceof Map.Entry<?, ?> entry && isOfJdk(entry)) {
+      parts.add(entry.getValue());
+    } else if (this == ENCODING
+        && !isOfJdk(object)
+        && !(object instanceof Enum<?> || object instanceof Body)) {
+      addFields(object, parts);
+    }
+  }
+
+  private static boolean isOfJdk(Object object) {
+    return object.getClass().getModule().isNamed();
+  }
+
+  /** Neither the codec nor a record's generated methods call accessors. */
+  private static void addFields(Object object, List<Object> parts) throws IllegalAccessException {
+    // The model would miss the ordering that comes from reading a volatile field.
+    int skipped = Modifier.STATIC | Modifier.TRANSIENT | Modifier.VOLATILE;
+    for (Field field : object.getClass().getDeclaredFields()) {
+      if ((field.getModifiers() & skipped) == 0
+          && !field.isSynthetic()
+          && field.trySetAccessible()) {
+        parts.add(field.get(object));
       }
     }
   }

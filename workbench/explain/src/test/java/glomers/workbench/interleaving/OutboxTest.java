@@ -74,13 +74,18 @@ class OutboxTest {
           true  | node.log(Map.of(1, plain).toString());
           false | node.log("" + List.of(wrapped) + nested);
           true  | record Box(Set<Long> set) {} node.log("" + new Box(plain));
-          false | record Box(Set<Long> set) { public String toString() { return "box"; } } node.log("" + new Box(plain));
+          false | record Box(Set<Long> set) { public final String toString() { return "box"; } } node.log("" + new Box(plain));
+          false | record Box(Set<Long> set) { public Set<Long> set() { return new HashSet<>(set); } } node.log("" + new Box(wrapped));
+          true  | node.log("" + Map.of(1, plain).entrySet());
+          true  | record Note(Holder holder) implements Body {} node.send("c99", new Note(holder));
           false | List<Object> cycle = new ArrayList<>(); cycle.add(cycle); node.log("" + cycle);
           """)
   void sending_and_printing_read_nested_collections(boolean isRacy, String tick) throws Exception {
     String members =
         """
-        final Set<Long> plain = new HashSet<>();
+        static class Holder { Set<Long> set = new HashSet<>(); }
+        final Holder holder = new Holder();
+        final Set<Long> plain = holder.set;
         final Set<Long> wrapped = Collections.synchronizedSet(new HashSet<>());
         final Map<Integer, Set<Long>> nested = Collections.synchronizedMap(new HashMap<>(Map.of(1, new HashSet<>())));
         void add(long value) {
