@@ -214,9 +214,11 @@ public final class ProgramGuard {
    *     and continues
    */
   public Optional<String> call(Watched of, Supplier<String> does, Runnable code) {
+    // A node that starts lazily does so inside another call, and the count must then stay odd.
+    int increment = calls % 2 == 0 ? 1 : 2;
     node = of;
     doing = does;
-    CALLS.setRelease(this, calls + 1);
+    CALLS.setRelease(this, calls + increment);
     Optional<String> problem = Optional.empty();
     try {
       code.run();
@@ -233,7 +235,7 @@ public final class ProgramGuard {
     } catch (Error e) {
       problem = Optional.of(threw("threw " + e, e));
     } finally {
-      CALLS.setRelease(this, calls + 1);
+      CALLS.setRelease(this, calls + increment);
       if (hasPrinted) {
         stdout.finish();
         stderr.finish();
@@ -252,14 +254,23 @@ public final class ProgramGuard {
    * Checks that the program may use its environment. Called on any thread.
    *
    * @throws Error if the simulation was abandoned
-   * @throws IllegalStateException if the thread is one that the program started
+   * @throws IllegalStateException if the thread is one that the program started, or runs another
+   *     simulation
    */
   public void checkUse() {
+    ProgramGuard current = CURRENT.get();
+    if (thread != null && current != null && current != this && !current.isTrial()) {
+      current.refused =
+          "the program used a Node object from another run. Simulated runs share one JVM, so"
+              + " anything registered with the JDK, such as a logger's handler, outlives its run."
+              + " Remove that registration, or run real processes with test or learn --real";
+      throw new IllegalStateException(current.refused);
+    }
     if (abandoned) {
       throw new AbandonedError();
     }
     Thread user = Thread.currentThread();
-    if (thread != null && user != thread && CURRENT.get() != this) {
+    if (thread != null && user != thread && current != this) {
       String text =
           "the program used its Node object from another thread, '"
               + user.getName()
