@@ -3,8 +3,9 @@ package glomers.workbench.loop;
 import glomers.common.protocol.RecordMapper;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -75,7 +76,7 @@ public final class HeapWatch {
     // The management beans take time and memory to load, so they wait until half the heap is used.
     if (runtime.totalMemory() - runtime.freeMemory() < capacity / 2) {
       fullInARow = 0;
-    } else if (isAlarming(collections(), survivingBytes() / capacity)) {
+    } else if (isAlarming(collections(), survivingShare(poolsAfterCollection(), capacity))) {
       ALARMS.incrementAndGet();
     }
   }
@@ -99,11 +100,28 @@ public final class HeapWatch {
         .sum();
   }
 
-  private static long survivingBytes() {
-    return ManagementFactory.getMemoryPoolMXBeans().stream()
-        .map(MemoryPoolMXBean::getCollectionUsage)
-        .filter(Objects::nonNull)
-        .mapToLong(MemoryUsage::getUsed)
-        .sum();
+  /**
+   * Returns the share of the heap that survived a collection. The survivor space is left out,
+   * because some JDKs keep it empty even if the heap is full.
+   */
+  static double survivingShare(Map<String, MemoryUsage> poolsByName, double capacity) {
+    long used = 0;
+    long reserved = 0;
+    for (Map.Entry<String, MemoryUsage> pool : poolsByName.entrySet()) {
+      if (pool.getKey().contains("Survivor")) {
+        reserved += Math.max(0, pool.getValue().getMax()); // -1 if the pool has no limit
+      } else {
+        used += pool.getValue().getUsed();
+      }
+    }
+    return used / (capacity - reserved);
+  }
+
+  private static Map<String, MemoryUsage> poolsAfterCollection() {
+    Map<String, MemoryUsage> pools = new LinkedHashMap<>();
+    ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getCollectionUsage() != null)
+        .forEach(pool -> pools.put(pool.getName(), pool.getCollectionUsage()));
+    return pools;
   }
 }

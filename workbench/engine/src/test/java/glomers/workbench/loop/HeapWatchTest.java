@@ -2,6 +2,8 @@ package glomers.workbench.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.MemoryUsage;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +16,19 @@ class HeapWatchTest {
     assertThat(
             IntStream.range(0, surviving.length).filter(i -> watch.isAlarming(i + 1, surviving[i])))
         .containsExactly(5);
+  }
+
+  @Test
+  void the_heap_can_be_full_while_the_survivor_space_is_empty() {
+    Map<String, MemoryUsage> pools =
+        Map.of(
+            "Eden Space",
+            new MemoryUsage(0, 204, 204, 204),
+            "Survivor Space",
+            new MemoryUsage(0, 0, 26, 26),
+            "Tenured Gen",
+            new MemoryUsage(0, 344, 344, 344));
+    assertThat(HeapWatch.survivingShare(pools, 574)).isEqualTo(1.0);
   }
 
   @Test
