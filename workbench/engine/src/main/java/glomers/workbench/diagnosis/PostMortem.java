@@ -162,7 +162,7 @@ public final class PostMortem {
     Predicate<Path> interprets =
         file -> Languages.ALL.stream().anyMatch(one -> one.isInterpreter(file));
     return tree.running(interprets).processes().stream()
-        .flatMap(ProcessHandle::children)
+        .flatMap(parent -> ProcessTree.scan(parent::children))
         .filter(child -> ProcessTree.of(child).running(interprets).isEmpty())
         .flatMap(child -> child.info().commandLine().stream())
         .findFirst();

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,8 +40,20 @@ public record ProcessTree(List<ProcessHandle> processes, Proc proc) {
   }
 
   public static ProcessTree of(ProcessHandle root) {
-    Stream<ProcessHandle> all = Stream.concat(Stream.of(root), root.descendants());
+    Stream<ProcessHandle> all = Stream.concat(Stream.of(root), scan(root::descendants));
     return new ProcessTree(all.filter(ProcessTree::isRunning).toList(), Proc.SYSTEM);
+  }
+
+  /**
+   * Runs a listing such as {@link ProcessHandle#descendants}, and returns no processes if it fails.
+   * On macOS, that can happen while many processes start (JDK-8339487).
+   */
+  public static Stream<ProcessHandle> scan(Supplier<Stream<ProcessHandle>> listing) {
+    try {
+      return listing.get();
+    } catch (RuntimeException e) { // the JDK throws nothing more specific
+      return Stream.empty();
+    }
   }
 
   /**

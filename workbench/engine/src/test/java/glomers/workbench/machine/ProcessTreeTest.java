@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,17 @@ class ProcessTreeTest {
     thread("task/2", second);
     assertThat(tree().activity(hasOneThread)).isEqualTo(activity);
     assertThat(tree().waitedNanos()).isEqualTo(14);
+  }
+
+  @Test
+  void a_scan_that_fails_finds_no_processes() {
+    assertThat(ProcessTree.scan(() -> Stream.of(SELF))).containsExactly(SELF);
+    assertThat(
+            ProcessTree.scan(
+                () -> {
+                  throw new RuntimeException("Cannot allocate memory");
+                }))
+        .isEmpty();
   }
 
   @Test

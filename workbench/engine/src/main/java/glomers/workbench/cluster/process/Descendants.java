@@ -1,6 +1,7 @@
 package glomers.workbench.cluster.process;
 
 import glomers.workbench.machine.Daemon;
+import glomers.workbench.machine.ProcessTree;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +46,7 @@ final class Descendants {
       Thread.sleep(SCAN_MILLIS);
       if (!TRACKED.isEmpty()) {
         Map<Optional<ProcessHandle>, List<ProcessHandle>> byParent =
-            ProcessHandle.current()
-                .descendants()
+            ProcessTree.scan(ProcessHandle.current()::descendants)
                 .collect(Collectors.groupingBy(ProcessHandle::parent));
         for (Descendants tracked : TRACKED) {
           tracked.addBelow(tracked.root, byParent);
@@ -71,7 +71,7 @@ final class Descendants {
     Set<ProcessHandle> found = new LinkedHashSet<>();
     for (ProcessHandle process : Stream.concat(Stream.of(root), list().stream()).toList()) {
       if (!found.contains(process) && process.isAlive()) { // a dead process's PID may be reused
-        process.descendants().forEach(found::add);
+        ProcessTree.scan(process::descendants).forEach(found::add);
       }
     }
     found.forEach(this::add);

@@ -1,6 +1,7 @@
 package glomers.workbench.program.executable;
 
 import glomers.workbench.machine.Daemon;
+import glomers.workbench.machine.ProcessTree;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.text.Printable;
 import java.io.IOException;
@@ -84,7 +85,7 @@ public record BuildCommand(String line, Path directory, Path store) {
     } catch (ExecutionException e) {
       throw new IOException("can't read the output of the build command: " + line, e.getCause());
     } catch (InterruptedException e) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      ProcessTree.scan(process::descendants).forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
       Thread.currentThread().interrupt();
       return Optional.of(new Failure(false, List.of()));

@@ -1,5 +1,6 @@
 package glomers.workbench.program.executable;
 
+import glomers.workbench.machine.ProcessTree;
 import glomers.workbench.text.Directories;
 import java.io.IOException;
 import java.net.URI;
@@ -109,7 +110,7 @@ final class LoadedClasses {
       Thread.currentThread().interrupt();
       return Optional.empty();
     } finally {
-      List<ProcessHandle> started = process.descendants().toList();
+      List<ProcessHandle> started = ProcessTree.scan(process::descendants).toList();
       process.destroyForcibly();
       started.forEach(ProcessHandle::destroyForcibly);
     }
