@@ -32,6 +32,11 @@ public record Silence(
     this("", guess, lastWords, delayNanos, Optional.empty(), Optional.empty());
   }
 
+  /** Whether the cause only says where threads are, without evidence such as a busy processor. */
+  public boolean isOnlyLocation() {
+    return where.filter(location -> cause.equals("It " + location + ".")).isPresent();
+  }
+
   /** Whether the node is certainly at fault, rather than just delayed by a busy machine. */
   public boolean isCertain() {
     return delayNanos == Excuse.NEVER;

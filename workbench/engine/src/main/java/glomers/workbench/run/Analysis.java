@@ -56,7 +56,8 @@ public record Analysis(Scenario scenario, Findings findings) {
     return String.format(
         Locale.ROOT,
         "%s replied to %s's %s (msg_id %d) after %.2f s, but %s keeps resending that message. Check"
-            + " whether your code ignores replies that arrive this late",
+            + " whether your code ignores replies that arrive this late, or passes on a"
+            + " value that it already had",
         packet.dest(),
         packet.src(),
         nameOf(packet),

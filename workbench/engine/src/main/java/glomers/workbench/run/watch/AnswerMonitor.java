@@ -243,12 +243,14 @@ public final class AnswerMonitor implements Answers, Watcher {
       String name, NodeAnswers node, long began, Silence silence, boolean onlyRepeats) {
     long sent = node.firstMissed();
     Excuse inFlight = new Excuse(timeoutNanos, sent, sent + timeoutNanos);
+    // A node that answers everything else is not stuck, so its waiting threads are probably
+    // healthy.
+    String cause = onlyRepeats && silence.isOnlyLocation() ? "" : silence.cause();
     String why =
         lateness.deliveries().explain(inFlight)
             ? "The workbench delivered messages up to %d ms late, so the node may not have received the request."
                 .formatted(millisLate(inFlight))
-            : Phrases.sentences(
-                silence.cause(), onlyRepeats ? "" : silence.guess(), silence.lastWords());
+            : Phrases.sentences(cause, onlyRepeats ? "" : silence.guess(), silence.lastWords());
     String repeats = onlyRepeats ? RepeatedValues.ALONE_LACK_REPLIES : "";
     String unanswered = node.text(name, seconds(), began, disruptedSince.test(began));
     String text = Phrases.sentences(unanswered, repeats, why);

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AnswerMonitorTest {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -156,6 +158,19 @@ class AnswerMonitorTest {
         .endsWith("0.000 s. Only broadcasts of duplicate values went unanswered. Its last words.");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "7, It is at main.go:31., false",
+    "8, It is at main.go:31., true",
+    "7, It was busy. It is at main.go:31., true"
+  })
+  void no_idle_thread_is_blamed_if_only_a_repeated_value_got_no_reply(
+      long second, String cause, boolean namesLine) {
+    Silence silence =
+        new Silence(cause, "", "", Excuse.NEVER, Optional.empty(), Optional.of("is at main.go:31"));
+    assertThat(afterBroadcasts(7, second, silence).contains("main.go:31")).isEqualTo(namesLine);
+  }
+
   @Test
   void the_guess_stays_if_a_new_value_got_no_reply() {
     assertThat(afterBroadcasts(7, 8)).endsWith("0.000 s. Perhaps it waits. Its last words.");
@@ -175,6 +190,11 @@ class AnswerMonitorTest {
 
   /** The finding about a node that replied only to the first of two broadcasts. */
   private String afterBroadcasts(long first, long second) {
+    return afterBroadcasts(
+        first, second, new Silence("Perhaps it waits.", "Its last words.", Excuse.NOTICEABLE));
+  }
+
+  private String afterBroadcasts(long first, long second, Silence silence) {
     List<Operation> history =
         List.of(
             broadcast(Operation.Type.INVOKE, first, Optional.empty()),
@@ -182,7 +202,6 @@ class AnswerMonitorTest {
             broadcast(Operation.Type.INVOKE, second, Optional.empty()),
             broadcast(Operation.Type.INFO, second, Optional.of(Operation.NO_ANSWER)));
     watch.missing(Packet.of(Message.request("c1", "n0", 2, new Body.Broadcast(second))), BEGAN);
-    Silence silence = new Silence("Perhaps it waits.", "Its last words.", Excuse.NOTICEABLE);
     watch.report(BEGAN, node -> silence, history);
     return String.join("\n", texts());
   }
