@@ -5,6 +5,7 @@ import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -62,7 +63,24 @@ final class EdgeNode implements NodeProgram {
     if (is("compares sums")) {
       sendSums();
     }
+    if (is("sets a million timers")) {
+      node.runLater(Duration.ofMinutes(5), () -> repeatAndFail(1_000_000, () -> {}));
+    }
+    if (is("sends ten megabytes")) {
+      All large = new All(Collections.nCopies(5_000, Long.MAX_VALUE));
+      node.runLater(
+          Duration.ofMinutes(5),
+          () -> repeatAndFail(100, () -> node.send(node.peers().get(0), large)));
+    }
     node.reply(request, new Body.TopologyOk());
+  }
+
+  private void repeatAndFail(int times, Runnable work) {
+    if (times == 0) {
+      throw new IllegalStateException("the run was not stopped");
+    }
+    work.run();
+    node.runLater(Duration.ofNanos(200_000), () -> repeatAndFail(times - 1, work));
   }
 
   private void broadcast(Request<Body.Broadcast> request) {

@@ -95,6 +95,13 @@ class EdgesTest {
     assertThat(beyond(challenge, mistake)).isEmpty();
   }
 
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"sets a million timers", "sends ten megabytes"})
+  void a_run_that_exceeds_its_budget_is_stopped_and_dropped(String mistake) throws Exception {
+    assertThat(beyond(Challenge.C3C, mistake)).isEmpty();
+  }
+
   @Test
   void processes_make_a_required_run_only_if_it_costs_no_extra_wait() {
     Ladder ladder = Ladder.ofProcesses(Challenge.CRASH);

@@ -2,7 +2,7 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.explain.LateValues;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.journal.Journal;
+import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
@@ -40,7 +40,8 @@ public record Remark(String message, String command) {
           Map.of());
 
   /**
-   * Simulates the edge cases that go beyond a challenge, and stops at the first failure.
+   * Simulates the edge cases that go beyond a challenge, and stops at the first failure. A run that
+   * exceeds its {@link WorkBudget} is dropped.
    *
    * @param directory where the failing scenario is written
    * @return a remark on the failure; empty if all edge cases pass, or if the nodes are processes
@@ -72,7 +73,12 @@ public record Remark(String message, String command) {
   private static Optional<String> findFailure(Subject subject, EdgeCase edge)
       throws IOException, InterruptedException {
     try {
-      Outcome outcome = subject.run(edge.scenario(), Journal.NONE);
+      EventLoop loop = subject.loop();
+      WorkBudget budget = new WorkBudget(loop);
+      Outcome outcome = subject.run(edge.scenario(), budget, loop);
+      if (budget.isExceeded()) {
+        return Optional.empty();
+      }
       Optional<String> got = JUDGE.against(outcome).map(found -> Got.of(found, outcome, subject));
       return got.isEmpty() ? got : Optional.of(got.get() + firstLateValue(subject, outcome));
     } catch (OutOfMemoryError e) {
