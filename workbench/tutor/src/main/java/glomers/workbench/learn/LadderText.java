@@ -179,13 +179,12 @@ public final class LadderText {
   /** How to continue without the check that failed; empty if it can't be skipped. */
   public List<String> skip(StepReport report) {
     return report.stepToSkip().stream()
-        .map(id -> indent + "to skip %s: press s, or use --skip %s".formatted(skipped(report), id))
+        .map(
+            id ->
+                indent
+                    + "to skip %s: press s, or use --skip %s"
+                        .formatted(report.skipDescription(), id))
         .toList();
-  }
-
-  /** Names what the learner can skip after a failure, in words that follow "to skip". */
-  static String skipped(StepReport report) {
-    return report.skipsOnlyThreads() ? "the concurrency checks" : "this step";
   }
 
   /** A bar that shows how many steps passed. */

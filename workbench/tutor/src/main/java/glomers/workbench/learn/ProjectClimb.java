@@ -206,7 +206,7 @@ public final class ProjectClimb {
     lines.addAll(text.explanation(last));
     lines.addAll(text.debug(last, source));
     last.stepToSkip()
-        .map(id -> "To skip %s, pass \"%s\" to %s.".formatted(LadderText.skipped(last), id, method))
+        .map(id -> "To skip %s, pass \"%s\" to %s.".formatted(last.skipDescription(), id, method))
         .ifPresent(lines::add);
     return withCommand(lines);
   }

@@ -6,6 +6,7 @@ import glomers.workbench.faulty.Fault;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.gallery.Gallery;
+import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Got;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
@@ -14,6 +15,7 @@ import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.learn.watch.Hints;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
@@ -28,7 +30,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -131,6 +135,33 @@ class LadderTest {
         .containsExactly("to skip the concurrency checks: press s, or use --skip concurrent");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "partition, DUPLICATE_IN_READ, duplicates",
+    "faults, NOT_QUIET, quiet",
+    "challenge-3b, MESSAGE_STORM, storm"
+  })
+  void a_later_step_offers_to_skip_the_step_that_is_about_its_finding(
+      String id, FindingKind kind, String skipped) {
+    Ladder ladder = Ladder.ofProcesses(Challenge.C3C);
+    assertThat(new LadderText(ladder, Ansi.OFF, 0).skip(failed(step(ladder, id), kind)))
+        .containsExactly("to skip this check: press s, or use --skip " + skipped);
+  }
+
+  @Tag("slow")
+  @Test
+  void no_skip_is_offered_for_a_storm_that_aborts_a_required_run(@TempDir Path directory)
+      throws Exception {
+    Ladder ladder = Ladder.to(Challenge.C3B);
+    Step step = step(ladder, "challenge-3b");
+    Subject subject =
+        Subjects.simulated("mine", () -> new MistakenNode("sends on for ever, but not back"));
+    StepResult result =
+        step.check().run(subject, ladder.judge(step), new CounterexampleFiles(directory));
+    assertThat(((StepResult.Failed) result).failure().kind()).isEqualTo(FindingKind.MESSAGE_STORM);
+    assertThat(new StepReport(step, result, 0).stepToSkip()).isEmpty();
+  }
+
   private static Optional<String> whyMaelstromPasses(
       String step, FindingKind kind, Scenario smallest) {
     return step(Ladder.to(Challenge.C3C), step)
@@ -138,6 +169,7 @@ class LadderTest {
             new StepFailure(
                 kind,
                 kind,
+                false,
                 false,
                 "",
                 "",
@@ -247,14 +279,16 @@ class LadderTest {
     Ladder ladder = Ladder.to(Challenge.C3C);
     Finding against = ladder.judge(step(ladder, "quiet")).against(outcome).orElseThrow();
     assertThat(against.kind()).isEqualTo("not-quiet");
-    assertThat(against.message()).containsPattern("replied to .* keeps resending that message");
+    assertThat(against.message())
+        .containsPattern("replied to .* keeps resending that message")
+        .contains("ignores replies", "passes on a value that it already had");
     assertThat(outcome.isInDoubt(against)).as("the slow network is not a delay").isFalse();
   }
 
   private static StepReport failed(Step step, FindingKind kind) {
     StepFailure failure =
         new StepFailure(
-            kind, kind, false, "", "", List.of(), 0, "", Optional.empty(), Optional.empty());
+            kind, kind, false, false, "", "", List.of(), 0, "", Optional.empty(), Optional.empty());
     return new StepReport(step, new StepResult.Failed(failure), 0);
   }
 

@@ -18,6 +18,7 @@ import java.util.Set;
  *
  * @param cause the kind of mistake that probably explains it: an exception, if there was one
  * @param followsCopy whether a message or a value that arrived twice may have caused it
+ * @param abortedRun whether the finding aborted its run
  * @param expected what was expected
  * @param got what happened instead
  * @param lines the smallest failing run that was found, in a few lines
@@ -30,6 +31,7 @@ public record StepFailure(
     FindingKind kind,
     FindingKind cause,
     boolean followsCopy,
+    boolean abortedRun,
     String expected,
     String got,
     List<Line> lines,
@@ -87,6 +89,7 @@ public record StepFailure(
         kind,
         Got.cause(kind, run),
         Got.followsCopy(kind, run),
+        run.abortedBy().filter(finding -> finding.is(kind)).isPresent(),
         expected,
         got,
         lines,
@@ -100,7 +103,17 @@ public record StepFailure(
   StepFailure in(Scenario scenario, Optional<Trace> inside, List<Finding> others, Subject subject) {
     Simulated run = new Simulated(scenario, inside, others, subject.program().warnings());
     return new StepFailure(
-        kind, cause, followsCopy, expected, got, lines, seed, command, page, Optional.of(run));
+        kind,
+        cause,
+        followsCopy,
+        abortedRun,
+        expected,
+        got,
+        lines,
+        seed,
+        command,
+        page,
+        Optional.of(run));
   }
 
   /**
@@ -114,7 +127,7 @@ public record StepFailure(
     String late = got + "\nEvery value would reach every node if the test ran longer.";
     FindingKind why = FindingKind.LATE_VALUE;
     return new StepFailure(
-        kind, why, followsCopy, expected, late, lines, seed, command, page, simulated);
+        kind, why, followsCopy, abortedRun, expected, late, lines, seed, command, page, simulated);
   }
 
   /** The same failure, with what was unusual about the run in which it was found. */
@@ -122,7 +135,7 @@ public record StepFailure(
     List<Line> all = new ArrayList<>(lines);
     all.add(0, Line.of("This failure was found in a run with " + unusual + "."));
     return new StepFailure(
-        kind, cause, followsCopy, expected, got, all, seed, command, page, simulated);
+        kind, cause, followsCopy, abortedRun, expected, got, all, seed, command, page, simulated);
   }
 
   /** The simulated run that a debugger can stop in, if there is one. */
@@ -183,6 +196,7 @@ public record StepFailure(
         kind,
         kind,
         false,
+        false,
         expected,
         got,
         lines,
@@ -212,6 +226,7 @@ public record StepFailure(
     return new StepFailure(
         kind,
         kind,
+        false,
         false,
         expected(kind, subject),
         got,

@@ -19,19 +19,36 @@ public record StepReport(Step step, StepResult result, long millis) {
   }
 
   /**
-   * Returns the name of the optional step that the learner can skip to get past this failure. The
-   * checks of threads belong to {@code concurrent}, whichever step runs them.
+   * Returns the name of the optional step that the learner can skip to get past this failure. A
+   * finding belongs to the optional step that is about it, whichever step reports it.
    */
   public Optional<String> stepToSkip() {
-    if (result instanceof StepResult.Failed failed && failed.failure().isAboutThreads()) {
-      return Optional.of(GlomersSteps.CONCURRENT);
-    }
-    return step.extra().filter(any -> besideTheStep().isEmpty()).map(any -> step.id());
+    Optional<String> own =
+        step.extra().filter(any -> besideTheStep().isEmpty()).map(any -> step.id());
+    return result instanceof StepResult.Failed failed
+        ? stepThatExcuses(failed.failure()).or(() -> own)
+        : own;
   }
 
-  /** Whether {@link #stepToSkip} would skip only this step's checks of threads. */
-  public boolean skipsOnlyThreads() {
-    return stepToSkip().filter(id -> !id.equals(step.id())).isPresent();
+  private Optional<String> stepThatExcuses(StepFailure failure) {
+    if (failure.isAboutThreads()) {
+      return Optional.of(GlomersSteps.CONCURRENT);
+    }
+    if (failure.abortedRun() && step.extra().isEmpty()) {
+      return Optional.empty(); // an aborted run fails a required step, whatever is skipped
+    }
+    return Ladder.all().stream()
+        .filter(other -> other.extra().isPresent() && other.kinds().contains(failure.kind()))
+        .map(Step::id)
+        .findFirst();
+  }
+
+  /** Describes what {@link #stepToSkip} would skip, in words that follow "to skip". */
+  public String skipDescription() {
+    return stepToSkip()
+        .filter(id -> !id.equals(step.id()))
+        .map(id -> id.equals(GlomersSteps.CONCURRENT) ? "the concurrency checks" : "this check")
+        .orElse("this step");
   }
 
   private Optional<StepFailure> besideTheStep() {

@@ -243,8 +243,7 @@ public final class Loop {
   }
 
   private String keysLine() {
-    boolean onlyThreads = failing().filter(StepReport::skipsOnlyThreads).isPresent();
-    String skip = onlyThreads ? "s skip the concurrency checks, " : "s skip this step, ";
+    String skip = "s skip " + failing().map(StepReport::skipDescription).orElse("") + ", ";
     String offered =
         "h hint, p page, "
             + (climb.solution().isPresent() ? "d diff with ours, " : "")
