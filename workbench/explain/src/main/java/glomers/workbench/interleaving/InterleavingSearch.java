@@ -31,6 +31,9 @@ final class InterleavingSearch implements ProgramGuard.Watched {
 
   private static final int MAX_TASKS_WITH_DROPS = 100_000;
 
+  /** A sequential run with more exceptions than these ends the search. */
+  private static final int MAX_EXCEPTIONS = 1_000;
+
   /** The limit on state accesses across all runs, in case the program has long loops. */
   private static final int MAX_ACCESSES = 2_000_000;
 
@@ -47,6 +50,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   private final boolean drops; // whether the calls' messages to peers are lost
   private int runs;
   private int taskCount;
+  private boolean keepsThrowing; // even without concurrency, so further runs only take time
   private int accessCount;
   private long longestSequentialCall;
   boolean isRefuted; // true if a failure could not be reproduced with freshly loaded classes
@@ -153,6 +157,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
 
   private boolean shouldStop() {
     return isRefuted
+        || keepsThrowing
         || runs >= MAX_RUNS
         || accessCount >= MAX_ACCESSES
         || (drops && (runs >= MAX_RUNS_WITH_DROPS || taskCount >= MAX_TASKS_WITH_DROPS));
@@ -298,6 +303,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       // Exceptions that occur sequentially are not reported as failures, but they may hide bugs.
       if (mode == Mode.SEQUENTIAL) {
         clients.exceptions().forEach(thrown -> recordProblem(thrown.words()));
+        keepsThrowing |= clients.exceptions().size() > MAX_EXCEPTIONS;
         longestSequentialCall = Math.max(longestSequentialCall, scheduler.longestCall());
       }
       int timers = mode == Mode.PROLONGED ? clients.repeatingTimers() : clients.pendingTimers();
