@@ -79,7 +79,7 @@ class MissingValuesTest {
     assertThat(
             run("simulate 3a --node-count 2 --time-limit 2 --seed 1 --shrink --no-report").output())
         .contains("with the same failure (lost)")
-        .doesNotContain("Maelstrom");
+        .doesNotContainPattern("Maelstrom(?! counts)");
   }
 
   @Test

@@ -143,7 +143,11 @@ final class Histories {
     List<Explanation> explanations = Explainer.explain(history, result.workload());
     assertThat(
             VerdictText.block(
-                ResultRows.of(result, 0), reasons, result.verdict(), explanations, VerdictText.STRICT))
+                ResultRows.of(result, 0),
+                reasons,
+                result.verdict(),
+                explanations,
+                VerdictText.STRICT))
         .isNotBlank();
     Map<String, Object> results = Results.of(result, reasons, explanations, "repeat");
     Object printed =

@@ -74,13 +74,14 @@ class CodePanesTest {
     Files.writeString(directory.resolve("mine/Tool.java"), "// why\nclass Tool {}\n");
     try (Browser page = compare("--program", "mine")) {
       assertSections(page, "code", "costs", "journeys");
+      assertThat(page.texts("#spread h2")).containsExactly("Challenge 3b with many seeds");
       assertThat(page.texts(".scoreboard tbody th"))
           .containsExactly("mine", "3b", "3a", "3c flood", "3c origin");
-      assertThat(page.texts(".scoreboard tbody tr:nth-child(3) .badge"))
+      assertThat(page.texts(".scoreboard td:nth-of-type(3) .badge"))
           .containsExactly("Invalid", "Invalid", "Invalid", "Valid", "Valid");
-      assertThat(page.texts(".scoreboard tbody tr:nth-child(2) .badge"))
+      assertThat(page.texts(".scoreboard td:nth-of-type(2) .badge"))
           .containsExactly("Valid", "Valid", "Invalid", "Valid", "Valid");
-      assertThat(page.texts(".scoreboard td:has(.note)"))
+      assertThat(page.texts(".scoreboard tr:first-child td:has(.note)"))
           .singleElement()
           .asString()
           .matches("Invalid.*not expected to pass");
@@ -229,9 +230,12 @@ class CodePanesTest {
     }
   }
 
-  /** The sections below the verdicts are in this order, and the first screen links to each. */
+  /**
+   * The sections below the verdicts and the seeds are in this order, and the first screen links to
+   * each.
+   */
   private static void assertSections(Browser page, String... ids) {
-    assertThat(page.all("#scoreboard ~ section"))
+    assertThat(page.all("#scoreboard ~ section:not(#spread)"))
         .extracting(section -> section.getDomAttribute("id"))
         .containsExactly(ids);
     assertThat(page.all("header nav a"))

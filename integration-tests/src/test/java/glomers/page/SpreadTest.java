@@ -81,7 +81,7 @@ class SpreadTest {
       String redraw =
           "document.getElementById('pick-value').dispatchEvent(new Event('change')); return"
               + " document.querySelectorAll(arguments[0]).length";
-      assertThat(page.run(redraw, flood + ".message")).isEqualTo(286L);
+      assertThat(page.run(redraw, flood + ".message:not(.reply)")).isEqualTo(286L);
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -280,7 +280,9 @@ class OwnMessageTest {
   void a_record_that_jackson_can_not_create_is_the_programs_error_and_not_the_senders() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("{'type':'drawing','shapes':[{}]}", Drawing.class))
-        .withMessage("Drawing can't be read from JSON");
+        .withMessage(
+            "Drawing can't be read from JSON: the type of the component `Collection<Shape> shapes`"
+                + " can't be constructed. Use a record");
     List<Object> loop = new ArrayList<>();
     loop.add(loop);
     assertThatIllegalArgumentException()
