@@ -73,21 +73,6 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The tests find their browser as the integration tests do. -->
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/test/java</root>
-                <root>${project.basedir}/../../integration-tests/src/test/java/glomers/browser</root>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- A runtime with the modules that the workbook uses. The compiler is for programs from their source, and reads jars with zipfs;
              Jackson needs java.xml. Some distributions' JDKs can't make one: then there is only the package without it. -->
         <artifactId>maven-antrun-plugin</artifactId>
