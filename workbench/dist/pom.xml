@@ -46,22 +46,19 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>prismjs</artifactId>
     </dependency>
-    <!-- So that Maven builds the modules first. -->
+    <!-- For the tests. -->
     <dependency>
       <groupId>glomers</groupId>
       <artifactId>workbench</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Starts the browser. It also makes Maven build the parts first. -->
       <groupId>glomers</groupId>
-      <artifactId>part-3a</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>glomers</groupId>
-      <artifactId>part-3b</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>glomers</groupId>
-      <artifactId>part-3c</artifactId>
+      <artifactId>integration-tests</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
