@@ -49,14 +49,10 @@
     <!-- How many seeds the parts' simulation tests run. -->
     <seeds>100</seeds>
     <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down.
-         Explanations need the stack of an exception, however often it is thrown. -->
-    <long.tests>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</long.tests>
-    <argLine>${long.tests}</argLine>
-    <!-- The workbench's tests run much code, and each only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM reserves too little room for compiled code.
-         The initial sizes save the full collections with which a JVM would grow. -->
-    <workbench.tests>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xms512m -XX:MetaspaceSize=256m</workbench.tests>
-    <!-- The integration tests use C2 only with -Pall, where they simulate many seeds. -->
-    <integration.tests>${workbench.tests}</integration.tests>
+         Most tests run much code, and each only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM
+         reserves too little room for compiled code. The initial sizes save the full collections with which a JVM would grow. -->
+    <short.tests>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xms512m -XX:MetaspaceSize=256m</short.tests>
+    <argLine>${short.tests}</argLine>
     <!-- For a tool of the JDK in a process of its own, which ends before the optimizing compiler would pay. -->
     <short.run>-J-XX:TieredStopAtLevel=1</short.run>
     <!-- Environment variables that would change what the tests see. -->
@@ -646,7 +642,8 @@
       <properties>
         <excludedGroups/>
         <seeds>1000</seeds>
-        <integration.tests>${long.tests}</integration.tests>
+        <!-- Many seeds gain from C2, which must keep the stack of an exception, because explanations need it. -->
+        <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</argLine>
         <if.warned>-Werror</if.warned>
       </properties>
       <build>

@@ -13,10 +13,6 @@
   <artifactId>integration-tests</artifactId>
   <description>The tests that need the parts and the workbench</description>
 
-  <properties>
-    <argLine>${integration.tests}</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>glomers</groupId>

@@ -15,7 +15,7 @@
 
   <properties>
     <names.libraries>true</names.libraries>
-    <argLine>${workbench.tests}</argLine>
+    <argLine>${short.tests}</argLine>
     <main.class>glomers.workbench.cli.Glomers</main.class>
   </properties>
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ChangedPageTest {
   @Test
   void a_change_in_the_last_line_of_any_listing_is_found() throws Exception {
-    Listings listings = new Listings(Listings.sources());
+    Listings listings = Listings.ofWorkbook();
     int changes = 0;
     for (Page page : Page.all()) {
       for (Fence listing : Listings.of(page)) {
@@ -39,7 +39,7 @@ class ChangedPageTest {
   @Tag("slow")
   @Test
   void a_change_in_a_listing_of_no_certain_file_is_found() throws Exception {
-    Listings listings = new Listings(Listings.sources());
+    Listings listings = Listings.ofWorkbook();
     for (Page page : Page.all()) {
       for (Fence listing : Listings.of(page)) {
         if (listings.source(listing).isEmpty()) {
@@ -75,7 +75,7 @@ class ChangedPageTest {
   @Test
   void a_line_that_a_chapter_no_longer_shows_is_found() throws Exception {
     Page page = Page.of(PagesTest.HOME.resolve("docs/part-3a.md"));
-    Listings listings = new Listings(Listings.sources());
+    Listings listings = Listings.ofWorkbook();
     String program = PagesTest.HOME.relativize(BrokenPart.source(page.path())).toString();
     Fence first = Listings.of(page).get(0);
     Page without = new Page(page.path(), page.text().replace(first.text(), ""));

@@ -39,6 +39,8 @@ final class Listings {
           "workbench/tutor/src",
           "workbench/src");
 
+  private static Listings workbook; // guarded by the class
+
   private final Map<String, List<String>> sources; // the lines of a file, by its path
 
   /**
@@ -52,6 +54,14 @@ final class Listings {
   private Listings(Listings others, String path, String text) {
     sources = new TreeMap<>(others.sources);
     sources.put(path, text.lines().toList());
+  }
+
+  /** Returns the instance for the workbook's sources, which are read once for all tests. */
+  static synchronized Listings ofWorkbook() throws IOException {
+    if (workbook == null) {
+      workbook = new Listings(sources());
+    }
+    return workbook;
   }
 
   /** The same sources, with another text of one file. */

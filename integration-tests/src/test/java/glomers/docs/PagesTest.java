@@ -47,7 +47,7 @@ class PagesTest {
   @ParameterizedTest
   @MethodSource("allPages")
   void every_listing_is_a_piece_of_a_source_file_to_the_letter(Page page) throws IOException {
-    assertThat(new Listings(Listings.sources()).problems(page)).isEmpty();
+    assertThat(Listings.ofWorkbook().problems(page)).isEmpty();
   }
 
   @Test
@@ -57,7 +57,7 @@ class PagesTest {
 
   @Test
   void each_chapter_on_a_part_lists_all_of_the_code_that_is_new() throws IOException {
-    Listings listings = new Listings(Listings.sources());
+    Listings listings = Listings.ofWorkbook();
     Set<String> known = Set.of();
     for (String part : List.of("3a", "3b", "3c")) {
       Page page = Page.of(HOME.resolve("docs/part-" + part + ".md"));
@@ -94,6 +94,6 @@ class PagesTest {
   void the_first_of_these_chapters_lists_the_main_class() throws IOException {
     Page page = Page.of(HOME.resolve("docs/part-3a.md"));
     String main = "part-3a/src/main/java/glomers/part3a/Main.java";
-    assertThat(new Listings(Listings.sources()).unlisted(page, main, Set.of())).isEmpty();
+    assertThat(Listings.ofWorkbook().unlisted(page, main, Set.of())).isEmpty();
   }
 }

@@ -25,6 +25,9 @@ import org.openqa.selenium.logging.LoggingPreferences;
  * thread-safe.
  */
 final class Browser implements AutoCloseable {
+  /** The resource lock with which the quick tests take turns, so that they start one browser. */
+  static final String SHARED = "browser";
+
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /** Browsers that were closed, for the next page: starting one takes seconds. */

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Holds the drawings of every value of a run against {@code messages.jsonl}. */
 class DrawnOrderTest {
   @Test
+  @ResourceLock(Browser.SHARED)
   void a_small_run_is_drawn_in_an_order_that_happened() throws Exception {
     check(
         "simulate 3c --node-count 3 --time-limit 2 --rate 20 --latency 100 --nemesis loss,pause --nemesis-interval 1 --seed 1");

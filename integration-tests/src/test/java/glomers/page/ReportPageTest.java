@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import tools.jackson.databind.JsonNode;
 
 class ReportPageTest {
@@ -69,6 +70,7 @@ class ReportPageTest {
   @TempDir private Path directory;
 
   @Test
+  @ResourceLock(Browser.SHARED)
   void the_page_of_a_failing_run_says_why_and_how_to_repeat_it() throws Exception {
     Report report = Report.of("simulate", "3b", "--nemesis", "partition", "--seed", "7");
     JsonNode results = report.results();
