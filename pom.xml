@@ -53,6 +53,7 @@
          reserves too little room for compiled code. The initial sizes save the full collections with which a JVM would grow. -->
     <short.tests>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xms512m -XX:MetaspaceSize=256m</short.tests>
     <argLine>${short.tests}</argLine>
+    <test.timeout>10 m</test.timeout>
     <!-- For a tool of the JDK in a process of its own, which ends before the optimizing compiler would pay. -->
     <short.run>-J-XX:TieredStopAtLevel=1</short.run>
     <!-- Environment variables that would change what the tests see. -->
@@ -85,15 +86,16 @@
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <!-- Tests run in parallel, so they must not share state: no static variables, no System.setOut. Two run for each processor: JUnit's
-         default pool starts another test whenever one waits, and many processes at once are too slow for tests in real time. A test that
-         hangs fails in the end; no other test has a timeout, because how long it takes depends on what else the machine does. -->
+         default pool starts another test whenever one waits, and many processes at once are too slow for tests in real time. The timeout
+         is only for a test that hangs, because how long a test takes depends on what else the machine does. -->
     <junit.configuration>
       junit.jupiter.execution.parallel.enabled=true
       junit.jupiter.execution.parallel.mode.default=concurrent
       junit.jupiter.execution.parallel.mode.classes.default=concurrent
       junit.jupiter.execution.parallel.config.executor-service=worker_thread_pool
       junit.jupiter.execution.parallel.config.dynamic.factor=2
-      junit.jupiter.execution.timeout.default=10 m
+      junit.jupiter.execution.timeout.default=${test.timeout}
+      junit.jupiter.execution.timeout.mode=disabled_on_debug
       junit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD
     </junit.configuration>
   </properties>
@@ -541,6 +543,10 @@
           <exists>${basedir}/node</exists>
         </file>
       </activation>
+      <properties>
+        <!-- Readers break the parts, and should not wait long for a handler that blocks. A passing test takes a second at most. -->
+        <test.timeout>20 s</test.timeout>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -12,9 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** When a page breaks a part, the tests that it names fail, and Maven's output stays short. */
+/** When a part is broken, the tests that its page names fail, and Maven's output stays short. */
 class BreakItTest {
   /** Maximum number of runs of the tests: a data race shows only by chance. */
   private static final int TRIES = 20;
@@ -49,9 +50,33 @@ class BreakItTest {
         .as(names.place(0))
         .contains(names.text().lines().toList());
 
-    String allTests = runUntilFailure("mvn -pl " + part + " -am test");
-    assertThat(allTests.lines().count()).as("lines of output").isLessThanOrEqualTo(500);
-    assertThat(allTests.length()).as("characters of output").isLessThanOrEqualTo(60_000);
+    assertBrief(runUntilFailure("mvn -pl " + part + " -am test"));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "part-3b | List.copyOf(values) | java.util.Collections.nCopies(5000, 7L) | got 5000 values",
+        "part-3c | if (unacked.contains | while (unacked.contains | in an endless loop?"
+      })
+  void a_mistake_that_makes_thousands_of_values_or_messages_fails_briefly(
+      String part, String right, String wrong, String message) throws Exception {
+    copyBuild(part);
+    Path source = BrokenPart.source(Path.of(part));
+    Files.writeString(
+        directory.resolve(PagesTest.HOME.relativize(source)),
+        Files.readString(source).replace(right, wrong));
+
+    String output = runUntilFailure("mvn -pl " + part + " -am test");
+    assertBrief(output);
+    assertThat(output).contains(message);
+  }
+
+  private static void assertBrief(String output) {
+    assertThat(output.lines().count()).as("lines of output").isLessThanOrEqualTo(500);
+    assertThat(output.length()).as("characters of output").isLessThanOrEqualTo(60_000);
   }
 
   /** Copies what Maven needs to test a part, without the other modules and the tests of common. */

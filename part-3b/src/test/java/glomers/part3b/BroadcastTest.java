@@ -3,6 +3,7 @@ package glomers.part3b;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
@@ -18,25 +19,26 @@ import org.junit.jupiter.api.Test;
 class BroadcastTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
 
-  private final TestNode node = TestNode.start(new MultiNodeBroadcast(), "n1", NODES);
+  private final TestNode node =
+      TestNode.start(new MultiNodeBroadcast(), "n1", NODES).limitBacklog(10_000);
 
   @Test
   void a_new_node_has_no_values() {
-    assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of()));
+    assertShows(node.ask("c1", new Read()), List.of());
   }
 
   @Test
   void a_value_is_acknowledged_and_every_later_read_shows_it() {
     assertThat(node.ask("c1", new Broadcast(7))).isEqualTo(new BroadcastOk());
-    assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(7L)));
-    assertThat(node.ask("c2", new Read())).isEqualTo(new ReadOk(List.of(7L)));
+    assertShows(node.ask("c1", new Read()), List.of(7L));
+    assertShows(node.ask("c2", new Read()), List.of(7L));
   }
 
   @Test
   void values_are_kept_in_order_of_arrival_without_duplicates() {
     List.of(5L, -1L, 5L, Long.MAX_VALUE).forEach(value -> node.ask("c1", new Broadcast(value)));
     node.send("n0", new Broadcast(-1));
-    assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(5L, -1L, Long.MAX_VALUE)));
+    assertShows(node.ask("c1", new Read()), List.of(5L, -1L, Long.MAX_VALUE));
   }
 
   @Test
@@ -56,7 +58,7 @@ class BroadcastTest {
   void a_value_from_a_node_is_stored_and_goes_no_further() {
     node.send("n0", new Broadcast(7));
     assertThat(node.takeSent().size()).as("messages sent").isZero();
-    assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(7L)));
+    assertShows(node.ask("c1", new Read()), List.of(7L));
   }
 
   @Test
@@ -88,5 +90,14 @@ class BroadcastTest {
   @Test
   void its_name_is_that_of_its_challenge() {
     assertThat(new MultiNodeBroadcast().name()).isEqualTo("3b");
+  }
+
+  /** Checks the count first, because a broken node may show thousands of values. */
+  private static void assertShows(Body reply, List<Long> values) {
+    int shown = reply instanceof ReadOk read ? read.messages().size() : 0;
+    assertThat(shown)
+        .withFailMessage("expected the values %s, got %d values", values, shown)
+        .isLessThan(20);
+    assertThat(reply).isEqualTo(new ReadOk(values));
   }
 }

@@ -34,21 +34,21 @@ class BroadcastTest {
 
   @Test
   void a_new_node_has_no_values() {
-    assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of()));
+    assertShows(node.ask("c1", new Read()), List.of());
   }
 
   @Test
   void a_value_is_acknowledged_and_every_later_read_shows_it() {
     assertThat(node.ask("c1", new Broadcast(7))).isEqualTo(new BroadcastOk());
-    assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(7L)));
-    assertThat(node.ask("c2", new Read())).isEqualTo(new ReadOk(List.of(7L)));
+    assertShows(node.ask("c1", new Read()), List.of(7L));
+    assertShows(node.ask("c2", new Read()), List.of(7L));
   }
 
   @Test
   void values_are_kept_in_order_of_arrival_without_duplicates() {
     List.of(5L, -1L, 5L, Long.MAX_VALUE).forEach(value -> node.ask("c1", new Broadcast(value)));
     node.send("n0", new Broadcast(-1));
-    assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(5L, -1L, Long.MAX_VALUE)));
+    assertShows(node.ask("c1", new Read()), List.of(5L, -1L, Long.MAX_VALUE));
   }
 
   @Test
@@ -170,6 +170,7 @@ class BroadcastTest {
   @Test
   void with_two_nodes_a_value_from_the_other_node_is_not_forwarded() {
     TestNode small = TestNode.start(new FaultTolerantBroadcast(), "n0", List.of("n0", "n1"));
+    small.limitBacklog(10_000);
     small.send("n1", new Broadcast(7));
     assertThat(small.takeSent().size()).as("messages sent").isZero();
     assertThat(small.environment().pendingTimers()).as("pending timers").isZero();
@@ -184,7 +185,7 @@ class BroadcastTest {
     List<Message> sent = origin.takeSent();
     assertOneToEach(sent, "n3");
     assertThat(sent.get(0)).isEqualTo(Message.reply("n1", "n3", id, new BroadcastOk()));
-    assertThat(origin.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(7L)));
+    assertShows(origin.ask("c1", new Read()), List.of(7L));
     assertThat(origin.environment().pendingTimers()).as("pending timers").isZero();
   }
 
@@ -222,8 +223,17 @@ class BroadcastTest {
     assertThat(new FaultTolerantBroadcast().name()).isEqualTo("3c");
   }
 
+  /** Checks the count first, because a broken node may show thousands of values. */
+  private static void assertShows(Body reply, List<Long> values) {
+    int shown = reply instanceof ReadOk read ? read.messages().size() : 0;
+    assertThat(shown)
+        .withFailMessage("expected the values %s, got %d values", values, shown)
+        .isLessThan(20);
+    assertThat(reply).isEqualTo(new ReadOk(values));
+  }
+
   private static TestNode start(String... args) {
-    return TestNode.start(new FaultTolerantBroadcast(), "n1", NODES, args);
+    return TestNode.start(new FaultTolerantBroadcast(), "n1", NODES, args).limitBacklog(10_000);
   }
 
   /** Compares counts, because a broken node may send thousands of messages. */

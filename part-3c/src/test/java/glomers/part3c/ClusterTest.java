@@ -113,8 +113,10 @@ class ClusterTest {
   }
 
   private void start(String... args) {
-    NODES.forEach(
-        id -> nodes.put(id, TestNode.start(new FaultTolerantBroadcast(), id, NODES, args)));
+    for (String id : NODES) {
+      TestNode node = TestNode.start(new FaultTolerantBroadcast(), id, NODES, args);
+      nodes.put(id, node.limitBacklog(MAX_MESSAGES));
+    }
   }
 
   private void broadcastEverywhere() {

@@ -14,6 +14,7 @@ class RetryTest {
   @Test
   void a_value_is_sent_until_it_is_acknowledged() {
     TestNode node = TestNode.start(new FaultTolerantBroadcast(), "n0", List.of("n0", "n1"));
+    node.limitBacklog(10_000); // fails the test if the node sends in an endless loop
     node.request("c1", new Broadcast(7));
     node.takeSent(); // the first attempt, and the reply to c1
 

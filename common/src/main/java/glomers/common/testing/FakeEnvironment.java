@@ -28,16 +28,19 @@ public final class FakeEnvironment implements Environment {
   private List<Message> sent = new ArrayList<>();
   private long now;
   private long taskCount;
+  private int maxBacklog = Integer.MAX_VALUE;
 
   @Override
   public void send(Message message) {
     sent.add(RecordMapper.copy(message));
+    checkBacklog();
   }
 
   @Override
   public Timer runLater(Duration delay, Runnable task) {
     Task added = new Task(later(delay), taskCount++, Objects.requireNonNull(task));
     tasks.add(added);
+    checkBacklog();
     return () -> tasks.remove(added);
   }
 
@@ -72,6 +75,7 @@ public final class FakeEnvironment implements Environment {
     }
     long end = later(time);
     int atOnce = 0;
+    checkBacklog();
     while (!tasks.isEmpty() && tasks.first().time <= end) {
       Task task = tasks.pollFirst();
       atOnce = task.time == now ? atOnce + 1 : 0;
@@ -83,8 +87,27 @@ public final class FakeEnvironment implements Environment {
       }
       now = task.time;
       task.action.run();
+      checkBacklog();
     }
     now = end;
+  }
+
+  /** See {@link TestNode#limitBacklog}. */
+  void limitBacklog(int max) {
+    maxBacklog = max;
+  }
+
+  /**
+   * Throws if the backlog exceeds its limit. The runtime catches what a handler or a timer throws,
+   * so the methods that a test calls must check, too.
+   */
+  private void checkBacklog() {
+    if (sent.size() + tasks.size() > maxBacklog) {
+      throw new AssertionError(
+          "the node has piled up more than "
+              + maxBacklog
+              + " messages and timers. Does it send or set timers in an endless loop?");
+    }
   }
 
   private long later(Duration delay) {
@@ -94,6 +117,7 @@ public final class FakeEnvironment implements Environment {
 
   /** The messages sent since the last call, in order. */
   public List<Message> takeSent() {
+    checkBacklog();
     List<Message> taken = List.copyOf(sent);
     sent = new ArrayList<>();
     return taken;

@@ -38,6 +38,19 @@ public final class TestNode {
   }
 
   /**
+   * Limits the node's backlog, so that an endless loop fails the test instead of filling the heap.
+   * The backlog consists of the pending timers and the messages that the test has not taken. While
+   * it exceeds the limit, sending, setting a timer, {@link #advance} and {@link #takeSent} throw an
+   * {@link AssertionError}. By default, there is no limit.
+   *
+   * @return this node
+   */
+  public TestNode limitBacklog(int max) {
+    environment.limitBacklog(max);
+    return this;
+  }
+
+  /**
    * Sends the node a request and returns its reply, which must come at once. Other messages that
    * the node sends are dropped: to see them, use {@link #request}.
    */
@@ -46,9 +59,11 @@ public final class TestNode {
     List<Message> answers =
         takeSent().stream().filter(sent -> sent.inReplyTo().orElse(-1) == id).toList();
     if (answers.size() != 1) {
-      List<String> texts = answers.stream().map(sent -> MessageCodec.text(sent.body())).toList();
+      List<String> first =
+          answers.stream().limit(2).map(sent -> MessageCodec.text(sent.body())).toList();
+      String more = answers.size() > 2 ? " and " + (answers.size() - 2) + " more" : "";
       throw new AssertionError(
-          "expected exactly one reply to " + MessageCodec.text(body) + ", got " + texts);
+          "expected exactly one reply to " + MessageCodec.text(body) + ", got " + first + more);
     }
     return answers.get(0).body();
   }

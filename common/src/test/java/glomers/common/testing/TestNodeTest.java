@@ -50,6 +50,15 @@ class TestNodeTest {
   }
 
   @Test
+  void ask_quotes_only_the_first_two_of_many_replies() {
+    relay.replies = 1000;
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> node.ask("c1", new Broadcast(7)))
+        .withMessageEndingWith(
+            "got [{\"type\":\"broadcast_ok\"}, {\"type\":\"broadcast_ok\"}] and 998 more");
+  }
+
+  @Test
   void each_request_has_its_own_id_and_its_reply_names_it() {
     long first = node.request("c1", new Broadcast(7));
     long second = node.request("c1", new Broadcast(8));
@@ -80,6 +89,45 @@ class TestNodeTest {
     assertThat(node.environment().pendingTimers()).isEqualTo(1);
     node.advance(Duration.ofSeconds(1));
     assertThat(node.environment().pendingTimers()).isZero();
+  }
+
+  @Test
+  void a_backlog_may_reach_its_limit_and_taken_messages_do_not_count() {
+    node.limitBacklog(3);
+    node.request("c1", new Broadcast(7)); // an RPC, its timeout and a reply
+    assertThat(node.takeSent()).hasSize(2);
+    node.send("c1", new Broadcast(8));
+    assertThat(node.takeSent()).hasSize(1);
+  }
+
+  @Test
+  void a_handler_that_sends_too_much_is_stopped() {
+    relay.replies = 1000;
+    node.limitBacklog(100);
+    assertBacklogIsExceeded(() -> node.request("c1", new Broadcast(7)));
+  }
+
+  @Test
+  void a_task_that_sets_too_many_timers_is_stopped_and_each_later_call_fails() {
+    node.limitBacklog(100);
+    node.node()
+        .runLater(
+            Duration.ZERO,
+            () -> {
+              for (int i = 0; i < 1000; i++) {
+                node.node().runLater(Duration.ofDays(1), () -> {});
+              }
+            });
+    assertBacklogIsExceeded(() -> node.advance(Duration.ZERO));
+    assertThat(node.environment().pendingTimers()).isEqualTo(101);
+    assertBacklogIsExceeded(() -> node.advance(Duration.ZERO));
+    assertBacklogIsExceeded(node::takeSent);
+  }
+
+  private static void assertBacklogIsExceeded(Runnable call) {
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(call::run)
+        .withMessageStartingWith("the node has piled up more than 100 messages and timers.");
   }
 
   /** Sends its peer an RPC for every broadcast, and sends {@link #replies} replies. */
