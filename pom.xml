@@ -49,10 +49,12 @@
     <!-- How many seeds the parts' simulation tests run. -->
     <seeds>100</seeds>
     <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down.
-         Most tests run much code, and each only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM
+         Most tests run a lot of code, but only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM
          reserves too little room for compiled code. The initial sizes save the full collections with which a JVM would grow. -->
     <short.tests>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xms512m -XX:MetaspaceSize=256m</short.tests>
     <argLine>${short.tests}</argLine>
+    <!-- For the modules whose tests run long with -Pall. -->
+    <long.tests>${short.tests}</long.tests>
     <test.timeout>10 m</test.timeout>
     <!-- For a tool of the JDK in a process of its own, which ends before the optimizing compiler would pay. -->
     <short.run>-J-XX:TieredStopAtLevel=1</short.run>
@@ -544,7 +546,7 @@
         </file>
       </activation>
       <properties>
-        <!-- Readers break the parts, and should not wait long for a handler that blocks. A passing test takes a second at most. -->
+        <!-- Readers break the parts, and should not wait long for a handler that blocks. A passing test takes about a second. -->
         <test.timeout>20 s</test.timeout>
       </properties>
       <build>
@@ -648,8 +650,8 @@
       <properties>
         <excludedGroups/>
         <seeds>1000</seeds>
-        <!-- Many seeds gain from C2, which must keep the stack of an exception, because explanations need it. -->
-        <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</argLine>
+        <!-- Long tests benefit from C2. It must keep an exception's stack, which explanations need. -->
+        <long.tests>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</long.tests>
         <if.warned>-Werror</if.warned>
       </properties>
       <build>

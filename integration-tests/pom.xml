@@ -13,6 +13,10 @@
   <artifactId>integration-tests</artifactId>
   <description>The tests that need the parts and the workbench</description>
 
+  <properties>
+    <argLine>${long.tests}</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>glomers</groupId>
@@ -98,7 +102,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The tests of the packages start a browser in the same way. Maven wants the jar even in a build without tests. -->
+            <!-- For the module dist. Maven wants the jar even in a build without tests. -->
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -15,7 +15,6 @@
 
   <properties>
     <names.libraries>true</names.libraries>
-    <argLine>${short.tests}</argLine>
     <main.class>glomers.workbench.cli.Glomers</main.class>
   </properties>
 

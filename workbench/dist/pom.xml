@@ -46,14 +46,13 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>prismjs</artifactId>
     </dependency>
-    <!-- For the tests. -->
     <dependency>
       <groupId>glomers</groupId>
       <artifactId>workbench</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Starts the browser. It also makes Maven build the parts first. -->
+      <!-- Has the class that starts a browser, and makes Maven build the parts first. -->
       <groupId>glomers</groupId>
       <artifactId>integration-tests</artifactId>
       <version>${project.version}</version>
@@ -76,8 +75,9 @@
         <executions>
           <execution>
             <?m2e ignore?>
+            <!-- Ant needs the whole test class path. -->
             <id>manual</id>
-            <phase>process-classes</phase>
+            <phase>test-compile</phase>
             <goals>
               <goal>run</goal>
             </goals>

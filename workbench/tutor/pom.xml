@@ -15,7 +15,6 @@
   <description>Makes a learner's project, and tests each save</description>
 
   <properties>
-    <argLine>${short.tests}</argLine>
     <!-- With -am, this module is built first, even if -Dtest names only a later module's test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>

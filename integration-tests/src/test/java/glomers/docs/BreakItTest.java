@@ -61,7 +61,7 @@ class BreakItTest {
         "part-3b | List.copyOf(values) | java.util.Collections.nCopies(5000, 7L) | got 5000 values",
         "part-3c | if (unacked.contains | while (unacked.contains | in an endless loop?"
       })
-  void a_mistake_that_makes_thousands_of_values_or_messages_fails_briefly(
+  void the_output_stays_short_even_with_thousands_of_values_or_messages(
       String part, String right, String wrong, String message) throws Exception {
     copyBuild(part);
     Path source = BrokenPart.source(Path.of(part));

@@ -40,8 +40,9 @@ public final class TestNode {
   /**
    * Limits the node's backlog, so that an endless loop fails the test instead of filling the heap.
    * The backlog consists of the pending timers and the messages that the test has not taken. While
-   * it exceeds the limit, sending, setting a timer, {@link #advance} and {@link #takeSent} throw an
-   * {@link AssertionError}. By default, there is no limit.
+   * it exceeds the limit, the program gets an {@link AssertionError} when it sends or sets a timer,
+   * and so does the test when it calls {@link #ask}, {@link #advance} or {@link #takeSent}. By
+   * default, there is no limit.
    *
    * @return this node
    */
