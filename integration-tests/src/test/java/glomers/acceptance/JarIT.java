@@ -1,4 +1,4 @@
-package glomers.workbench.cli;
+package glomers.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar of the build, with its libraries beside it. */
+/** The workbench's jar, with its libraries beside it. */
 class JarIT {
   @TempDir private Path directory;
 
@@ -17,7 +17,7 @@ class JarIT {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-jar",
-                Path.of("target", "workbench.jar").toAbsolutePath().toString(),
+                Part.HOME.resolve("workbench/target/workbench.jar").toString(),
                 "--version")
             .directory(directory.toFile())
             .redirectErrorStream(true)
