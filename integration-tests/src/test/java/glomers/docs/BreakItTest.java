@@ -59,19 +59,38 @@ class BreakItTest {
       delimiter = '|',
       value = {
         "part-3b | List.copyOf(values) | java.util.Collections.nCopies(5000, 7L) | got 5000 values",
-        "part-3c | if (unacked.contains | while (unacked.contains | in an endless loop?"
+        "part-3c | if (unacked.contains | while (unacked.contains | in an endless loop?",
+        "part-3c | boolean isNew; | boolean isNew; for (int i = 0; value == 7 && i < 2000; i++)"
+            + " node.send(\"n\" + i, request.body()); | to n5, which is not a node",
+        "part-3c | -> sendUntilAcked(pending) | -> sendUntilAcked(null)"
+            + " | sendUntilAcked(FaultTolerantBroadcast.java:"
       })
-  void the_output_stays_short_even_with_thousands_of_values_or_messages(
-      String part, String right, String wrong, String message) throws Exception {
+  void other_mistakes_are_explained_briefly(String part, String right, String wrong, String message)
+      throws Exception {
+    copyWithMistake(part, right, wrong);
+    String output = runUntilFailure("mvn -pl " + part + " -am test");
+    assertBrief(output);
+    assertThat(output).contains(message);
+  }
+
+  @Tag("slow")
+  @Test
+  void a_program_that_blocks_in_start_times_out() throws Exception {
+    // The wait ends in an exception, so that Maven ends even if no timeout applies.
+    String blocks =
+        "new java.util.concurrent.CompletableFuture<>()"
+            + ".orTimeout(20, java.util.concurrent.TimeUnit.SECONDS).join();";
+    copyWithMistake("part-3a", "this.node = node;", blocks);
+    String command = "mvn -pl part-3a -am test -Dtest='BroadcastTest#a_new*' -Dtest.timeout=1s";
+    assertThat(runUntilFailure(command)).contains("timed out after 1 second");
+  }
+
+  private void copyWithMistake(String part, String right, String wrong) throws IOException {
     copyBuild(part);
     Path source = BrokenPart.source(Path.of(part));
     Files.writeString(
         directory.resolve(PagesTest.HOME.relativize(source)),
         Files.readString(source).replace(right, wrong));
-
-    String output = runUntilFailure("mvn -pl " + part + " -am test");
-    assertBrief(output);
-    assertThat(output).contains(message);
   }
 
   private static void assertBrief(String output) {

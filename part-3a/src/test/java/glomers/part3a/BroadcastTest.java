@@ -14,11 +14,17 @@ import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class BroadcastTest {
-  private final TestNode node =
-      TestNode.start(new SingleNodeBroadcast(), "n0", List.of("n0")).limitBacklog(10_000);
+  private TestNode node;
+
+  /** Starts the node here, because JUnit's timeout does not cover a field's initializer. */
+  @BeforeEach
+  void start_a_node() {
+    node = TestNode.start(new SingleNodeBroadcast(), "n0", List.of("n0")).limitBacklog(10_000);
+  }
 
   @Test
   void a_new_node_has_no_values() {

@@ -32,9 +32,7 @@ class ConcurrencyTest {
     new SingleNodeBroadcast().start(runtime.node(), List.of());
     runtime.receive(Message.send("c0", "n0", new Init("n0", List.of("n0"))));
     ConcurrentEnvironment.runConcurrently(THREADS, this::writeAndRead);
-    assertThat(environment.log().stream().flatMap(String::lines).limit(2))
-        .as("the start of the node's log")
-        .isEmpty();
+    environment.assertEmptyLog(SingleNodeBroadcast.class);
     List<Message> sent = environment.takeSent();
     assertThat(count(sent, BroadcastOk.class)).as("acknowledgements").isEqualTo(THREADS * VALUES);
     sent.forEach(this::assertReadsOwnWrites);

@@ -14,13 +14,19 @@ import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class BroadcastTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
 
-  private final TestNode node =
-      TestNode.start(new MultiNodeBroadcast(), "n1", NODES).limitBacklog(10_000);
+  private TestNode node;
+
+  /** Starts the node here, because JUnit's timeout does not cover a field's initializer. */
+  @BeforeEach
+  void start_a_node() {
+    node = TestNode.start(new MultiNodeBroadcast(), "n1", NODES).limitBacklog(10_000);
+  }
 
   @Test
   void a_new_node_has_no_values() {

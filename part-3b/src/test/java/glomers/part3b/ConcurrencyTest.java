@@ -35,9 +35,7 @@ class ConcurrencyTest {
     new MultiNodeBroadcast().start(node, List.of());
     runtime.receive(Message.send("c0", "n0", new Init("n0", List.of("n0", "n1", "n3"))));
     ConcurrentEnvironment.runConcurrently(THREADS, this::writeAndRead);
-    assertThat(environment.log().stream().flatMap(String::lines).limit(2))
-        .as("the start of the node's log")
-        .isEmpty();
+    environment.assertEmptyLog(MultiNodeBroadcast.class);
     List<Message> sent = environment.takeSent();
     assertThat(count(sent, BroadcastOk.class)).as("acknowledgements").isEqualTo(THREADS * VALUES);
     assertThat(count(sent, Broadcast.class))

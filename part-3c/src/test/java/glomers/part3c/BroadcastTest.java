@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +31,13 @@ class BroadcastTest {
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration INSTANT = Duration.ofNanos(1);
 
-  private final TestNode node = start();
+  private TestNode node;
+
+  /** Starts the node here, because JUnit's timeout does not cover a field's initializer. */
+  @BeforeEach
+  void start_a_node() {
+    node = start();
+  }
 
   @Test
   void a_new_node_has_no_values() {
@@ -238,6 +245,12 @@ class BroadcastTest {
 
   /** Compares counts, because a broken node may send thousands of messages. */
   private static void assertOneToEach(List<Message> sent, String... receivers) {
+    for (Message message : sent) {
+      assertThat(message.dest())
+          .withFailMessage(
+              "%s sent a message to %s, which is not a node", message.src(), message.dest())
+          .isIn(NODES);
+    }
     assertThat(sent.stream().collect(groupingBy(Message::dest, summingInt(message -> 1))))
         .as("messages sent to each node")
         .isEqualTo(Stream.of(receivers).collect(toMap(receiver -> receiver, receiver -> 1)));

@@ -135,6 +135,10 @@ class ClusterTest {
   private void deliver(Message message) {
     delivered.add(message);
     assertAtMost(MAX_MESSAGES, delivered.size(), "messages before the nodes fall quiet");
+    assertThat(message.dest())
+        .withFailMessage(
+            "%s sent a message to %s, which is not a node", message.src(), message.dest())
+        .isIn(NODES);
     nodes.get(message.dest()).receive(message);
   }
 

@@ -33,9 +33,7 @@ class ConcurrencyTest {
     new FaultTolerantBroadcast().start(runtime.node(), List.of());
     runtime.receive(Message.send("c0", "n0", new Init("n0", List.of("n0", "n1", "n3"))));
     ConcurrentEnvironment.runConcurrently(THREADS, this::writeAndRead);
-    assertThat(environment.log().stream().flatMap(String::lines).limit(2))
-        .as("the start of the node's log")
-        .isEmpty();
+    environment.assertEmptyLog(FaultTolerantBroadcast.class);
     List<Message> sent = environment.takeSent();
     assertThat(count(sent, BroadcastOk.class)).as("acknowledgements").isEqualTo(THREADS * VALUES);
     List<String> relayed =
@@ -84,11 +82,15 @@ class ConcurrencyTest {
   private void assertQuiescent() {
     assertThat(runtime.pendingRpcs()).as("RPCs that wait for a reply").isZero();
     environment.fireTimers();
+    environment.assertEmptyLog(FaultTolerantBroadcast.class);
     assertThat(environment.takeSent().size()).as("retries of acknowledged values").isZero();
   }
 
   private void acknowledge(Message message) {
     if (message.body() instanceof Broadcast) {
+      assertThat(message.msgId())
+          .withFailMessage("expected an RPC, got a broadcast without a msg_id")
+          .isPresent();
       long id = message.msgId().orElseThrow();
       runtime.receive(Message.reply(message.dest(), message.src(), id, new BroadcastOk()));
     }

@@ -24,6 +24,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * An environment for many threads at once. Messages gather in a list. Time stands still: a timer's
@@ -32,6 +35,7 @@ import java.util.random.RandomGenerator;
  */
 public final class ConcurrentEnvironment implements Environment {
   private static final long TIMEOUT_SECONDS = 60;
+  private static final int MAX_QUOTED_CHARS = 400;
 
   private final Queue<Message> sent = new ConcurrentLinkedQueue<>();
   private final Queue<String> log = new ConcurrentLinkedQueue<>();
@@ -124,6 +128,30 @@ public final class ConcurrentEnvironment implements Environment {
   /** Everything that was logged. */
   public List<String> log() {
     return List.copyOf(log);
+  }
+
+  /**
+   * Fails the test if the node logged anything. The runtime catches and logs a program's
+   * exceptions, so a test would not notice them otherwise.
+   *
+   * @param program the class to look for in a stack trace
+   * @throws AssertionError with the start of the first entry and, if that entry has a stack trace,
+   *     the program's line in it
+   */
+  public void assertEmptyLog(Class<?> program) {
+    String entry = log.peek();
+    if (entry == null) {
+      return;
+    }
+    String quote = entry.lines().limit(2).collect(Collectors.joining(": "));
+    if (quote.length() > MAX_QUOTED_CHARS) {
+      quote = quote.substring(0, MAX_QUOTED_CHARS) + "...";
+    }
+    Matcher frame =
+        Pattern.compile(Pattern.quote(program.getName()) + "[.$]\\S+\\(\\S+:\\d+\\)")
+            .matcher(entry);
+    String location = frame.find() ? "\n  in " + frame.group() : "";
+    throw new AssertionError("expected an empty log, got: " + quote + location);
   }
 
   /**

@@ -8,6 +8,7 @@ import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 
 /**
  * A node program in a {@link FakeEnvironment}, for tests of a part. A test sends it requests and
@@ -83,6 +84,12 @@ public final class TestNode {
 
   /** Sends the node the reply to a request of its own. */
   public void answer(Message request, Body body) {
+    if (request.msgId().isEmpty()) {
+      throw new NoSuchElementException(
+          "the message to "
+              + request.dest()
+              + " has no msg_id, so it can't be answered. Send it with rpc.");
+    }
     runtime.receive(
         Message.reply(request.dest(), node().id(), request.msgId().orElseThrow(), body));
   }

@@ -39,6 +39,43 @@ class ConcurrentEnvironmentTest {
   }
 
   @Test
+  void even_an_empty_entry_fails_the_check_of_the_log() {
+    environment.assertEmptyLog(getClass());
+    environment.log("");
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> environment.assertEmptyLog(getClass()));
+  }
+
+  @Test
+  void the_check_of_the_log_names_the_first_exception_and_the_programs_line() {
+    environment.log(
+        """
+        a timer failed
+        java.lang.NullPointerException: dest
+        \tat java.base/java.util.Objects.requireNonNull(Objects.java:235)
+        \tat org.library.Helper.send(Helper.java:80)
+        \tat %1$s.retry(Mine.java:12)
+        \tat %1$s.lambda$start$0(Mine.java:7)
+        """
+            .formatted(getClass().getName()));
+    environment.log("a later entry");
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> environment.assertEmptyLog(getClass()))
+        .withMessage(
+            "expected an empty log, got: a timer failed: java.lang.NullPointerException: dest\n"
+                + "  in %s.retry(Mine.java:12)",
+            getClass().getName());
+  }
+
+  @Test
+  void the_check_of_the_log_shortens_a_long_entry() {
+    environment.log("7".repeat(5000));
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> environment.assertEmptyLog(getClass()))
+        .withMessage("expected an empty log, got: " + "7".repeat(400) + "...");
+  }
+
+  @Test
   void a_task_that_throws_fails_the_test_and_is_named_as_the_cause() {
     IllegalStateException boom = new IllegalStateException("boom");
     assertThatExceptionOfType(AssertionError.class)

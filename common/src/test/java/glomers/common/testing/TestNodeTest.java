@@ -14,6 +14,7 @@ import glomers.common.protocol.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
 class TestNodeTest {
@@ -89,6 +90,14 @@ class TestNodeTest {
     assertThat(node.environment().pendingTimers()).isEqualTo(1);
     node.advance(Duration.ofSeconds(1));
     assertThat(node.environment().pendingTimers()).isZero();
+  }
+
+  @Test
+  void a_message_that_expects_no_reply_can_not_be_answered() {
+    Message sent = Message.send("n0", "n1", new Broadcast(7));
+    assertThatExceptionOfType(NoSuchElementException.class)
+        .isThrownBy(() -> node.answer(sent, new BroadcastOk()))
+        .withMessage("the message to n1 has no msg_id, so it can't be answered. Send it with rpc.");
   }
 
   @Test
