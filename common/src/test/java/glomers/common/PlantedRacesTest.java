@@ -38,7 +38,7 @@ class PlantedRacesTest {
           io/LineWriter | lines = buffer; -> lines = buffer; lock.unlock(); buffer = new ByteArrayOutputStream(); lock.lock(); | io.LineWriterTest#lines_of_many_threads_stay_whole_and_in_order_and_none_from_before_the_end_is_lost
           io/LineWriter | lines.size() > 0; -> lines.size() > 0 && !closed; | io.StdioNodeTest#what_was_read_before_the_end_of_the_input_is_handled_and_the_replies_are_written
           io/StdioNode | out.close(); -> ; | io.StdioNodeTest#what_was_read_before_the_end_of_the_input_is_handled_and_the_replies_are_written
-          io/StdioNode | stripes.close(patienceMillis, out::isWaitingForRoom) -> List.of() | io.StdioNodeTest#what_was_read_before_the_end_of_the_input_is_handled_and_the_replies_are_written
+          io/StdioNode | stripes.close( -> List.of(); // | io.StdioNodeTest#what_was_read_before_the_end_of_the_input_is_handled_and_the_replies_are_written
           """)
   void a_planted_race_is_caught(String file, String change, String test, @TempDir Path classes)
       throws Exception {

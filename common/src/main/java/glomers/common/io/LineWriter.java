@@ -28,7 +28,6 @@ final class LineWriter {
   private final Set<Thread> waitingForRoom = ConcurrentHashMap.newKeySet();
   private ByteArrayOutputStream buffer = new ByteArrayOutputStream();
   private boolean closed;
-  private volatile boolean failed;
 
   /**
    * @param onFailure called once, by the writing thread, if the stream can't be written
@@ -69,11 +68,6 @@ final class LineWriter {
     }
   }
 
-  /** Whether a write to the stream has failed, as it does when the reader has closed its end. */
-  boolean failed() {
-    return failed;
-  }
-
   /** Whether {@code sender} is blocked in {@link #write} because the buffer is full. */
   boolean isWaitingForRoom(Thread sender) {
     return waitingForRoom.contains(sender);
@@ -99,7 +93,6 @@ final class LineWriter {
         out.flush();
       }
     } catch (IOException e) {
-      failed = true;
       stopAccepting();
       onFailure.accept(e);
     }

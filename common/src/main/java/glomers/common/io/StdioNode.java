@@ -29,7 +29,8 @@ import java.util.function.Supplier;
  * the messages that it has read, and ends.
  */
 public final class StdioNode {
-  private static final long PATIENCE_MILLIS = 600; // for a stuck handler, once the input has ended
+  private static final long SLOW_MILLIS = 600; // the workbench waits a second for this log entry
+  private static final long STUCK_MILLIS = 10_000;
   private static final int SHOWN_BYTES = 120; // of a line that is not a message, in the log
   private static final int STRIPES = Math.max(2, Runtime.getRuntime().availableProcessors());
 
@@ -39,14 +40,20 @@ public final class StdioNode {
   private final LineWriter out;
   private final NodeRuntime node;
 
-  private StdioNode(OutputStream out, PrintStream log) {
+  /**
+   * @param onBrokenOutput ends the process if a write fails. {@link #run} can't do that, because it
+   *     may be waiting for input
+   */
+  StdioNode(OutputStream out, PrintStream log, Runnable onBrokenOutput) {
     this.log = log;
     this.out =
         new LineWriter(
             out,
-            e ->
-                log.println(
-                    "STDOUT can't be written, so no more messages are sent: " + e.getMessage()));
+            e -> {
+              log.println(
+                  "STDOUT can't be written, so no more messages are sent: " + e.getMessage());
+              onBrokenOutput.run();
+            });
     this.stripes = new StripedExecutor(STRIPES);
     this.node = new NodeRuntime(new ProcessEnvironment(codec, this.out, log));
   }
@@ -62,25 +69,26 @@ public final class StdioNode {
     OutputStream wire = new FileOutputStream(FileDescriptor.out);
     System.setOut(System.err);
     InputStream in = new FileInputStream(FileDescriptor.in);
-    System.exit(run(program, args, in, wire, System.err, PATIENCE_MILLIS));
+    StdioNode process = new StdioNode(wire, System.err, () -> System.exit(1));
+    System.exit(process.run(program, args, in, SLOW_MILLIS, STUCK_MILLIS));
   }
 
   /**
-   * As {@link #main}, on any streams. Returns the exit status.
+   * Runs the program until its input ends, and returns the exit status. The two limits apply after
+   * that end, to the time since a handler last finished. Time in which a handler waits to write a
+   * message does not count.
    *
-   * @param patienceMillis after the end of the input, the node gives up if no handler has finished
-   *     for this long. Time in which a handler waits to write does not count
+   * @param slowMillis when to log where a handler is
+   * @param stuckMillis when to give up
    */
-  static int run(
+  int run(
       Supplier<NodeProgram> program,
       String[] args,
       InputStream in,
-      OutputStream out,
-      PrintStream log,
-      long patienceMillis) {
-    StdioNode process = new StdioNode(out, log);
+      long slowMillis,
+      long stuckMillis) {
     try {
-      program.get().start(process.node.node(), List.of(args));
+      program.get().start(node.node(), List.of(args));
     } catch (IllegalArgumentException e) {
       if (args.length == 0) {
         e.printStackTrace(log); // there was nothing to refuse, so this is probably a bug
@@ -90,8 +98,8 @@ public final class StdioNode {
       return 2;
     }
     try {
-      process.readAll(in);
-      process.finish(patienceMillis);
+      readAll(in);
+      finish(slowMillis, stuckMillis);
     } catch (IOException e) {
       log.println("STDIN can't be read: " + e.getMessage());
       return 1;
@@ -99,14 +107,14 @@ public final class StdioNode {
       Thread.currentThread().interrupt();
       return 1;
     }
-    return process.out.failed() ? 1 : 0;
+    return 0;
   }
 
   private void readAll(InputStream in) throws IOException {
     LineReader lines = new LineReader(in, MessageCodec.MAX_LINE_BYTES);
     long number = 0;
     Optional<byte[]> line = lines.next();
-    while (line.isPresent() && !out.failed()) {
+    while (line.isPresent()) {
       number++;
       receive(number, line.get());
       if (!lines.ready()) {
@@ -117,13 +125,23 @@ public final class StdioNode {
   }
 
   /** Waits for the handlers and then for their replies, and logs what it gives up on. */
-  private void finish(long patienceMillis) throws InterruptedException {
-    List<Thread> unfinished = stripes.close(patienceMillis, out::isWaitingForRoom);
-    if (!unfinished.isEmpty()) {
-      String where = ProgramLocation.ofAny(unfinished).map(", at "::concat).orElse("");
-      log.println("STDIN ended while the node was still handling a message" + where);
+  private void finish(long slowMillis, long stuckMillis) throws InterruptedException {
+    List<Thread> slow = stripes.close(slowMillis, out::isWaitingForRoom);
+    if (!slow.isEmpty()) {
+      log.println("STDIN ended while the node was still handling a message" + location(slow));
     }
-    out.close();
+    List<Thread> stuck = stripes.close(stuckMillis, out::isWaitingForRoom);
+    long unfinished = stripes.unfinished();
+    out.close(); // before the log entry, which may block while handlers continue to reply
+    if (unfinished > 0) {
+      log.printf(
+          "the node gave up after %s s without progress%s. Unanswered or unfinished messages: %s%n",
+          stuckMillis / 1000, location(stuck), unfinished);
+    }
+  }
+
+  private static String location(List<Thread> threads) {
+    return ProgramLocation.ofAny(threads).map(", at "::concat).orElse("");
   }
 
   private void receive(long number, byte[] line) {
@@ -150,9 +168,6 @@ public final class StdioNode {
    * most errors through, because a simulation throws its own to end a handler.
    */
   private void handle(Message message) {
-    if (out.failed()) {
-      return; // nobody would get the reply, and the node is about to end
-    }
     try {
       node.receive(message);
     } catch (Error e) {

@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
@@ -29,7 +30,8 @@ final class StripedExecutor {
   static final int CAPACITY_BYTES = 16 << 20;
 
   private final List<Stripe> stripes = new ArrayList<>();
-  private volatile boolean hasProgress; // whether a task has finished since close last checked
+  private long stalledMillis; // how long close has waited since a task last finished
+  private long lastUnfinished; // at the last poll of close
 
   StripedExecutor(int count) {
     for (int i = 0; i < count; i++) {
@@ -52,8 +54,8 @@ final class StripedExecutor {
   }
 
   /**
-   * Runs the queued tasks and accepts no more. Gives up if no task has finished for {@code
-   * patienceMillis}.
+   * Runs the queued tasks and accepts no more. Returns early if no task has finished for {@code
+   * patienceMillis}. The tasks keep running then, and a further call continues the same wait.
    *
    * @param isExcused stops that clock while it is true of any stripe's thread
    * @return the threads that have not finished their tasks
@@ -61,13 +63,12 @@ final class StripedExecutor {
   List<Thread> close(long patienceMillis, Predicate<Thread> isExcused) throws InterruptedException {
     handOver();
     stripes.forEach(stripe -> stripe.executor.shutdown());
-    hasProgress = false;
-    long stalledMillis = 0;
     for (Stripe stripe : stripes) {
       while (stalledMillis < patienceMillis
           && !stripe.executor.awaitTermination(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (hasProgress) {
-          hasProgress = false;
+        long unfinished = unfinished();
+        if (unfinished != lastUnfinished) {
+          lastUnfinished = unfinished;
           stalledMillis = 0;
         } else if (busyThreads().stream().noneMatch(isExcused)) {
           stalledMillis += POLL_MILLIS;
@@ -77,16 +78,22 @@ final class StripedExecutor {
     return busyThreads();
   }
 
+  /** Returns the number of tasks that were handed over and have not finished. */
+  long unfinished() {
+    long count = 0;
+    for (Stripe stripe : stripes) {
+      count += stripe.added - stripe.finished.get();
+    }
+    return count;
+  }
+
   /** Reports what a task throws as uncaught, but lets the rest of its batch run. */
-  private void runIsolated(Runnable task) {
+  private static void runIsolated(Runnable task) {
     try {
       task.run();
     } catch (Throwable e) {
       Thread thread = Thread.currentThread();
       thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
-    }
-    if (!hasProgress) { // a write for each task would slow the other threads down
-      hasProgress = true;
     }
   }
 
@@ -97,11 +104,14 @@ final class StripedExecutor {
         .toList();
   }
 
-  private final class Stripe {
+  private static final class Stripe {
+    // Each stripe counts for itself, because a shared counter would slow the threads down.
+    private final AtomicLong finished = new AtomicLong();
     private final ExecutorService executor = Executors.newSingleThreadExecutor(this::daemon);
     private final Semaphore room = new Semaphore(CAPACITY_BYTES);
     private List<Runnable> batch = new ArrayList<>();
     private int batchBytes;
+    private long added;
     private volatile Thread thread; // null until the first batch
 
     void add(int bytes, Runnable task) {
@@ -118,11 +128,15 @@ final class StripedExecutor {
         int bytes = Math.min(batchBytes, CAPACITY_BYTES);
         batch = new ArrayList<>();
         batchBytes = 0;
+        added += tasks.size();
         room.acquireUninterruptibly(bytes);
         executor.execute(
             () -> {
               try {
-                tasks.forEach(StripedExecutor.this::runIsolated);
+                for (Runnable task : tasks) {
+                  runIsolated(task);
+                  finished.incrementAndGet();
+                }
               } finally {
                 room.release(bytes);
               }

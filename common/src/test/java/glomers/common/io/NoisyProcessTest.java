@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,14 +26,7 @@ class NoisyProcessTest {
   void a_program_prints_to_stderr_and_a_failing_handler_is_answered_with_crash(@TempDir Path dir)
       throws Exception {
     Path err = dir.resolve("err");
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                NoisyProgram.class.getName())
-            .redirectError(err.toFile())
-            .start();
+    Process process = start(err);
     BufferedReader reader = process.inputReader(UTF_8);
     List<String> out = new ArrayList<>();
     try (OutputStream in = process.getOutputStream()) {
@@ -58,5 +53,30 @@ class NoisyProcessTest {
         .contains("noise before a failure")
         .contains("a handler failed on {\"type\":\"topology\",\"topology\":{}} from c1")
         .contains("\tat " + NoisyProgram.class.getName());
+  }
+
+  @Test
+  void a_node_whose_output_is_closed_ends_with_status_1_although_its_input_is_open(
+      @TempDir Path dir) throws Exception {
+    Path err = dir.resolve("err");
+    Process process = start(err);
+    process.getInputStream().close();
+    try (OutputStream in = process.getOutputStream()) {
+      in.write(INPUT.getBytes(UTF_8));
+      in.flush();
+      assertThat(process.waitFor(Threads.PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    }
+    assertThat(process.exitValue()).isOne();
+    assertThat(err).content().contains("STDOUT can't be written, so no more messages are sent: ");
+  }
+
+  private static Process start(Path err) throws IOException {
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            NoisyProgram.class.getName())
+        .redirectError(err.toFile())
+        .start();
   }
 }

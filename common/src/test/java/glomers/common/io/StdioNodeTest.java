@@ -32,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -90,7 +89,7 @@ class StdioNodeTest {
           }
         };
     String input = INIT + read(1) + read(2) + text(Message.request("c2", "n0", 1, new Read()));
-    StdioNode.run(() -> program(program), new String[0], in(input), late, logStream(), END_MILLIS);
+    run(program, in(input), late, END_MILLIS, END_MILLIS);
     List<Message> answers = answers();
     ended.set(true);
     assertThat(answers).hasSize(4);
@@ -150,17 +149,50 @@ class StdioNodeTest {
   }
 
   @Test
-  void a_handler_that_never_ends_does_not_keep_the_node_from_ending() throws Exception {
+  void a_node_gives_up_on_a_handler_that_never_ends_and_counts_the_messages_left() {
     BiConsumer<Node, List<String>> program =
         (node, args) -> {
+          node.every(Duration.ofMillis(1), () -> {}); // timers are no progress
           node.on(Broadcast.class, request -> Threads.waitForEver());
           node.on(Read.class, request -> node.reply(request, new ReadOk(List.of())));
         };
-    String input = INIT + broadcast(1, 7) + text(Message.request("c2", "n0", 2, new Read()));
-    int status =
-        StdioNode.run(() -> program(program), new String[0], in(input), out, logStream(), 600);
-    assertThat(status).isZero();
-    assertThat(answers()).extracting(Message::body).contains(new ReadOk(List.of()));
+    String input =
+        INIT
+            + read(1)
+            + broadcast(2, 7)
+            + read(3).repeat(250)
+            + text(Message.request("c2", "n0", 1, new Read()));
+    assertThat(run(program, in(input), out, 600, 1000)).isZero();
+    assertThat(out.toString(UTF_8)).contains("\"dest\":\"c2\"").hasLineCount(3);
+    assertThat(log.toString(UTF_8).lines())
+        .last()
+        .asString()
+        .startsWith("the node gave up after 1 s without progress")
+        .endsWith(". Unanswered or unfinished messages: 251");
+  }
+
+  /** The handler replies only if the node still waits for it after the log entry. */
+  @Test
+  void a_slow_handler_is_logged_once_and_no_reply_is_dropped() throws Exception {
+    Thread reader = Thread.currentThread();
+    AtomicBoolean ended = new AtomicBoolean();
+    BiConsumer<Node, List<String>> program =
+        (node, args) ->
+            node.on(
+                Read.class,
+                request -> {
+                  while (log.size() == 0) {
+                    Thread.yield();
+                  }
+                  awaitCallOf(StripedExecutor.class, reader, ended);
+                  node.reply(request, new ReadOk(List.of()));
+                });
+    assertThat(run(program, in(INIT + read(1) + read(2)), out, 1, END_MILLIS)).isZero();
+    ended.set(true);
+    assertThat(answers()).hasSize(3);
+    assertThat(log.toString(UTF_8))
+        .startsWith("STDIN ended while the node was still handling a message")
+        .hasLineCount(1);
   }
 
   @Test
@@ -185,13 +217,16 @@ class StdioNodeTest {
         };
     try (end;
         InputStream input = new SequenceInputStream(in(INIT + read(1)), end)) {
-      StdioNode.run(() -> program(program), new String[0], input, out, logStream(), 1);
+      run(program, input, out, 1, 1);
     }
     handlers.reply.complete(null);
     assertThat(log.toString(UTF_8).lines())
-        .containsOnlyOnce(
+        .containsExactly(
             "STDIN ended while the node was still handling a message, at "
-                + WaitingHandlers.WAITS_AT);
+                + WaitingHandlers.WAITS_AT,
+            "the node gave up after 0 s without progress, at "
+                + WaitingHandlers.WAITS_AT
+                + ". Unanswered or unfinished messages: 1");
   }
 
   @Test
@@ -232,49 +267,15 @@ class StdioNodeTest {
           }
         };
     Body large = new Body.Error(ErrorCode.CRASH, "x".repeat(100_000));
-    NodeProgram program =
-        program((node, args) -> node.on(Read.class, request -> node.reply(request, large)));
+    BiConsumer<Node, List<String>> program =
+        (node, args) -> node.on(Read.class, request -> node.reply(request, large));
     InputStream input = in(INIT + read(1).repeat(reads));
-    Thread node =
-        Threads.start(
-            () -> StdioNode.run(() -> program, new String[0], input, slow, logStream(), 1000));
+    Thread node = Threads.start(() -> run(program, input, slow, 1000, 1000));
     node.join(2500); // long enough for an impatient node to give up
     reading.countDown();
     Threads.join(node);
     assertThat(log.toString(UTF_8)).isEmpty();
     assertThat(out.toString(UTF_8).lines().count()).isEqualTo(1 + reads);
-  }
-
-  @Test
-  void queued_messages_do_not_keep_a_node_alive_once_its_output_is_closed() {
-    Thread reader = Thread.currentThread();
-    CompletableFuture<Thread> writer = new CompletableFuture<>();
-    OutputStream closedAtTheEnd =
-        new OutputStream() {
-          @Override
-          public void write(int b) throws IOException {
-            awaitCallOf(StripedExecutor.class, reader, new AtomicBoolean());
-            writer.complete(Thread.currentThread());
-            throw new IOException("broken pipe");
-          }
-        };
-    AtomicInteger handled = new AtomicInteger();
-    NodeProgram program =
-        program(
-            (node, args) ->
-                node.on(
-                    Read.class,
-                    request -> {
-                      handled.incrementAndGet();
-                      while (writer.join().isAlive()) {
-                        Thread.yield();
-                      }
-                    }));
-    InputStream input = in(INIT + read(1) + read(2));
-    int status =
-        StdioNode.run(() -> program, new String[0], input, closedAtTheEnd, logStream(), END_MILLIS);
-    assertThat(status).isEqualTo(1);
-    assertThat(handled).hasValueLessThan(2);
   }
 
   @Test
@@ -302,10 +303,7 @@ class StdioNodeTest {
           }
         };
     InputStream input = new SequenceInputStream(request, reply);
-    assertThat(
-            StdioNode.run(
-                () -> program(program), new String[0], input, out, logStream(), END_MILLIS))
-        .isZero();
+    assertThat(run(program, input, out, END_MILLIS, END_MILLIS)).isZero();
     assertThat(log.toString(UTF_8))
         .startsWith(
             "a callback of an RPC threw an exception\njava.lang.IllegalStateException: boom")
@@ -332,38 +330,6 @@ class StdioNodeTest {
   }
 
   @Test
-  void an_output_that_nobody_reads_is_logged_and_ends_the_node_with_status_1() {
-    OutputStream broken =
-        new OutputStream() {
-          @Override
-          public void write(int b) throws IOException {
-            throw new IOException("broken pipe");
-          }
-        };
-    CountDownLatch logged = new CountDownLatch(1); // by the thread that writes
-    PrintStream logStream =
-        new PrintStream(log, true, UTF_8) {
-          @Override
-          public void println(String text) {
-            super.println(text);
-            logged.countDown();
-          }
-        };
-    int status =
-        StdioNode.run(
-            () -> program(StdioNodeTest::collector),
-            new String[0],
-            in(INIT),
-            broken,
-            logStream,
-            END_MILLIS);
-    assertThat(status).isEqualTo(1);
-    Threads.await(logged);
-    assertThat(log.toString(UTF_8))
-        .startsWith("STDOUT can't be written, so no more messages are sent: ");
-  }
-
-  @Test
   void an_input_that_fails_ends_the_node_with_status_1() {
     InputStream broken =
         new InputStream() {
@@ -372,14 +338,7 @@ class StdioNodeTest {
             throw new IOException("gone");
           }
         };
-    int status =
-        StdioNode.run(
-            () -> program(StdioNodeTest::collector),
-            new String[0],
-            broken,
-            out,
-            logStream(),
-            END_MILLIS);
+    int status = run(StdioNodeTest::collector, broken, out, END_MILLIS, END_MILLIS);
     assertThat(status).isEqualTo(1);
     assertThat(log).hasToString("STDIN can't be read: gone" + System.lineSeparator());
   }
@@ -397,7 +356,18 @@ class StdioNodeTest {
   }
 
   private int run(BiConsumer<Node, List<String>> start, String input, String... args) {
-    return StdioNode.run(() -> program(start), args, in(input), out, logStream(), END_MILLIS);
+    return run(start, in(input), out, END_MILLIS, END_MILLIS, args);
+  }
+
+  private int run(
+      BiConsumer<Node, List<String>> start,
+      InputStream input,
+      OutputStream output,
+      long slowMillis,
+      long stuckMillis,
+      String... args) {
+    return new StdioNode(output, logStream(), () -> {})
+        .run(() -> program(start), args, input, slowMillis, stuckMillis);
   }
 
   private static InputStream in(String text) {
