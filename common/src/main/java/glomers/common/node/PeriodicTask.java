@@ -25,8 +25,11 @@ final class PeriodicTask implements Environment.Timer {
   /** Runs the task without holding the lock, so that {@link #cancel} never waits for it. */
   private void run() {
     if (!cancelled) {
-      runtime.failures.runTask(task, true);
-      scheduleNext();
+      try {
+        runtime.failures.runTask(task, true);
+      } finally {
+        scheduleNext(); // even after an Error, which only the environment catches
+      }
     }
   }
 

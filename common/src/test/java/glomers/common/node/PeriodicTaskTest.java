@@ -2,6 +2,7 @@ package glomers.common.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
@@ -57,6 +58,20 @@ class PeriodicTaskTest {
     assertThat(environment.log())
         .hasSize(2)
         .allMatch(it -> it.startsWith("a timer task threw an exception\n"));
+  }
+
+  @Test
+  void an_error_reaches_the_environment_and_the_task_still_runs_again() {
+    node.every(
+        SECOND,
+        () -> {
+          recordRun();
+          throw new Error("unresolved");
+        });
+    init();
+    assertThatThrownBy(() -> advance(1)).hasMessage("unresolved");
+    assertThatThrownBy(() -> advance(1)).hasMessage("unresolved");
+    assertThat(runs).containsExactly(1L, 2L);
   }
 
   @Test
