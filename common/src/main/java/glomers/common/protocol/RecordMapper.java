@@ -109,7 +109,11 @@ public final class RecordMapper {
   public static Body read(Unbound body, Class<? extends Body> type) {
     try {
       return JSON.readValue(JsonText.of(body.fields()), type);
-    } catch (InvalidDefinitionException e) {
+    } catch (JacksonException e) {
+      if (!isFaultOfType(e)) {
+        String text = BindingProblem.of(e, body, JSON.constructType(type));
+        return new Unreadable(body.type(), new Body.Error(ErrorCode.MALFORMED_REQUEST, text));
+      }
       String text = type.getSimpleName() + " can't be read from JSON" + reason(e);
       IllegalArgumentException problem = new IllegalArgumentException(text);
       if (e.getPath().isEmpty()) {
@@ -119,13 +123,19 @@ public final class RecordMapper {
         problem.setStackTrace(new StackTraceElement[0]);
       }
       throw problem;
-    } catch (JacksonException e) {
-      String text = BindingProblem.of(e, body, JSON.constructType(type));
-      return new Unreadable(body.type(), new Body.Error(ErrorCode.MALFORMED_REQUEST, text));
     }
   }
 
-  private static String reason(InvalidDefinitionException e) {
+  /**
+   * Whether the receiver's type is at fault, and not the message. If a class's only constructor
+   * takes a number or a string, Jackson blames the object that it wrote for that class itself.
+   */
+  private static boolean isFaultOfType(JacksonException e) {
+    return e instanceof InvalidDefinitionException
+        || String.valueOf(e.getOriginalMessage()).endsWith("property-based Creator)");
+  }
+
+  private static String reason(JacksonException e) {
     String message = String.valueOf(e.getOriginalMessage());
     if (message.endsWith(OPAQUE)) {
       return ": " + message;

@@ -318,6 +318,26 @@ class OwnMessageTest {
         .withMessageStartingWith(type.getSimpleName() + " can't be read from JSON: BitSet ");
   }
 
+  private static final class Item {
+    final long value;
+
+    Item(long value) {
+      this.value = value;
+    }
+  }
+
+  private record Items(List<Item> items) implements Body {}
+
+  @Test
+  void a_class_whose_constructor_takes_one_number_is_blamed_instead_of_the_message() {
+    Message message = Message.send("n0", "n1", new Items(List.of(new Item(7))));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> RecordMapper.copy(message))
+        .withMessage(
+            "Items can't be read from JSON: the type of the component `List<Item> items` can't be"
+                + " constructed. Use a record");
+  }
+
   private record Whole(UUID id, Instant at, Set<Long> values, Object any, GossipOk empty)
       implements Body {}
 

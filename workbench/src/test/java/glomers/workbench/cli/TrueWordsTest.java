@@ -112,6 +112,26 @@ class TrueWordsTest {
   }
 
   @Test
+  void a_plain_class_in_a_message_has_only_its_own_fields() throws Exception {
+    String plain =
+        """
+        static class Item {
+          final long value;
+          Item(long value) { this.value = value; }
+        }
+        record Share(List<Item> items) implements Body {}
+        void add(long value) {
+          values.add(value);
+          node.peers().forEach(peer -> node.send(peer, new Share(List.of(new Item(value)))));
+        }
+        void share(Share share) {}
+        """;
+    assertThat(run(plain, "learn", "--once"))
+        .contains("`List<Item> items` can't be constructed. Use a record", "[{value:100}]")
+        .doesNotContain("hash");
+  }
+
+  @Test
   void a_table_with_lines_of_several_files_names_them() throws Exception {
     Files.writeString(
         Files.createDirectory(directory.resolve("mine")).resolve("Box.java"),

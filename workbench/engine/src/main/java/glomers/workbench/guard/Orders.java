@@ -47,7 +47,7 @@ public final class Orders {
    * as a superclass and in {@code new Object()}.
    */
   public static class Identity {
-    private final int hash = nextHash();
+    private final transient int hash = nextHash(); // transient, so that no message contains it
 
     @Override
     public boolean equals(Object other) {
