@@ -8,6 +8,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
@@ -16,9 +17,10 @@ import glomers.architecture.planted.part3x.Effects;
 import glomers.architecture.planted.part3x.Randomness;
 import glomers.architecture.planted.part3x.Streams;
 import glomers.architecture.planted.part3x.Threads;
+import glomers.architecture.planted.part3x.Waits;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.time.Clock;
+import java.time.InstantSource;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.List;
@@ -31,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
@@ -51,7 +54,10 @@ class OwnNothingTest {
           .or(belongToAnyOf(Executors.class, Timer.class));
 
   private static final DescribedPredicate<JavaClass> CLOCKS =
-      assignableTo(Clock.class).or(belongToAnyOf(Date.class, Calendar.class));
+      assignableTo(InstantSource.class)
+          .or(assignableTo(Date.class))
+          .or(assignableTo(Calendar.class))
+          .or(resideInAnyPackage("java.lang.management.."));
 
   private static final DescribedPredicate<JavaClass> GENERATORS =
       assignableTo(Random.class)
@@ -69,6 +75,13 @@ class OwnNothingTest {
   @Test
   void the_protocol_and_the_node_start_no_thread() {
     assertForbidden(PROTOCOL_AND_NODE, THREADS, OwnNothingTest::usesAHiddenThread, Threads.class);
+  }
+
+  @Test
+  void neither_a_part_nor_the_protocol_and_the_node_sleep_or_wait() {
+    DescribedPredicate<JavaClass> parking = belongToAnyOf(LockSupport.class);
+    assertForbidden(PARTS, parking, OwnNothingTest::blocks, Waits.class);
+    assertForbidden(PROTOCOL_AND_NODE, parking, OwnNothingTest::blocks, Waits.class);
   }
 
   @Test
@@ -144,12 +157,19 @@ class OwnNothingTest {
             && Set.of("orTimeout", "completeOnTimeout").contains(name);
   }
 
+  /** The JDK's methods that block can be interrupted, unless their names say otherwise. */
+  private static boolean blocks(JavaAccess<?> access) {
+    return access.getTarget().getName().endsWith("Uninterruptibly")
+        || access.getTarget() instanceof CodeUnitAccessTarget method
+            && method.getThrowsClause().containsType(InterruptedException.class);
+  }
+
   private static boolean readsAClock(JavaAccess<?> access) {
     String name = access.getTarget().getName();
     JavaClass owner = access.getTargetOwner();
     return owner.isEquivalentTo(System.class)
             && Set.of("nanoTime", "currentTimeMillis").contains(name)
-        || owner.getPackageName().startsWith("java.time") && name.equals("now");
+        || owner.getPackageName().startsWith("java.time") && name.matches("now|dateNow");
   }
 
   private static boolean drawsAtRandom(JavaAccess<?> access) {

@@ -1,9 +1,13 @@
 package glomers.architecture.planted.part3x;
 
+import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.chrono.IsoChronology;
 import java.util.Calendar;
 import java.util.Date;
+import java.util.GregorianCalendar;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -14,6 +18,30 @@ public final class Clocks {
   static final class HasAClock {
     Object make() {
       return Clock.systemUTC();
+    }
+  }
+
+  static final class HasASourceOfInstants {
+    Object make() {
+      return InstantSource.system();
+    }
+  }
+
+  static final class AsksForToday {
+    Object today() {
+      return IsoChronology.INSTANCE.dateNow();
+    }
+  }
+
+  static final class AsksForTheUptime {
+    long now() {
+      return ManagementFactory.getRuntimeMXBean().getUptime();
+    }
+  }
+
+  static final class MakesACalendar {
+    Object make() {
+      return new GregorianCalendar();
     }
   }
 
