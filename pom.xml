@@ -548,6 +548,8 @@
       <properties>
         <!-- Readers break the parts, and should not wait long for a handler that blocks. A passing test takes about a second. -->
         <test.timeout>20 s</test.timeout>
+        <!-- One mistake can fail most of a part's tests, and further failures would only repeat it. -->
+        <surefire.skipAfterFailureCount>25</surefire.skipAfterFailureCount>
       </properties>
       <build>
         <plugins>

@@ -18,6 +18,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class BroadcastTest {
+  private static final List<Long> VALUES =
+      List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE, Long.MIN_VALUE);
+
   private TestNode node;
 
   /** Starts the node here, because JUnit's timeout does not cover a field's initializer. */
@@ -32,10 +35,31 @@ class BroadcastTest {
   }
 
   @Test
+  void each_node_has_its_own_values() {
+    TestNode other = TestNode.start(new SingleNodeBroadcast(), "n0", List.of("n0"));
+    node.send("c1", new Broadcast(7));
+    assertShows(other.ask("c1", new Read()), List.of());
+  }
+
+  @Test
   void a_value_is_acknowledged_and_every_later_read_shows_it() {
     assertThat(node.ask("c1", new Broadcast(7))).isEqualTo(new BroadcastOk());
     assertShows(node.ask("c1", new Read()), List.of(7L));
     assertShows(node.ask("c2", new Read()), List.of(7L));
+  }
+
+  @Test
+  void any_whole_number_can_be_a_value() {
+    VALUES.forEach(value -> node.ask("c1", new Broadcast(value)));
+    assertShows(node.ask("c1", new Read()), VALUES);
+  }
+
+  @Test
+  void a_read_shows_the_values_that_arrived_since_the_last_read() {
+    node.ask("c1", new Broadcast(7));
+    node.ask("c1", new Read());
+    node.ask("c1", new Broadcast(8));
+    assertShows(node.ask("c1", new Read()), List.of(7L, 8L));
   }
 
   @Test
@@ -52,17 +76,19 @@ class BroadcastTest {
   }
 
   @Test
-  void only_the_reply_is_sent() {
-    node.request("c1", new Broadcast(7));
+  void only_the_reply_is_sent_and_it_names_its_request() {
+    long id = node.request("c1", new Broadcast(7));
     List<Message> sent = node.takeSent();
     assertThat(sent.size()).as("messages sent").isOne();
-    assertThat(sent.get(0).dest()).as("the receiver").isEqualTo("c1");
+    assertThat(sent.get(0)).isEqualTo(Message.reply("n0", "c1", id, new BroadcastOk()));
     assertThat(node.environment().pendingTimers()).as("pending timers").isZero();
   }
 
   @Test
-  void a_topology_is_acknowledged() {
+  void a_topology_is_acknowledged_and_changes_nothing() {
+    node.send("c1", new Broadcast(7));
     assertThat(node.ask("c1", new Topology(Map.of("n0", List.of())))).isEqualTo(new TopologyOk());
+    assertShows(node.ask("c1", new Read()), List.of(7L));
   }
 
   @Test

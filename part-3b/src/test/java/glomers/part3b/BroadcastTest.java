@@ -16,9 +16,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BroadcastTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
+  private static final List<Long> VALUES =
+      List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE, Long.MIN_VALUE);
 
   private TestNode node;
 
@@ -34,10 +38,31 @@ class BroadcastTest {
   }
 
   @Test
+  void each_node_has_its_own_values() {
+    TestNode other = TestNode.start(new MultiNodeBroadcast(), "n0", NODES);
+    node.send("c1", new Broadcast(7));
+    assertShows(other.ask("c1", new Read()), List.of());
+  }
+
+  @Test
   void a_value_is_acknowledged_and_every_later_read_shows_it() {
     assertThat(node.ask("c1", new Broadcast(7))).isEqualTo(new BroadcastOk());
     assertShows(node.ask("c1", new Read()), List.of(7L));
     assertShows(node.ask("c2", new Read()), List.of(7L));
+  }
+
+  @Test
+  void any_whole_number_can_be_a_value() {
+    VALUES.forEach(value -> node.ask("c1", new Broadcast(value)));
+    assertShows(node.ask("c1", new Read()), VALUES);
+  }
+
+  @Test
+  void a_read_shows_the_values_that_arrived_since_the_last_read() {
+    node.ask("c1", new Broadcast(7));
+    node.ask("c1", new Read());
+    node.ask("c1", new Broadcast(8));
+    assertShows(node.ask("c1", new Read()), List.of(7L, 8L));
   }
 
   @Test
@@ -48,28 +73,34 @@ class BroadcastTest {
   }
 
   @Test
-  void a_value_from_a_client_goes_to_every_other_node_and_requests_no_reply() {
-    node.send("c1", new Broadcast(7));
-    List<Message> sent = node.takeSent();
-    assertThat(sent.size()).as("messages sent").isEqualTo(4);
-    assertThat(sent.stream().map(Message::dest).sorted().toList())
-        .as("the receivers")
-        .isEqualTo(List.of("n0", "n2", "n3", "n4"));
-    for (Message message : sent) {
-      assertThat(message).isEqualTo(Message.send("n1", message.dest(), new Broadcast(7)));
+  void each_value_from_a_client_goes_to_every_other_node_and_requests_no_reply() {
+    for (long value : VALUES) {
+      node.send("c1", new Broadcast(value));
+      List<Message> sent = node.takeSent();
+      assertThat(sent.size()).as("messages sent for %d", value).isEqualTo(4);
+      assertThat(sent.stream().map(Message::dest).sorted().toList())
+          .as("the receivers")
+          .isEqualTo(List.of("n0", "n2", "n3", "n4"));
+      for (Message message : sent) {
+        assertThat(message).isEqualTo(Message.send("n1", message.dest(), new Broadcast(value)));
+      }
     }
   }
 
   @Test
   void a_value_from_a_node_is_stored_and_goes_no_further() {
-    node.send("n0", new Broadcast(7));
-    assertThat(node.takeSent().size()).as("messages sent").isZero();
-    assertShows(node.ask("c1", new Read()), List.of(7L));
+    for (String peer : List.of("n0", "n2", "n3", "n4")) {
+      VALUES.forEach(value -> node.send(peer, new Broadcast(value)));
+      assertThat(node.takeSent().size()).as("messages sent").isZero();
+      assertShows(node.ask("c1", new Read()), VALUES);
+    }
   }
 
-  @Test
-  void a_node_that_asks_for_an_acknowledgement_gets_one() {
-    assertThat(node.ask("n0", new Broadcast(7))).isEqualTo(new BroadcastOk());
+  @ParameterizedTest
+  @ValueSource(strings = {"c1", "n2"})
+  void every_request_is_acknowledged_even_if_its_value_is_known(String sender) {
+    assertThat(node.ask(sender, new Broadcast(7))).isEqualTo(new BroadcastOk());
+    assertThat(node.ask(sender, new Broadcast(7))).isEqualTo(new BroadcastOk());
   }
 
   @Test
@@ -79,9 +110,13 @@ class BroadcastTest {
   }
 
   @Test
-  void a_topology_is_acknowledged() {
+  void a_topology_is_acknowledged_and_changes_nothing() {
+    node.ask("c1", new Broadcast(7));
     assertThat(node.ask("c1", new Topology(Map.of("n1", List.of("n0")))))
         .isEqualTo(new TopologyOk());
+    node.send("c1", new Broadcast(8));
+    assertThat(node.takeSent().size()).as("messages sent").isEqualTo(4);
+    assertShows(node.ask("c1", new Read()), List.of(7L, 8L));
   }
 
   @Test

@@ -17,6 +17,7 @@ import glomers.common.protocol.ErrorCode;
 import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -27,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BroadcastTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
+  private static final List<Long> VALUES =
+      List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE, Long.MIN_VALUE);
   private static final Duration RETRY = Duration.ofMillis(500);
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration INSTANT = Duration.ofNanos(1);
@@ -45,10 +48,31 @@ class BroadcastTest {
   }
 
   @Test
+  void each_node_has_its_own_values() {
+    TestNode other = TestNode.start(new FaultTolerantBroadcast(), "n0", NODES);
+    node.send("c1", new Broadcast(7));
+    assertShows(other.ask("c1", new Read()), List.of());
+  }
+
+  @Test
   void a_value_is_acknowledged_and_every_later_read_shows_it() {
     assertThat(node.ask("c1", new Broadcast(7))).isEqualTo(new BroadcastOk());
     assertShows(node.ask("c1", new Read()), List.of(7L));
     assertShows(node.ask("c2", new Read()), List.of(7L));
+  }
+
+  @Test
+  void any_whole_number_can_be_a_value() {
+    VALUES.forEach(value -> node.ask("c1", new Broadcast(value)));
+    assertShows(node.ask("c1", new Read()), VALUES);
+  }
+
+  @Test
+  void a_read_shows_the_values_that_arrived_since_the_last_read() {
+    node.ask("c1", new Broadcast(7));
+    node.ask("c1", new Read());
+    node.ask("c1", new Broadcast(8));
+    assertShows(node.ask("c1", new Read()), List.of(7L, 8L));
   }
 
   @Test
@@ -59,20 +83,23 @@ class BroadcastTest {
   }
 
   @Test
-  void a_new_value_from_a_client_goes_to_every_other_node_as_a_request() {
-    node.send("c1", new Broadcast(7));
-    List<Message> sent = node.takeSent();
-    assertOneToEach(sent, "n0", "n2", "n3", "n4");
-    for (Message message : sent) {
-      assertThat(message.src()).as("the sender").isEqualTo("n1");
-      assertThat(message.body()).isEqualTo(new Broadcast(7));
-      assertThat(message.msgId()).as("the msg_id, which asks for a reply").isPresent();
+  void each_new_value_from_a_client_goes_to_every_other_node_as_a_request() {
+    for (long value : VALUES) {
+      node.send("c1", new Broadcast(value));
+      List<Message> sent = node.takeSent();
+      assertOneToEach(sent, "n0", "n2", "n3", "n4");
+      for (Message message : sent) {
+        assertThat(message.src()).as("the sender").isEqualTo("n1");
+        assertThat(message.body()).isEqualTo(new Broadcast(value));
+        assertThat(message.msgId()).as("the msg_id, which asks for a reply").isPresent();
+      }
     }
   }
 
   @Test
   void a_new_value_from_a_node_goes_to_all_but_its_sender() {
-    node.send("n3", new Broadcast(7));
+    String sender = new String("n3"); // as if read from JSON: equal to the peer's name, but not ==
+    node.send(sender, new Broadcast(7));
     assertOneToEach(node.takeSent(), "n0", "n2", "n4");
   }
 
@@ -109,12 +136,50 @@ class BroadcastTest {
   }
 
   @Test
-  void the_peers_own_relay_is_as_good_as_an_acknowledgement() {
+  void each_value_is_sent_again_until_that_value_is_acknowledged() {
+    List<Message> firstAttempts = new ArrayList<>();
+    for (long value : VALUES) {
+      node.send("c1", new Broadcast(value));
+      firstAttempts.add(takeSentTo("n2"));
+    }
+    for (int i = 0; i < VALUES.size(); i++) {
+      node.answer(firstAttempts.get(i), new BroadcastOk());
+      node.advance(RETRY);
+      assertThat(takeValuesSentTo("n2")).isEqualTo(VALUES.subList(i + 1, VALUES.size()));
+    }
+  }
+
+  @Test
+  void a_node_does_not_give_up_on_a_silent_peer() {
+    node.send("c1", new Broadcast(7));
+    for (int i = 0; i < 1200; i++) { // ten minutes
+      assertThat(takeValuesSentTo("n2")).as("retry %d", i).isEqualTo(List.of(7L));
+      node.advance(RETRY);
+    }
+  }
+
+  @Test
+  void a_repeat_from_a_client_neither_stops_nor_doubles_the_retries() {
+    node.send("c1", new Broadcast(7));
     node.send("c1", new Broadcast(7));
     node.takeSent();
-    node.send("n2", new Broadcast(7));
     node.advance(RETRY);
-    assertOneToEach(node.takeSent(), "n0", "n3", "n4");
+    assertOneToEach(node.takeSent(), "n0", "n2", "n3", "n4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"flood", "origin"})
+  void the_peers_own_relay_is_as_good_as_an_acknowledgement(String relay) {
+    node = start("--relay", relay);
+    for (long value : VALUES) {
+      node.send("c1", new Broadcast(value));
+      node.send("n2", new Broadcast(value));
+    }
+    node.takeSent();
+    node.advance(RETRY);
+    assertThat(takeValuesSentTo("n2")).as("retries to n2").isEmpty();
+    node.advance(RETRY);
+    assertThat(takeValuesSentTo("n3")).as("retries to n3").isEqualTo(VALUES);
   }
 
   @Test
@@ -197,6 +262,14 @@ class BroadcastTest {
   }
 
   @Test
+  void with_origin_a_known_value_is_not_sent_again() {
+    TestNode origin = start("--relay", "origin");
+    origin.ask("c1", new Broadcast(7));
+    origin.send("c2", new Broadcast(7));
+    assertThat(origin.takeSent().size()).as("messages sent").isZero();
+  }
+
+  @Test
   void with_origin_a_value_from_a_client_goes_to_every_other_node() {
     TestNode origin = start("--relay", "origin");
     origin.send("c1", new Broadcast(7));
@@ -220,9 +293,13 @@ class BroadcastTest {
   }
 
   @Test
-  void a_topology_is_acknowledged() {
+  void a_topology_is_acknowledged_and_changes_nothing() {
+    node.ask("c1", new Broadcast(7));
     assertThat(node.ask("c1", new Topology(Map.of("n1", List.of("n0")))))
         .isEqualTo(new TopologyOk());
+    node.send("c1", new Broadcast(8));
+    assertOneToEach(node.takeSent(), "n0", "n2", "n3", "n4");
+    assertShows(node.ask("c1", new Read()), List.of(7L, 8L));
   }
 
   @Test
@@ -254,6 +331,15 @@ class BroadcastTest {
     assertThat(sent.stream().collect(groupingBy(Message::dest, summingInt(message -> 1))))
         .as("messages sent to each node")
         .isEqualTo(Stream.of(receivers).collect(toMap(receiver -> receiver, receiver -> 1)));
+  }
+
+  /** Returns only the first few values, because a broken node may send thousands. */
+  private List<Long> takeValuesSentTo(String dest) {
+    return node.takeSent().stream()
+        .filter(message -> message.dest().equals(dest))
+        .map(message -> ((Broadcast) message.body()).message())
+        .limit(20)
+        .toList();
   }
 
   private Message takeSentTo(String dest) {

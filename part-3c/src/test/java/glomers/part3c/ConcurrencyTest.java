@@ -49,6 +49,27 @@ class ConcurrencyTest {
     assertQuiescent();
   }
 
+  /** Every handler adds to {@code unacked}, so that set must be thread-safe, too. */
+  @RepeatedTest(value = 5, failureThreshold = 1)
+  @Execution(ExecutionMode.SAME_THREAD)
+  void values_from_many_threads_are_all_sent_again_to_silent_peers() throws Exception {
+    ConcurrentEnvironment silent = new ConcurrentEnvironment();
+    NodeRuntime node = new NodeRuntime(silent);
+    new FaultTolerantBroadcast().start(node.node(), List.of());
+    node.receive(Message.send("c0", "n0", new Init("n0", List.of("n0", "n1", "n2"))));
+    ConcurrentEnvironment.runConcurrently(
+        THREADS,
+        thread -> {
+          for (long value = thread; value < THREADS * VALUES; value += THREADS) {
+            node.receive(Message.send("c" + thread, "n0", new Broadcast(value)));
+          }
+        });
+    silent.takeSent();
+    silent.fireTimers();
+    silent.assertEmptyLog(FaultTolerantBroadcast.class);
+    assertThat(silent.takeSent().size()).as("retries").isEqualTo(2 * THREADS * VALUES);
+  }
+
   /**
    * A thread is a client or a node. A read's id is the number of values that it has sent, so the
    * ids of broadcasts begin above these.

@@ -1,0 +1,60 @@
+package glomers.common.testing;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Finds a missing {@code synchronized} without luck, even on one thread. The rule: if a collection
+ * is not thread-safe, one and the same lock must be held in all calls to it. Not thread-safe.
+ */
+public final class LockCheck {
+  private static final String NOT_THREAD_SAFE =
+      "java\\.util\\.(Array|Hash|Linked|LinkedHash|Tree)(List|Set|Map|Deque)";
+
+  private LockCheck() {}
+
+  /**
+   * Wraps the collections in a program's fields, so that a call that breaks the rule throws an
+   * {@link AssertionError}. The lock may be the program or one of its fields. Only fields that are
+   * declared with an interface, such as {@code List}, are wrapped.
+   *
+   * @throws IllegalAccessException if such a field is static and final
+   */
+  public static void install(Object program) throws IllegalAccessException {
+    List<Object> locks = new ArrayList<>(List.of(program));
+    for (Field field : program.getClass().getDeclaredFields()) {
+      field.setAccessible(true);
+      Object value = field.get(program);
+      if (value != null) {
+        if (field.getType().isInterface() && value.getClass().getName().matches(NOT_THREAD_SAFE)) {
+          field.set(program, wrap(field, value, locks));
+        }
+        locks.add(field.get(program));
+      }
+    }
+  }
+
+  private static Object wrap(Field field, Object collection, List<Object> locks) {
+    BitSet ruledOut = new BitSet(); // the indexes of the locks that some call did not hold
+    InvocationHandler check =
+        (proxy, method, args) -> {
+          for (int i = 0; i < locks.size(); i++) {
+            ruledOut.set(i, ruledOut.get(i) || !mayBeHeld(locks.get(i)));
+          }
+          if (ruledOut.cardinality() == locks.size()) {
+            throw new AssertionError("no single lock guards all uses of " + field.getName());
+          }
+          return method.invoke(collection, args);
+        };
+    return Proxy.newProxyInstance(null, new Class<?>[] {field.getType()}, check);
+  }
+
+  /** Not all of the JDK's explicit locks reveal their holder, so they always count as held. */
+  private static boolean mayBeHeld(Object lock) {
+    return Thread.holdsLock(lock) || lock.getClass().getPackageName().endsWith("concurrent.locks");
+  }
+}

@@ -1,0 +1,79 @@
+package glomers.common.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class LockCheckTest {
+  private final Program program = new Program();
+
+  private static final class Program {
+    final List<Long> list = new ArrayList<>();
+    final Map<Long, Long> map = new HashMap<>();
+    final Set<Long> threadSafe = ConcurrentHashMap.newKeySet();
+    final Object lock = new Object();
+  }
+
+  private static final class WithExplicitLock {
+    final Lock lock = new ReentrantLock();
+    final List<Long> list = new ArrayList<>();
+  }
+
+  @BeforeEach
+  void install() throws Exception {
+    LockCheck.install(program);
+  }
+
+  @Test
+  void a_call_without_a_lock_fails_and_names_the_field() {
+    assertThatThrownBy(program.list::size).hasMessage("no single lock guards all uses of list");
+  }
+
+  @Test
+  void two_calls_with_different_locks_fail() {
+    synchronized (program.lock) {
+      program.list.add(7L);
+    }
+    synchronized (program) {
+      assertThatThrownBy(program.list::size).isInstanceOf(AssertionError.class);
+    }
+  }
+
+  @Test
+  void each_collection_may_have_its_own_lock_and_may_be_that_lock() {
+    synchronized (program.list) {
+      program.list.add(7L);
+      assertThat(program.list.get(0)).isEqualTo(7);
+    }
+    synchronized (program) {
+      assertThat(program.map.isEmpty()).isTrue();
+    }
+  }
+
+  @Test
+  void a_thread_safe_collection_needs_no_lock() {
+    assertThat(program.threadSafe.add(7L)).isTrue();
+  }
+
+  @Test
+  void a_program_with_an_explicit_lock_is_not_accused() throws Exception {
+    WithExplicitLock other = new WithExplicitLock();
+    LockCheck.install(other);
+    other.lock.lock();
+    try {
+      assertThat(other.list.add(7L)).isTrue();
+    } finally {
+      other.lock.unlock();
+    }
+  }
+}
