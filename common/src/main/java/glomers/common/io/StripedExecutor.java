@@ -80,11 +80,7 @@ final class StripedExecutor {
 
   /** Returns the number of tasks that were handed over and have not finished. */
   long unfinished() {
-    long count = 0;
-    for (Stripe stripe : stripes) {
-      count += stripe.added - stripe.finished.get();
-    }
-    return count;
+    return stripes.stream().mapToLong(stripe -> stripe.added - stripe.finished.get()).sum();
   }
 
   /** Reports what a task throws as uncaught, but lets the rest of its batch run. */
