@@ -5,6 +5,7 @@ import static glomers.workbench.diagnosis.Observation.Sign.ENDED;
 import static glomers.workbench.diagnosis.Observation.Sign.LOGGED_ERROR;
 import static glomers.workbench.diagnosis.Observation.Sign.NEVER_FLUSHES;
 import static glomers.workbench.diagnosis.Observation.Sign.REPLY_WITH_OPEN_INPUT;
+import static glomers.workbench.diagnosis.Observation.Sign.SLOW_HANDLER;
 import static glomers.workbench.diagnosis.Observation.Sign.SPOKE;
 import static glomers.workbench.diagnosis.Observation.Sign.STARTED;
 
@@ -40,7 +41,10 @@ record Cause(Kind kind, String sentence, long delayNanos) {
   static Cause of(Observation observation) {
     if (!observation.replies().isEmpty()) {
       boolean awaitedInput =
-          observation.wasIdle() && !observation.slept() && !observation.has(REPLY_WITH_OPEN_INPUT);
+          observation.wasIdle()
+              && !observation.slept()
+              && !observation.has(REPLY_WITH_OPEN_INPUT)
+              && !observation.has(SLOW_HANDLER);
       return awaitedInput
           ? heldBack(observation)
           : slow("It replied eventually, so it may just be slow.");

@@ -53,6 +53,8 @@ record Observation(
     ASKED_FIRST,
     /** The process's log contains an error. */
     LOGGED_ERROR,
+    /** The process logged that a handler was still running after STDIN was closed. */
+    SLOW_HANDLER,
     /** The source code shows that the program buffers its output and never flushes it. */
     NEVER_FLUSHES
   }

@@ -147,7 +147,8 @@ public final class PostMortem {
         finding = Optional.of(HeldBack.of(seen, cause, advises));
         advises = false;
       }
-      String log = seen.replies().isEmpty() ? one.lastWords : "";
+      String afterReply = seen.has(Sign.SLOW_HANDLER) ? one.process.lastWords() : "";
+      String log = seen.replies().isEmpty() ? one.lastWords : afterReply;
       String guess = cause.kind() == Cause.Kind.AWAITS_PEER ? seen.peer() : "";
       found.put(
           one.node,
@@ -238,6 +239,7 @@ public final class PostMortem {
     /** Returns whether it has been asked for its threads. */
     boolean askLast() {
       note(Sign.ENDED, process.tree().isEmpty());
+      note(Sign.SLOW_HANDLER, process.log().first(Line.SLOW_HANDLER).isPresent());
       return signs.contains(Sign.ASKED_FIRST)
           || (replies.isEmpty() && ask(ThreadDump::isWrittenBy));
     }

@@ -39,6 +39,7 @@ class CauseTest {
           0   | 0   | SLEEPING READING                | reply                         | SLOW        | unseen
           0   | 0   | RUNNING RUNNING RUNNING READING | reply                         | SLOW        | unseen
           0   | 0   | READING                         | reply REPLY_WITH_OPEN_INPUT   | SLOW        | unseen
+          0   | 0   | READING                         | reply SLOW_HANDLER            | SLOW        | unseen
           0   | 0   | RUNNING RUNNING RUNNING         | STARTED peer                  | SLOW        | unseen
           30  | 0   | UNKNOWN                         | ENDED                         | SLOW        | unseen
           400 | 300 | RUNNING RUNNING RUNNING         | STARTED peer                  | SPINNING    | noticeable

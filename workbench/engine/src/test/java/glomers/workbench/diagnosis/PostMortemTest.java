@@ -55,6 +55,17 @@ class PostMortemTest {
   }
 
   @Test
+  void the_reply_of_a_handler_that_was_logged_as_slow_was_not_held_back() throws Exception {
+    List<String> log =
+        List.of("STDIN ended while the node was still handling a message, at A.java:7");
+    postMortem.add(
+        "n0", new Fake(directory.resolve("node"), false, () -> reply("n0", "c0"), log), "");
+    examine();
+    assertThat(found.get("n0").heldBack()).isEmpty();
+    assertThat(found.get("n0").lastWords()).isEqualTo("last words");
+  }
+
+  @Test
   void a_message_between_nodes_is_not_a_missing_reply() throws Exception {
     add("n0", () -> reply("n0", "n1"));
     examine();
@@ -123,8 +134,13 @@ class PostMortemTest {
         0, () -> postMortem.sent(node, Packet.of(Message.reply(node, dest, 1, new Body.InitOk()))));
   }
 
-  private record Fake(Path program, boolean hasUnfinishedLine, Runnable whenInputEnds)
+  private record Fake(
+      Path program, boolean hasUnfinishedLine, Runnable whenInputEnds, List<String> logged)
       implements PostMortem.Patient {
+    Fake(Path program, boolean hasUnfinishedLine, Runnable whenInputEnds) {
+      this(program, hasUnfinishedLine, whenInputEnds, List.of());
+    }
+
     @Override
     public ProcessTree tree() {
       return new ProcessTree(List.of(), Proc.SYSTEM);
@@ -150,7 +166,7 @@ class PostMortemTest {
 
     @Override
     public Stderr log() {
-      return Stderr.of(List.of());
+      return Stderr.of(logged);
     }
 
     @Override

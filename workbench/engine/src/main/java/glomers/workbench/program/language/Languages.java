@@ -89,6 +89,7 @@ public final class Languages {
               "Error: Unable to access jarfile (?!/).*"
                   + "|.*\\b(FileNotFound|NoSuchFile)Exception: (?!/)\\S.*"),
           Line.ERROR.is("(?i)Exception in thread .+|[\\w.$]*(Error|Exception)\\b.*"),
+          Line.SLOW_HANDLER.is("STDIN ended while the node was still handling a message.*"),
           Line.CAUSE.is("Caused by:(?: (?:[\\w.$]*[.$])?(?<name>\\w+))?.*"),
           shutdownError(
               "InterruptedException|EOFException|No line found|column:? 0\\b|(?i:stream closed|pipe closed)"),

@@ -79,6 +79,8 @@ public sealed interface Trait {
      * unhandled message.
      */
     NO_HANDLER,
+    /** Our library's report that a handler was still running after STDIN had ended. */
+    SLOW_HANDLER,
     /** A line reporting that Ctrl-C interrupted the program. */
     INTERRUPT,
     /** An error that Ctrl-C can cause: an interrupted wait, a closed STDOUT, or EOF on STDIN. */
