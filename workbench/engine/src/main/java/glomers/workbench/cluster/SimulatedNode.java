@@ -195,6 +195,9 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
 
   @Override
   public Timer runLater(Duration delay, Runnable task) {
+    if (outputs.isOver()) { // a finally block runs after the crash, but must have no effect
+      throw ProgramGuard.crashed();
+    }
     return new NodeTimer(delay, task);
   }
 

@@ -179,6 +179,14 @@ class SimulatedNodeTest {
     assertThat(sent).hasSize(1); // the reply to init, and no error for the broadcast
   }
 
+  @Test
+  void a_periodic_task_that_a_crash_interrupts_sets_no_further_timer() throws Exception {
+    start(node -> node.every(Duration.ofMillis(5), () -> node.send("n1", new Body.Read())));
+    node.outputs().interrupt(1, node::stop);
+    loop.run();
+    assertThat(loop.events()).isOne();
+  }
+
   private static void again(Node node, Duration delay) {
     node.runLater(delay, () -> again(node, delay));
   }

@@ -210,9 +210,10 @@ final class Replay implements NodeLog {
         return delegate.runLater(delay, () -> runEvent(timeout(request[0]), task));
       }
       int timer = ++timers;
-      observer.onAction(new Action.SetTimer(timer, delay.toNanos()));
       Runnable fires = () -> runEvent(event(node, Kind.TIMER, "", timer), task);
-      return new NumberedTimer(timer, delegate.runLater(delay, fires), observer);
+      Timer set = delegate.runLater(delay, fires); // throws if the node has crashed
+      observer.onAction(new Action.SetTimer(timer, delay.toNanos()));
+      return new NumberedTimer(timer, set, observer);
     }
 
     /**
