@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class BroadcastTest {
   private static final List<Long> VALUES =
-      List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE, Long.MIN_VALUE);
+      List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE - 1, Long.MAX_VALUE, Long.MIN_VALUE);
 
   private TestNode node;
 

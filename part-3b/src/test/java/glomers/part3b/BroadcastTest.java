@@ -14,6 +14,7 @@ import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BroadcastTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
   private static final List<Long> VALUES =
-      List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE, Long.MIN_VALUE);
+      List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE - 1, Long.MAX_VALUE, Long.MIN_VALUE);
 
   private TestNode node;
 
@@ -85,6 +86,16 @@ class BroadcastTest {
         assertThat(message).isEqualTo(Message.send("n1", message.dest(), new Broadcast(value)));
       }
     }
+  }
+
+  @Test
+  void in_a_large_cluster_a_value_still_goes_to_every_other_node() {
+    List<String> nodes = IntStream.range(0, 25).mapToObj(number -> "n" + number).toList();
+    node = TestNode.start(new MultiNodeBroadcast(), "n1", nodes).limitBacklog(10_000);
+    node.send("c1", new Broadcast(7));
+    assertThat(node.takeSent().stream().map(Message::dest).distinct().count())
+        .as("receivers")
+        .isEqualTo(24);
   }
 
   @Test

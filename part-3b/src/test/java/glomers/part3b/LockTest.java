@@ -66,6 +66,13 @@ class LockTest {
     assertThat(sentTo("c2").size()).as("replies to the other client").isOne();
   }
 
+  @Test
+  void other_handlers_need_not_wait_while_a_value_is_sent_to_a_peer() {
+    onFirst(Broadcast.class, () -> requestOnAnotherThread(new Read()));
+    request("c1", new Broadcast(7));
+    assertThat(sentTo("c2").size()).as("replies to the other client").isOne();
+  }
+
   /** Runs the action inside the handler, at the moment when it first sends this type of body. */
   private void onFirst(Class<? extends Body> type, Runnable action) {
     network =

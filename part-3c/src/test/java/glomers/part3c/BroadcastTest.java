@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BroadcastTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
   private static final List<Long> VALUES =
-      List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE, Long.MIN_VALUE);
+      List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE - 1, Long.MAX_VALUE, Long.MIN_VALUE);
   private static final Duration RETRY = Duration.ofMillis(500);
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration INSTANT = Duration.ofNanos(1);
@@ -94,6 +95,16 @@ class BroadcastTest {
         assertThat(message.msgId()).as("the msg_id, which asks for a reply").isPresent();
       }
     }
+  }
+
+  @Test
+  void in_a_large_cluster_a_value_still_goes_to_every_other_node() {
+    List<String> nodes = IntStream.range(0, 25).mapToObj(number -> "n" + number).toList();
+    node = TestNode.start(new FaultTolerantBroadcast(), "n1", nodes).limitBacklog(10_000);
+    node.send("c1", new Broadcast(7));
+    assertThat(node.takeSent().stream().map(Message::dest).distinct().count())
+        .as("receivers")
+        .isEqualTo(24);
   }
 
   @Test

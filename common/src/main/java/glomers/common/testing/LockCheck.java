@@ -2,6 +2,7 @@ package glomers.common.testing;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -9,7 +10,8 @@ import java.util.List;
 
 /**
  * Finds a missing {@code synchronized} without luck, even on one thread. The rule: if a collection
- * is not thread-safe, one and the same lock must be held in all calls to it. Not thread-safe.
+ * changes and is not thread-safe, one and the same lock must be held in all calls to it. Not
+ * thread-safe.
  */
 public final class LockCheck {
   private static final String NOT_THREAD_SAFE =
@@ -19,18 +21,18 @@ public final class LockCheck {
 
   /**
    * Wraps the collections in a program's fields, so that a call that breaks the rule throws an
-   * {@link AssertionError}. The lock may be the program or one of its fields. Only fields that are
-   * declared with an interface, such as {@code List}, are wrapped.
-   *
-   * @throws IllegalAccessException if such a field is static and final
+   * {@link AssertionError}. The lock may be the program, its class, or one of its fields. Only
+   * instance fields that are declared with an interface, such as {@code List}, are wrapped.
    */
   public static void install(Object program) throws IllegalAccessException {
-    List<Object> locks = new ArrayList<>(List.of(program));
+    List<Object> locks = new ArrayList<>(List.of(program, program.getClass()));
     for (Field field : program.getClass().getDeclaredFields()) {
       field.setAccessible(true);
       Object value = field.get(program);
       if (value != null) {
-        if (field.getType().isInterface() && value.getClass().getName().matches(NOT_THREAD_SAFE)) {
+        if (field.getType().isInterface()
+            && !Modifier.isStatic(field.getModifiers())
+            && value.getClass().getName().matches(NOT_THREAD_SAFE)) {
           field.set(program, wrap(field, value, locks));
         }
         locks.add(field.get(program));
@@ -40,15 +42,17 @@ public final class LockCheck {
 
   private static Object wrap(Field field, Object collection, List<Object> locks) {
     BitSet ruledOut = new BitSet(); // the indexes of the locks that some call did not hold
+    String original = collection.toString();
     InvocationHandler check =
         (proxy, method, args) -> {
+          Object result = method.invoke(collection, args);
           for (int i = 0; i < locks.size(); i++) {
             ruledOut.set(i, ruledOut.get(i) || !mayBeHeld(locks.get(i)));
           }
-          if (ruledOut.cardinality() == locks.size()) {
+          if (ruledOut.cardinality() == locks.size() && !original.equals(collection.toString())) {
             throw new AssertionError("no single lock guards all uses of " + field.getName());
           }
-          return method.invoke(collection, args);
+          return result;
         };
     return Proxy.newProxyInstance(null, new Class<?>[] {field.getType()}, check);
   }

@@ -18,6 +18,7 @@ class LockCheckTest {
   private final Program program = new Program();
 
   private static final class Program {
+    static final List<Long> CONSTANT = new ArrayList<>();
     final List<Long> list = new ArrayList<>();
     final Map<Long, Long> map = new HashMap<>();
     final Set<Long> threadSafe = ConcurrentHashMap.newKeySet();
@@ -36,7 +37,8 @@ class LockCheckTest {
 
   @Test
   void a_call_without_a_lock_fails_and_names_the_field() {
-    assertThatThrownBy(program.list::size).hasMessage("no single lock guards all uses of list");
+    assertThatThrownBy(() -> program.list.add(7L))
+        .hasMessage("no single lock guards all uses of list");
   }
 
   @Test
@@ -55,14 +57,22 @@ class LockCheckTest {
       program.list.add(7L);
       assertThat(program.list.get(0)).isEqualTo(7);
     }
-    synchronized (program) {
-      assertThat(program.map.isEmpty()).isTrue();
+    synchronized (Program.class) {
+      program.map.put(7L, 8L);
+      assertThat(program.map.size()).isOne();
     }
   }
 
   @Test
+  void a_collection_that_never_changes_needs_no_lock() {
+    assertThat(program.map.isEmpty()).isTrue();
+    assertThat(Program.CONSTANT).isEmpty();
+  }
+
+  @Test
   void a_thread_safe_collection_needs_no_lock() {
-    assertThat(program.threadSafe.add(7L)).isTrue();
+    program.threadSafe.add(7L);
+    assertThat(program.threadSafe.size()).isOne();
   }
 
   @Test
@@ -71,7 +81,8 @@ class LockCheckTest {
     LockCheck.install(other);
     other.lock.lock();
     try {
-      assertThat(other.list.add(7L)).isTrue();
+      other.list.add(7L);
+      assertThat(other.list.size()).isOne();
     } finally {
       other.lock.unlock();
     }
