@@ -5,7 +5,6 @@ import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.program.language.Language;
 import glomers.workbench.program.language.Languages;
 import glomers.workbench.program.language.Trait.Line;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -32,16 +31,21 @@ public record JavaTrace(List<String> lines) {
 
   /** Returns the source location of the innermost frame in the program's own code. */
   Optional<String> place() {
-    List<StackTraceElement> frames = new ArrayList<>();
     for (String line : lines.subList(messageLines(), lines.size())) {
       Matcher frame = FRAME.matcher(line);
       if (!frame.matches()) {
         break;
       }
       int number = frame.group(4) == null ? -1 : Integer.parseInt(frame.group(4));
-      frames.add(new StackTraceElement(frame.group(1), frame.group(2), frame.group(3), number));
+      StackTraceElement[] one = {
+        new StackTraceElement(frame.group(1), frame.group(2), frame.group(3), number)
+      };
+      Optional<String> location = ProgramFrames.line(one);
+      if (location.isPresent()) {
+        return location; // parsing the other frames is slow, and a timer may throw at each tick
+      }
     }
-    return ProgramFrames.line(frames.toArray(StackTraceElement[]::new));
+    return Optional.empty();
   }
 
   /** Counts the leading lines that continue the exception's message. */
@@ -58,6 +62,9 @@ public record JavaTrace(List<String> lines) {
 
   /** Describes the root cause, if any, such as {@code NullPointerException at Node.java:12}. */
   public Optional<String> cause() {
+    if (lines.stream().noneMatch(line -> line.startsWith("Caused by:"))) {
+      return Optional.empty(); // much quicker than the patterns below
+    }
     Optional<String> name = Optional.empty();
     Optional<String> location = Optional.empty();
     int messageEnd = MAX_MESSAGE_LINES;

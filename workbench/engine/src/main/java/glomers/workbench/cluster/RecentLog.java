@@ -21,6 +21,8 @@ final class RecentLog {
   private final String node;
   private final Deque<String> last = new ArrayDeque<>();
   private final List<LoggedException> exceptions = new ArrayList<>();
+  private String parsedText = "";
+  private List<LoggedException> parsed = List.of(); // its exceptions, with the time 0
 
   RecentLog(String node) {
     this.node = node;
@@ -33,9 +35,13 @@ final class RecentLog {
    */
   void add(String text, long now) {
     if (exceptions.size() < MAX_EXCEPTIONS) {
-      exceptions.addAll(LoggedException.in(text.lines().toList(), node, OptionalLong.of(now)));
+      if (!text.equals(parsedText)) { // parsing is slow, and a timer may throw at each tick
+        parsed = LoggedException.in(text.lines().toList(), node, OptionalLong.of(0));
+        parsedText = text;
+      }
+      parsed.forEach(thrown -> exceptions.add(thrown.since(-now)));
     }
-    last.add(quoted(text));
+    last.add(text);
     if (last.size() > MAX_ENTRIES) {
       last.remove();
     }
@@ -49,7 +55,8 @@ final class RecentLog {
   String lastWords() {
     return last.isEmpty()
         ? "It logged nothing."
-        : "Its log ends with:\n  " + String.join("\n  ", last);
+        : "Its log ends with:\n  "
+            + String.join("\n  ", last.stream().map(RecentLog::quoted).toList());
   }
 
   static String quoted(String text) {

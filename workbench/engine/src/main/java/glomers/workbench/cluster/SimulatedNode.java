@@ -41,6 +41,11 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
 
   private static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  private static final String MULTIPLY =
+      "'s timers multiply: their tasks keep setting more timers than they replace, and there are"
+          + " thousands. A task of node.every repeats by itself, so it must not set its own timer"
+          + " again";
+
   private final String id;
   private final EventLoop loop;
   private final Cluster.Listener listener;
@@ -54,6 +59,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   private int waitingMessages;
   private long timerWindow;
   private int timersInWindow;
+  private NodeTimer firing; // null outside a timer's task
   private boolean paused;
   private String printed = "";
   private final NodeOutputs outputs;
@@ -282,6 +288,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   }
 
   private void call(Runnable code, Supplier<String> words) {
+    firing = null;
     outputs.callBegins();
     statics.enter();
     guard
@@ -293,10 +300,13 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   private final class NodeTimer implements Timer, Runnable {
     private final Runnable task;
     private final EventLoop.Event event;
+    private final TimerGeneration generation; // null unless a timer's task has set it
+    private TimerGeneration offspring; // null until its task sets a timer
     private boolean cancelled;
 
     NodeTimer(Duration delay, Runnable task) {
       this.task = task;
+      generation = firing == null ? null : firing.offspring();
       event = loop.after(delay.toNanos(), this);
     }
 
@@ -313,8 +323,19 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
 
     private void fireUnlessCancelled() {
       if (!cancelled) {
+        firing = this;
         fire(task);
+        if (generation != null && generation.isMultiplying()) {
+          listener.add(id, FindingKind.TIMERS_MULTIPLY, id + MULTIPLY);
+        }
       }
+    }
+
+    private TimerGeneration offspring() {
+      if (offspring == null) {
+        offspring = (generation == null ? new TimerGeneration() : generation).next();
+      }
+      return offspring;
     }
   }
 }

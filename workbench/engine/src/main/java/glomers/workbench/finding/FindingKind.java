@@ -136,6 +136,13 @@ public enum FindingKind {
           "How long does the timer task wait before it runs again?",
           "How many new timers does the task start each time it runs?"),
       ENDS),
+  TIMERS_MULTIPLY(
+      TIMER_STORM.id,
+      "timers that do not multiply",
+      List.of(
+          "How many new timers does the task start each time it runs?",
+          "Does the task call node.every or node.runLater, although it already repeats?"),
+      ENDS),
   NOT_QUIET(
       "not-quiet", "nodes that stop retrying once every node has every value", DEPENDS_ON_TIME),
   // The program and its processes.

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SimulatedNodeTest {
@@ -141,6 +142,39 @@ class SimulatedNodeTest {
   }
 
   @Test
+  void timers_that_multiply_end_the_test_early() throws Exception {
+    start(SimulatedNodeTest::everyInItsTask);
+    loop.stopAfter(100_000);
+    loop.run();
+    assertThat(failures).singleElement().asString().startsWith("timer-storm: n0's timers multiply");
+    assertThat(loop.events()).isLessThan(20_000);
+  }
+
+  @Test
+  void a_task_may_start_a_timer_for_each_peer_and_then_for_each_value() throws Exception {
+    Duration second = Duration.ofSeconds(1);
+    start(
+        node -> {
+          Runnable ofPeer = () -> IntStream.range(0, 200).forEach(value -> again(node, second));
+          node.every(
+              second, () -> IntStream.range(0, 24).forEach(p -> node.runLater(second, ofPeer)));
+        });
+    loop.at(Duration.ofSeconds(12).toNanos(), loop::stop);
+    loop.run();
+    assertThat(failures).isEmpty();
+  }
+
+  @Test
+  void a_repeated_exception_is_recorded_with_each_of_its_times() throws Exception {
+    start(node -> node.every(Duration.ofNanos(5), () -> List.of().get(0)));
+    loop.at(12, loop::stop);
+    loop.run();
+    assertThat(node.recentLog().exceptions())
+        .extracting(thrown -> thrown.time().getAsLong())
+        .containsExactly(5L, 10L);
+  }
+
+  @Test
   void a_timer_with_the_maximum_delay_never_fires() throws Exception {
     start(
         node ->
@@ -185,6 +219,10 @@ class SimulatedNodeTest {
     node.outputs().interrupt(1, node::stop);
     loop.run();
     assertThat(loop.events()).isOne();
+  }
+
+  private static void everyInItsTask(Node node) {
+    node.every(Duration.ofMillis(200), () -> everyInItsTask(node));
   }
 
   private static void again(Node node, Duration delay) {
