@@ -1,6 +1,7 @@
 package glomers.workbench.analyze;
 
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.NodeArchive;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.StoreDirectory;
 import glomers.workbench.runner.UserException;
@@ -78,7 +79,7 @@ public final class Maelstrom {
   public static List<String> command(
       String executable, SystemUnderTest system, Scenario scenario, List<String> moreFlags) {
     List<String> words = new ArrayList<>(List.of(executable, "test", "-w", "broadcast"));
-    List<String> node = system.command(); // from its source, it may be java and its options
+    List<String> node = NodeArchive.command(system); // it may be java and its options
     boolean isSource = system.origin() instanceof SystemUnderTest.FromSource;
     words.addAll(List.of("--bin", isSource ? node.get(0) : system.executable().toString()));
     Settings.ALL.forEach(setting -> words.addAll(setting.forMaelstrom(scenario)));

@@ -2,6 +2,7 @@ package glomers.workbench.bench;
 
 import glomers.workbench.checker.Quantile;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.NodeArchive;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -53,6 +54,9 @@ public final class Bench {
       throws BenchException, InterruptedException {
     Platform platform = Platform.current(); // before the bench loads the machine
     List<SystemUnderTest> distinct = withDistinctLabels(systems);
+    for (SystemUnderTest system : systems) {
+      NodeArchive.prepare(system, config.concurrentStarts());
+    }
     try (NodeLauncher launcher = new NodeLauncher(config.timeoutSeconds())) {
       Bench bench = new Bench(distinct, config, progress, launcher);
       launcher.run(bench::measure);

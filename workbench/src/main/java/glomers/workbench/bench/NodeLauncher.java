@@ -5,6 +5,7 @@ import glomers.workbench.cluster.process.ChildProcess;
 import glomers.workbench.cluster.process.ProcessGroup;
 import glomers.workbench.machine.Daemon;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.NodeArchive;
 import glomers.workbench.program.executable.ProgramFile;
 import glomers.workbench.text.Directories;
 import java.io.IOException;
@@ -82,19 +83,20 @@ final class NodeLauncher implements AutoCloseable {
   /** Starts a node, and sends it {@code init}. */
   BenchClient start(SystemUnderTest system, String id, List<String> nodeIds) throws BenchException {
     byte[] init = BenchClient.init(new Body.Init(id, nodeIds));
+    List<String> command = NodeArchive.command(system);
     long startNanos = System.nanoTime();
     try {
       Path log = directory.resolve(++started + ".log");
       ChildProcess process =
           processes
-              .start(system.command(), log)
+              .start(command, log)
               .orElseThrow(
                   () -> new BenchException(system, "can't be started: glomers is exiting."));
       BenchClient client = new BenchClient(this, system, id, process, startNanos);
       client.write(init);
       return client;
     } catch (IOException e) {
-      String why = ProgramFile.whyNotStartable(system.command(), e);
+      String why = ProgramFile.whyNotStartable(command, e);
       throw new BenchException(system, "can't be started: " + why + ".");
     }
   }

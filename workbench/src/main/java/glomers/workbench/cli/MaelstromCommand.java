@@ -3,6 +3,7 @@ package glomers.workbench.cli;
 import glomers.workbench.analyze.Maelstrom;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.NodeArchive;
 import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NamedProgram.Use;
 import glomers.workbench.runner.UsageException;
@@ -86,6 +87,7 @@ final class MaelstromCommand implements Callable<Integer> {
       throw Maelstrom.missing();
     }
     notes(scenario).forEach(note -> System.err.println("glomers: " + note));
+    NodeArchive.prepare(system, scenario.nodeCount());
     String executable = maelstrom.map(Path::toString).orElse("maelstrom");
     List<String> words = Maelstrom.command(executable, system, scenario, flagsOfItsOwn());
     System.out.println(words.stream().map(RepeatCommand::quoted).collect(Collectors.joining(" ")));

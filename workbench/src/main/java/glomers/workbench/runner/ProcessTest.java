@@ -8,6 +8,7 @@ import glomers.workbench.history.HistoryWriter;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.NodeArchive;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.Speed;
 import glomers.workbench.report.Store;
@@ -77,6 +78,7 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
    */
   public StoredRun run(Scenario scenario, String command, Speed.Meter meter)
       throws UserException, InterruptedException {
+    NodeArchive.prepare(system, scenario.nodeCount());
     EventLoop loop = EventLoop.realTime();
     StopSignal.Running running = stop.running(loop::stop);
     try {
@@ -100,7 +102,7 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
       Scenario scenario, EventLoop loop, Store store, Journal journal, Speed.Meter meter)
       throws IOException, InterruptedException {
     ProcessCluster cluster =
-        new ProcessCluster(loop, system.command(), scenario.nodeIds(), store.nodeLogs());
+        new ProcessCluster(loop, NodeArchive.command(system), scenario.nodeIds(), store.nodeLogs());
     Runnable stopFollowing = logs.follow(store.nodeLogs(), scenario.nodeIds());
     try (HistoryWriter history = new HistoryWriter(store.history());
         ProgressLine line =

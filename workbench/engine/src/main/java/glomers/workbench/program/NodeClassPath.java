@@ -42,13 +42,14 @@ public final class NodeClassPath {
   }
 
   /** The class path of {@code common} and its libraries. */
-  static String classPath() {
+  public static String classPath() {
     return RUNTIME_JARS.values().stream()
         .map(type -> locationOf(type).toString())
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  private static Path locationOf(Class<?> type) {
+  /** Returns the jar or the directory from which a class was loaded. */
+  public static Path locationOf(Class<?> type) {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {

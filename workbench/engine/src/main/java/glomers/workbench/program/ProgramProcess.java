@@ -20,6 +20,9 @@ public final class ProgramProcess {
    */
   public static final String HOTSPOT_OPTIONS = "-Xlog:disable\n-Xlog:all=error:stderr\n";
 
+  /** The executable of the running JDK. */
+  public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+
   /** The options of the JVM, as in the parts' script {@code node}. */
   private static final List<String> OPTIONS =
       List.of(
@@ -95,7 +98,7 @@ public final class ProgramProcess {
   private static List<String> java(Path classes, LoadedProgram program) throws ProgramException {
     requireMain(program);
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JAVA.toString());
     if (!System.getProperty("java.vm.name").contains("J9")) {
       command.addAll(HOTSPOT_OPTIONS.lines().toList());
     }

@@ -10,6 +10,7 @@ import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.NodeArchive;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Phase;
 import glomers.workbench.run.Simulation;
@@ -78,7 +79,9 @@ public record ProgramSubject(
   public Outcome run(RealRun run, Journal journal, EventLoop loop, Path logs)
       throws InterruptedException {
     Scenario scenario = run.scenario();
-    ProcessCluster cluster = new ProcessCluster(loop, program.command(), scenario.nodeIds(), logs);
+    NodeArchive.prepare(program, scenario.nodeCount());
+    ProcessCluster cluster =
+        new ProcessCluster(loop, NodeArchive.command(program), scenario.nodeIds(), logs);
     TestRun test = new TestRun(scenario, loop, cluster, timeouts, call -> {}, journal);
     if (run.has(RealRun.Trait.SILENT)) {
       test.recoverInFull();
