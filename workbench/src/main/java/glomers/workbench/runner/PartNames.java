@@ -30,9 +30,6 @@ public final class PartNames {
   /** The error about a word that is not among some names, with a suggestion. */
   public static String unknown(String word, List<String> names) {
     String message = "no template for '" + word + "': choose one of " + String.join(", ", names);
-    if (Challenge.of(word).isPresent()) {
-      return message + challengeHint(word);
-    }
     // Accepts part-3b and 3B. The edit distance doesn't help: any two names of two letters are near
     // each other.
     return names.stream()

@@ -138,7 +138,7 @@ class ArgumentErrorsTest {
           learn mine --challenge 3f | there is no challenge '3f': choose one of 3a, 3b, 3c, 3d, 3e, crash
           test --program mine --bin mine | --bin can't be used with --program: both specify the program to test
           maelstrom --program mine --bin mine | --bin can't be used with --program: both specify the program to test
-          new 3d x                  | no template for '3d': choose one of 3a, 3b, 3c, crash. To run our 3c program in challenge 3d, use `3c --challenge 3d`
+          new 3f x                  | no template for '3f': choose one of 3a, 3b, 3c, 3d, 3e, crash
           bench 3x --quick          | there is no program '3x'. Specify {kinds}: {ours}
           bench --growth 3b         | --growth measures our own solutions, and takes no programs
           bench --growth --bin node | --growth measures our own solutions, and takes no programs

@@ -344,7 +344,7 @@ class LearnCommandTest {
         .startsWith(
             "./glomers new crash %1$s/my-crash --from %1$s/my-3c  # survive crashes"
                 .formatted(directory),
-            "./glomers learn my-3c --challenge 3d");
+            "./glomers new 3d %1$s/my-3d --from %1$s/my-3c".formatted(directory));
   }
 
   @Tag("slow")

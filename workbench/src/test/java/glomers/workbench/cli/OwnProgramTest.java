@@ -234,6 +234,19 @@ class OwnProgramTest {
   }
 
   @Test
+  void a_project_for_3d_or_3e_remembers_its_challenge() throws Exception {
+    assertThat(glomers("new", "3d", "my-3d").status()).isZero();
+    assertThat(directory.resolve("my-3d/README.md")).content().contains("new 3e ../my-3e --from .");
+    assertThat(glomers("new", "3e", "my-3e", "--from", "my-3d").status()).isZero();
+    assertThat(glomers("learn", "my-3e", "--steps").out()).startsWith("steps for 3e:");
+    assertThat(directory.resolve("my-3e/src/main/java/broadcast/BroadcastNode.java"))
+        .content()
+        .contains("Challenge 3e: 25 nodes")
+        .doesNotContain("Challenge 3d");
+  }
+
+  @Tag("slow")
+  @Test
   void new_makes_a_project_that_the_other_commands_take() throws Exception {
     CommandLineRun made = glomers("new", "3a", "my 3a");
     assertThat(made.out())
@@ -243,7 +256,9 @@ class OwnProgramTest {
     CommandLineRun run = glomers("simulate", "3a", "--program", "my 3a", "--seed", "1");
     assertThat(run.out()).contains("no-topology-ok").contains("--program 'my 3a' ");
     CommandLineRun again = glomers("new", "3a", "my 3a");
-    assertThat(again.err()).startsWith("glomers: my 3a is not empty: it contains ");
+    assertThat(again.err())
+        .startsWith(
+            "glomers: the project my 3a already exists. To continue with it, run: ./glomers learn 'my 3a'");
     assertThat(again.status()).isEqualTo(UserException.BAD_ARGUMENTS);
     CommandLineRun from = glomers("new", "3b", "my-3b", "--from", "my 3a");
     assertThat(from.status()).as(from.err()).isZero();

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * The parts of Gossip Glomers challenge 3, and one challenge of the workbook's own, with the
- * settings that programs are tested with. For each of the former that has a task, there is a part:
- * the directory {@code part-3a} for {@code 3a}.
+ * settings that programs are tested with. For each of the former that has no targets, there is a
+ * part: the directory {@code part-3a} for {@code 3a}.
  */
 public enum Challenge {
   /**
@@ -30,8 +30,16 @@ public enum Challenge {
       "several nodes on a network that loses messages for seconds at a time. Once the network heals, every"
           + " value must still reach all nodes.",
       scenario -> scenario.nodes(5).seconds(20).rate(10).faults(FaultKind.PARTITION)),
-  C3D("3d", "", scenario -> scenario.nodes(25).seconds(20).rate(100).latency(100)),
-  C3E("3e", "", scenario -> scenario.nodes(25).seconds(20).rate(100).latency(100)),
+  C3D(
+      "3d",
+      "25 nodes, whose messages take 100 ms. Send fewer than 30 messages per operation. Half of the"
+          + " values must reach all nodes within 400 ms, and the rest within 600 ms. A partition must not lose any.",
+      scenario -> scenario.nodes(25).seconds(20).rate(100).latency(100)),
+  C3E(
+      "3e",
+      "25 nodes, whose messages take 100 ms. Send fewer than 20 messages per operation. Half of the"
+          + " values must reach all nodes within 1 s, and the rest within 2 s. A partition must not lose any.",
+      scenario -> scenario.nodes(25).seconds(20).rate(100).latency(100)),
   /** The workbook's own: 3c, with crashes. */
   CRASH(
       "crash",
@@ -75,14 +83,14 @@ public enum Challenge {
     return Arrays.stream(values()).skip(1);
   }
 
-  /** The challenges that have a task of their own, in order; the others only have targets. */
+  /** The challenges that a learner can make a project for, in order. */
   public static List<Challenge> withTask() {
-    return all().filter(challenge -> !challenge.task.isEmpty()).toList();
+    return all().toList();
   }
 
   /** The challenges that the workbook has a part for, in order. */
   public static List<Challenge> parts() {
-    return withTask().stream().filter(challenge -> !challenge.isOwn()).toList();
+    return all().filter(challenge -> !challenge.isOwn() && challenge.targets().isEmpty()).toList();
   }
 
   /** Whether it is the workbook's own, and not one of Gossip Glomers. */
@@ -160,7 +168,7 @@ public enum Challenge {
     return id;
   }
 
-  /** What a program must do, in words; empty if only its targets are new. */
+  /** What a program must do, in words. */
   public String task() {
     return task;
   }

@@ -266,6 +266,13 @@ public final class NewProject {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
       throw new ProgramException(directory + " is a file, not a directory");
     }
+    if (new JavaProject(directory).challenge().isPresent()) {
+      throw new ProgramException(
+          "the project "
+              + directory
+              + " already exists. To continue with it, run: "
+              + RepeatCommand.of(List.of("learn", RepeatCommand.word(directory)), List.of()));
+    }
     try (Stream<Path> entries =
         Files.exists(directory) ? Files.list(directory) : Stream.<Path>empty()) {
       Optional<Path> entry =
@@ -305,7 +312,6 @@ public final class NewProject {
 
   private String nextStep() {
     return challenge.next().stream()
-        .filter(Challenge.withTask()::contains)
         .findFirst()
         .map(
             next ->

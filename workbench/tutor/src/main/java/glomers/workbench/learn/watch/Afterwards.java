@@ -28,8 +28,8 @@ public record Afterwards(
   }
 
   /**
-   * Returns the directory in which to create the next challenge's project. Returns empty if no
-   * separate project is needed, or if the directory already exists.
+   * Returns the directory in which to create the next challenge's project. Returns empty if the
+   * program is not a project, or if the directory already exists.
    */
   public Optional<Path> newProject() {
     return solved.next().stream().findFirst().flatMap(this::newProject);
@@ -49,9 +49,7 @@ public record Afterwards(
   }
 
   private Optional<Path> project(Challenge next) {
-    return project
-        .filter(current -> next.targets().isEmpty())
-        .map(current -> sibling(current, next));
+    return project.map(current -> sibling(current, next));
   }
 
   public NextAction next() {
