@@ -45,7 +45,7 @@ import java.util.Optional;
  */
 public record Analysis(Path file, boolean strict, Output output) {
   private static final String WATCH =
-      "To look for causes such as a missing flush, test the program in the workbench:";
+      "To look for causes such as a missing flush, or a slow start on a busy machine, test the program in the workbench:";
   private static final String LUCK =
       "By Maelstrom's rules this run is valid, but %s test would call it invalid (finding: %s).";
 
