@@ -132,7 +132,7 @@ public record Scenario(
   public static long seconds(double seconds) {
     return Double.isNaN(seconds)
         ? Long.MIN_VALUE
-        : (long) (seconds * TimeUnit.SECONDS.toNanos(1)); // the cast saturates
+        : Math.round(seconds * TimeUnit.SECONDS.toNanos(1)); // it saturates
   }
 
   /** Milliseconds as nanoseconds. A value too large for a {@code long} gives the maximum. */

@@ -47,6 +47,7 @@ final class Diagnosis {
   private final Set<String> suspects = new LinkedHashSet<>(); // had it, and did not pass it on
   private final List<Fact> facts = new ArrayList<>();
   private final Set<Advice> advice = new LinkedHashSet<>();
+  private List<String> showingAtTheEnd = List.of(); // known only for a value that is missing
 
   /**
    * @param unseen whether nodes may have got the value in ways that the messages do not show. If
@@ -121,8 +122,9 @@ final class Diagnosis {
     return facts;
   }
 
-  /** Why these nodes did not show the value in the last reads. */
-  List<Fact> whyNotAtTheEnd(List<String> lacking) {
+  /** Why these nodes did not show the value in the last reads, although others may have. */
+  List<Fact> whyNotAtTheEnd(List<String> lacking, List<String> showing) {
+    showingAtTheEnd = question.before() == Question.END ? List.of() : showing;
     whyMissing(lacking);
     if (!question.isLate() && dissemination.attemptsBesides(Set.of()).isEmpty()) {
       lacking.stream()
@@ -244,9 +246,19 @@ final class Diagnosis {
     }
     List<String> reached =
         holders.stream().filter(node -> !hasStopped(node, dissemination.hadAt(node))).toList();
+    // Nodes that got the value after the deadline may still show it in a final read.
+    List<String> afterwards =
+        showingAtTheEnd.stream().filter(node -> !holders.contains(node)).toList();
     say(
-        "Nobody sent it to %s%s: it got no further than %s."
-            .formatted(names(untried), question.byThen(), names(reached)));
+        "Nobody sent it to %s%s: %sit got no further than %s."
+            .formatted(
+                names(untried),
+                question.byThen(),
+                afterwards.isEmpty() ? "" : "until then, ",
+                names(reached)));
+    if (!afterwards.isEmpty()) {
+      say("It reached " + names(afterwards) + " only after that.");
+    }
     List<Attempts> links = new ArrayList<>(dissemination.attemptsBesides(reported));
     List<String> path =
         untried.stream()

@@ -135,7 +135,7 @@ public final class Explainer {
     List<Fact> why =
         lacking.isEmpty()
             ? diagnosis.whyMissing(calls.lastWithout(value).map(ClientCall::node).stream().toList())
-            : diagnosis.whyNotAtTheEnd(lacking);
+            : diagnosis.whyNotAtTheEnd(lacking, end.showing(value));
     Optional<Transmission> givenUp =
         lacking.stream().flatMap(node -> own.givenUp(node).stream()).findFirst();
     if (givenUp.isPresent()) {

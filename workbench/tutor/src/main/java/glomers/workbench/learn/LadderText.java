@@ -226,7 +226,7 @@ public final class LadderText {
   }
 
   private void add(List<String> lines, Line line) {
-    line.indented(indent).wrapped().lines().forEach(lines::add);
+    line.indented(indent).wrapped().lines().map(String::stripTrailing).forEach(lines::add);
   }
 
   private String paint(String text, IStyle... styles) {

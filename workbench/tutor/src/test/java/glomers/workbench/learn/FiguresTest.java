@@ -31,6 +31,11 @@ class FiguresTest {
       "\\d+\\.\\d messages per operation and a median stable latency of \\d+ ms \\(maximum \\d+"
           + " ms\\)";
 
+  /** Each figure appears once: first the missed delays, then what met its target. */
+  private static final String MISSED_DELAYS =
+      "the median delay is \\d+ ms, but the target is under 400 ms; the longest delay is \\d+ ms,"
+          + " but the target is under 600 ms\\nThe run had \\d+\\.\\d messages per operation\\.";
+
   private static final Step TARGETS =
       Ladder.all().stream()
           .filter(step -> step.id().equals("targets-3d"))
@@ -100,8 +105,7 @@ class FiguresTest {
                     "mine", () -> new MistakenNode("waits a second before it sends")),
                 Climb.Listener.NONE)
             .get(0);
-    assertThat(((StepResult.Failed) last.result()).failure().got())
-        .containsPattern("\\nThe run had " + FIGURES + "\\.");
+    assertThat(((StepResult.Failed) last.result()).failure().got()).matches(MISSED_DELAYS);
   }
 
   @Test
@@ -117,7 +121,7 @@ class FiguresTest {
             () -> false,
             StartGate.forThisMachine())) {
       StepReport report = runs.report(TARGETS, new CounterexampleFiles(directory));
-      assertThat(((StepResult.Failed) report.result()).failure().got()).containsPattern(FIGURES);
+      assertThat(((StepResult.Failed) report.result()).failure().got()).matches(MISSED_DELAYS);
     }
   }
 

@@ -60,15 +60,21 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
             ? new Ran(shrunk.get().run(), List.of())
             : files.run(subject, smallest);
     String command = subject.command(files.write(smallest));
-    List<Line> lines =
-        isSingleNode
-            ? Line.exact(small.transcript())
-            : shrunk
-                .map(SmallestFailure::story)
-                .orElseGet(() -> List.of(Line.of(settings(smallest))));
+    if (shrunk.isEmpty()) {
+      small.recording().findLateValues(subject.program());
+    }
+    List<Line> lines = new ArrayList<>();
+    if (isSingleNode) {
+      lines.addAll(Line.exact(small.transcript()));
+    } else if (shrunk.isPresent()) {
+      lines.addAll(shrunk.get().story());
+    } else {
+      lines.add(Line.of(settings(smallest)));
+      lines.addAll(whyLost(small));
+    }
     Finding found = judge.against(small.outcome()).orElse(failure);
     String expected = StepFailure.expected(found.what(), subject);
-    String got = Got.of(found, small.outcome(), subject) + figures(outcome);
+    String got = Got.of(found, small.outcome(), subject) + figures(failure, outcome);
     Optional<Trace> trace =
         shrunk
             .map(SmallestFailure::trace)
@@ -148,25 +154,13 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     List<Line> lines = new ArrayList<>();
     lines.add(Line.of(settings(outcome.scenario())));
     notes.forEach(note -> lines.add(Line.of(note)));
-    List<Explanation> lost =
-        !outcome.completed() || failure.is(FindingKind.DATA_RACE)
-            ? List.of()
-            : ran.recording().explanations().stream()
-                .filter(Explanation::isLost)
-                .limit(MAX_EXPLANATIONS)
-                .toList();
-    lost.forEach(
-        explanation -> {
-          lines.add(
-              Line.of(
-                  "why was value %d %s?".formatted(explanation.value(), explanation.outcome())));
-          explanation.why().forEach(line -> lines.add(new Line("  ", line)));
-        });
+    List<Line> lost = failure.is(FindingKind.DATA_RACE) ? List.of() : whyLost(ran);
+    lines.addAll(lost);
     if (lost.isEmpty() && !failure.is(FindingKind.DATA_RACE)) {
       lines.addAll(Line.exact(ran.transcript()));
     }
     String expected = StepFailure.expected(failure.what(), subject);
-    String got = Got.of(failure, outcome, subject) + figures(outcome);
+    String got = Got.of(failure, outcome, subject) + figures(failure, outcome);
     return new StepFailure(
         failure.what(),
         outcome,
@@ -178,9 +172,28 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
         page(ran, Optional.empty(), command, expected, got));
   }
 
+  /** Explains the first few values that a run lost. */
+  private static List<Line> whyLost(Ran ran) throws IOException {
+    List<Line> lines = new ArrayList<>();
+    ran.recording().explanations().stream()
+        .filter(Explanation::isLost)
+        .limit(MAX_EXPLANATIONS)
+        .forEach(
+            explanation -> {
+              lines.add(
+                  Line.of(
+                      "why was value %d %s?"
+                          .formatted(explanation.value(), explanation.outcome())));
+              explanation.why().forEach(line -> lines.add(new Line("  ", line)));
+            });
+    return lines;
+  }
+
   /** Describes the run's message cost and latencies; empty if the challenge has no targets. */
-  private static String figures(Outcome outcome) {
-    return Figures.of(outcome).map("\nThe run had %s."::formatted).orElse("");
+  private static String figures(Finding failure, Outcome outcome) {
+    return failure.is(FindingKind.TARGETS_MISSED)
+        ? Figures.besidesMisses(outcome)
+        : Figures.of(outcome).map("\nThe run had %s."::formatted).orElse("");
   }
 
   private Optional<Path> page(

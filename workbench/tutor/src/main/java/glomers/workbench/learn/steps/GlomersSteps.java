@@ -325,10 +325,7 @@ final class GlomersSteps {
         challenge,
         "meets the targets of challenge " + challenge.id(),
         guide,
-        new ScenarioCheck(
-            2,
-            seed -> Scenarios.targets(challenge, seed),
-            List.of(RealRun.of(Scenarios.targets(challenge, 0)).with(Trait.ALONE))));
+        new TargetRuns(challenge));
   }
 
   private static ScenarioCheck check(int runs, LongFunction<Scenario> simulated, Scenario... real) {

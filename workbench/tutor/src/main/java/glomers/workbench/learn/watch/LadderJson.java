@@ -122,6 +122,10 @@ public final class LadderJson {
       step.put("seed", failure.seed());
       step.put("command", failure.command());
       failure.page().ifPresent(file -> step.put("page", file.toString()));
+      if (failure.kind() == FindingKind.TARGETS_MISSED) { // too many messages are not replayed
+        step.putIfAbsent("trace", List.of());
+        step.putIfAbsent("page", "");
+      }
       step.put("hints", Hints.of(report, source).texts());
     }
     return step;

@@ -1,0 +1,87 @@
+package glomers.workbench.learn.steps;
+
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.loop.EventLoop;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Judges a program by the targets of a challenge. These runs are large, so the seeds take turns, a
+ * run ends once it has certainly sent too many messages, and such a run is not repeated. Immutable.
+ */
+record TargetRuns(Challenge challenge) implements Check {
+  /** Clients never start twice as many operations as the rate asks for. */
+  private static final int MARGIN = 2;
+
+  @Override
+  public List<RealRun> real() {
+    return List.of(RealRun.of(Scenarios.targets(challenge, 0)).with(RealRun.Trait.ALONE));
+  }
+
+  @Override
+  public int seeds() {
+    return 2;
+  }
+
+  @Override
+  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+      throws IOException, InterruptedException {
+    StepResult.Passed all = new StepResult.Passed();
+    for (int seed = 0; seed < seeds(); seed++) {
+      Scenario scenario = Scenarios.targets(challenge, seed);
+      double operations = scenario.rate() * scenario.timeLimitNanos() / Scenario.seconds(1);
+      EventLoop loop = subject.loop();
+      MessageTally tally = new MessageTally(loop, Math.round(MARGIN * target() * operations));
+      Outcome outcome = subject.run(scenario, tally, loop);
+      Optional<Finding> failure = judge.against(outcome);
+      boolean missesTargets = failure.filter(it -> it.is(FindingKind.TARGETS_MISSED)).isPresent();
+      if (tally.hasReachedLimit()
+          || (missesTargets && outcome.messagesPerOperation() >= target())) {
+        return new StepResult.Failed(tooManyMessages(subject, outcome, tally));
+      }
+      if (failure.isPresent()) {
+        return new StepResult.Failed(
+            new Counterexamples(subject, files).ofSimulation(outcome, failure.get(), judge));
+      }
+      all = all.and(new StepResult.Passed(judge.remarks(outcome), Figures.of(outcome)));
+    }
+    return all;
+  }
+
+  private double target() {
+    return challenge.targets().orElseThrow().messagesPerOperation();
+  }
+
+  private StepFailure tooManyMessages(Subject subject, Outcome outcome, MessageTally tally) {
+    long operations = Math.max(1, outcome.stats().invoked());
+    long messages = outcome.net().servers().sent();
+    String got =
+        String.format(
+            Locale.ROOT,
+            "%.1f messages per operation, but the target is under %.0f",
+            messages / (double) operations,
+            target());
+    if (outcome.completed()) {
+      List<String> reasons = outcome.targets().orElseThrow().reasons(); // the first is that one
+      for (String delay : reasons.subList(1, reasons.size())) {
+        got += "; " + delay;
+      }
+      got += Figures.besidesMisses(outcome);
+    } else {
+      String why =
+          outcome.abortedBy().map(Finding::message).orElse("it could no longer meet the target");
+      got = "the run was stopped early: " + why + ".\nSo far, it had " + got + ".";
+    }
+    List<String> lines = new ArrayList<>(tally.table(operations));
+    lines.addAll(List.of("", "To see the messages on a page, run the command below."));
+    return StepFailure.withoutPage(
+        new Finding(FindingKind.TARGETS_MISSED, got), subject, outcome, lines);
+  }
+}
