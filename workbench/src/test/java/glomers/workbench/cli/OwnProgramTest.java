@@ -243,6 +243,12 @@ class OwnProgramTest {
         .content()
         .contains("Challenge 3e: 25 nodes")
         .doesNotContain("Challenge 3d");
+    assertThat(glomers("new", "3d", "loose", "--from", "my-3d/src/main/java/broadcast").status())
+        .isZero();
+    assertThat(directory.resolve("loose/src/main/java/BroadcastNode.java")).exists();
+    assertThat(directory.resolve("loose/README.md"))
+        .content()
+        .contains("(src/main/java/BroadcastNode.java)");
   }
 
   @Tag("slow")

@@ -187,6 +187,11 @@ public final class NewProject {
     requireEmpty();
     Library library = library();
     Map<String, String> values = values(className, library);
+    // A copied file need not be in the directory of its package.
+    sources.keySet().stream()
+        .filter(file -> !sources.containsKey(JavaProject.source(className)))
+        .filter(file -> file.endsWith(JavaProject.source(className).getFileName()))
+        .forEach(file -> values.put("source", file.toString()));
     Map<Path, String> files = new LinkedHashMap<>(sources);
     if (original.isPresent()) {
       Path pom = original.get().directory().resolve(POM);

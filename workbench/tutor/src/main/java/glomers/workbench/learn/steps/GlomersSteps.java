@@ -282,6 +282,7 @@ final class GlomersSteps {
                       + TARGETS_TASK,
                   List.of(
                       "Each value must reach 24 other nodes. How many messages does that take?",
+                      "A reply takes 200 ms to arrive. Does your node send a value again before then?",
                       "How many hops does a value need to reach the last node, and how long does"
                           + " each hop take?",
                       PARTITION_HINT))),
