@@ -43,8 +43,8 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
 
   private static final String MULTIPLY =
       "'s timers multiply: their tasks keep setting more timers than they replace, and there are"
-          + " thousands. A task of node.every repeats by itself, so it must not set its own timer"
-          + " again";
+          + " thousands. If you use node.every, don't call it again in its task, which repeats by"
+          + " itself";
 
   private final String id;
   private final EventLoop loop;

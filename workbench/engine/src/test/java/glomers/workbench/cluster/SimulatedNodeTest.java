@@ -18,6 +18,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulatedNodeTest {
   private final List<String> failures = new ArrayList<>();
@@ -141,9 +143,10 @@ class SimulatedNodeTest {
         .startsWith("timer-storm: n0 ran 1000000 timer tasks within 1 ms");
   }
 
-  @Test
-  void timers_that_multiply_end_the_test_early() throws Exception {
-    start(SimulatedNodeTest::everyInItsTask);
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 30})
+  void timers_that_multiply_end_the_test_early(int idleSeconds) throws Exception {
+    start(node -> everyInItsTask(node, Duration.ofSeconds(idleSeconds)));
     loop.stopAfter(100_000);
     loop.run();
     assertThat(failures).singleElement().asString().startsWith("timer-storm: n0's timers multiply");
@@ -221,8 +224,14 @@ class SimulatedNodeTest {
     assertThat(loop.events()).isOne();
   }
 
-  private static void everyInItsTask(Node node) {
-    node.every(Duration.ofMillis(200), () -> everyInItsTask(node));
+  private static void everyInItsTask(Node node, Duration idle) {
+    node.every(
+        Duration.ofMillis(200),
+        () -> {
+          if (node.nanoTime() >= idle.toNanos()) {
+            everyInItsTask(node, idle);
+          }
+        });
   }
 
   private static void again(Node node, Duration delay) {
