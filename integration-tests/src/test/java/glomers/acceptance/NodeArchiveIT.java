@@ -44,6 +44,11 @@ class NodeArchiveIT {
     assertStartsFromTheJdksArchive("my 3e");
     Files.setLastModifiedTime(stamp, ofJava);
 
+    Files.delete(archive);
+    Files.writeString(archive, "damaged");
+    prepare("my 3e", 6);
+    assertThat(loadedClasses("my 3e")).contains(ARCHIVED);
+
     run(GLOMERS, "new", "--update", "my 3e");
     assertStartsFromTheJdksArchive("my 3e");
     prepare("my 3e", 6);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A class-data archive of {@code common} and Jackson, which halves the start-up time of a Java
@@ -82,19 +83,18 @@ public record NodeArchive(Path directory, List<Path> jars) {
 
   private boolean isCurrent() {
     try {
-      return Files.exists(directory.resolve(FILE))
-          && Files.readString(directory.resolve(STAMP)).equals(stamp());
+      return Files.readString(directory.resolve(STAMP)).equals(stamp(directory.resolve(FILE)));
     } catch (IOException e) {
       return false;
     }
   }
 
   /** The script reads the first two lines, and compares the stamp's time with that of Java. */
-  private String stamp() throws IOException {
+  private String stamp(Path archive) throws IOException {
     StringBuilder stamp = new StringBuilder(ProgramProcess.JAVA + "\n" + directory + "\n");
-    stamp.append(Files.getLastModifiedTime(ProgramProcess.JAVA)).append('\n');
-    for (Path jar : jars) {
-      stamp.append(jar + " " + Files.size(jar) + " " + Files.getLastModifiedTime(jar) + "\n");
+    for (Path file :
+        Stream.concat(Stream.of(ProgramProcess.JAVA, archive), jars.stream()).toList()) {
+      stamp.append(Files.size(file) + " " + Files.getLastModifiedTime(file) + "\n");
     }
     return stamp.toString();
   }
@@ -104,10 +104,10 @@ public record NodeArchive(Path directory, List<Path> jars) {
     try {
       Path work = Files.createTempDirectory(Files.createDirectories(directory), "archive");
       try {
-        Files.writeString(work.resolve(STAMP), stamp());
+        dump(work);
+        Files.writeString(work.resolve(STAMP), stamp(work.resolve(FILE)));
         Files.setLastModifiedTime(
             work.resolve(STAMP), Files.getLastModifiedTime(ProgramProcess.JAVA));
-        dump(work);
         for (String name : List.of(FILE, STAMP)) {
           Files.move(work.resolve(name), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         }
