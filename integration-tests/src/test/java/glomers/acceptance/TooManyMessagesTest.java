@@ -19,8 +19,8 @@ class TooManyMessagesTest {
     JsonNode step = lastStep("3c", "3d");
     assertThat(step.get("came").asString())
         .isEqualTo(
-            "the run was stopped early: it could no longer meet the target.\n"
-                + "So far, it had 563.5 messages per operation, but the target is under 30.");
+            "563.5 messages per operation, but the target is under 30\nThis is the figure so far."
+                + " The run was stopped early: it could no longer meet the target.");
     assertThat(step.get("counterexample").toString())
         .containsPattern("broadcast +298.8.*broadcast_ok +264.7");
     assertThat(step.get("command").asString()).contains("simulate 3c --challenge 3d", "--seed 0");

@@ -59,6 +59,6 @@ class LateValueTest {
             "why was value 21 lost?",
             "before the final reads: until then, it got no further than n1.",
             "It reached n0, n2 only after that.",
-            "The value is just late");
+            "The value is just late: given more time, it would have reached n3, n4 a moment later.");
   }
 }

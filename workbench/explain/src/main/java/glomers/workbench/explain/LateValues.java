@@ -83,7 +83,11 @@ public final class LateValues {
             .mapToLong(node -> longer.possession().keptSince(node, value))
             .summaryStatistics();
     if (arrivals.getMin() >= end.began() && arrivals.getMax() < postponedReads) {
-      String when = (lacking.size() == 1 ? " at " : " by ") + seconds(arrivals.getMax());
+      String time = seconds(arrivals.getMax());
+      String when =
+          time.equals(seconds(end.began()))
+              ? " a moment later"
+              : (lacking.size() == 1 ? " at " : " by ") + time;
       return Optional.of("it would have reached " + names(lacking) + when);
     }
     // The messages don't show when it arrived, so rule out that the reads set it moving.

@@ -77,7 +77,7 @@ record TargetRuns(Challenge challenge) implements Check {
     } else {
       String why =
           outcome.abortedBy().map(Finding::message).orElse("it could no longer meet the target");
-      got = "the run was stopped early: " + why + ".\nSo far, it had " + got + ".";
+      got += "\nThis is the figure so far. The run was stopped early: " + why + ".";
     }
     List<String> lines = new ArrayList<>(tally.table(operations));
     lines.addAll(List.of("", "To see the messages on a page, run the command below."));
