@@ -57,7 +57,7 @@ class LockCheckTest {
       program.list.add(7L);
       assertThat(program.list.get(0)).isEqualTo(7);
     }
-    synchronized (Program.class) {
+    synchronized (program.getClass()) {
       program.map.put(7L, 8L);
       assertThat(program.map.size()).isOne();
     }
