@@ -45,7 +45,8 @@ import java.util.Optional;
  */
 public record Analysis(Path file, boolean strict, Output output) {
   private static final String WATCH =
-      "To look for causes such as a missing flush, or a slow start on a busy machine, test the program in the workbench:";
+      "To look for causes such as a missing flush, test the program in the workbench:";
+  private static final String SLOW_START = "On a busy machine, nodes may start too slowly. ";
   private static final String LUCK =
       "By Maelstrom's rules this run is valid, but %s test would call it invalid (finding: %s).";
 
@@ -172,7 +173,8 @@ public record Analysis(Path file, boolean strict, Output output) {
     System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
     if (run.lacksCause()) {
       String none = run.quotesError() ? "" : "We found no cause for the missing replies. ";
-      System.out.println(new Row("", none + WATCH));
+      boolean isInit = findings.stream().anyMatch(it -> it.message().contains("an init message"));
+      System.out.println(new Row("", none + (isInit ? SLOW_START : "") + WATCH));
       System.out.println(Row.exact("", test));
     }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));

@@ -193,8 +193,9 @@ class AnalyzeCommandTest {
     Files.writeString(directory.resolve("jepsen.log"), CRASH + log.replace('~', '\n'));
     String advice =
         reason.matches(".*did not (respond|answer).*")
-            ? " We found no cause for the missing replies. To look for causes such as a missing"
-                + " flush, test the program in the workbench: ./glomers test --bin FILE"
+            ? " We found no cause for the missing replies."
+                + (reason.contains("init") ? " On a busy machine, nodes may start too slowly." : "")
+                + " To look for causes such as a missing flush, test the program in the workbench: ./glomers test --bin FILE"
             : "";
     for (String path : List.of(".", "jepsen.log")) {
       CommandLineRun run = CommandLineRun.of(directory, "analyze", path);

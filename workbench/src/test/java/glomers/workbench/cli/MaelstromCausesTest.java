@@ -82,7 +82,7 @@ class MaelstromCausesTest {
   @Test
   void silence_without_a_cause_leads_to_test() throws Exception {
     unpack("no-flush");
-    assertThat(analyze().out()).contains("missing flush", "slow start", POINTER);
+    assertThat(analyze().out()).contains("missing flush", "start too slowly", POINTER);
     String crash = HEAD.formatted("main") + "Node n1 crashed with exit status 1\n";
     writeLog(Files.readString(run().resolve("jepsen.log")) + crash);
     assertThat(analyze().out()).contains("n1 crashed").doesNotContain(POINTER);
