@@ -110,6 +110,9 @@ public final class Node {
    * <p>Under Maelstrom, peers are sure to exist only once {@code topology} has arrived. If a task
    * sends messages even when the node has no values, start it in the handler for {@code topology}.
    *
+   * <p>With a short interval, the task may run before the caller has stored the timer. If the task
+   * cancels it, create and cancel the timer under one lock.
+   *
    * @param interval more than zero
    * @return a timer that any thread, or the task itself, can cancel; a run that has begun finishes
    */

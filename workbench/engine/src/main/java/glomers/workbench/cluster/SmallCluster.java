@@ -144,9 +144,14 @@ public final class SmallCluster {
    * choose when to run it. The clock advances to the time at which the task is due.
    */
   public Optional<NodeTask> take(Predicate<NodeTask> filter) {
+    return takeDueBy(Long.MAX_VALUE, filter);
+  }
+
+  /** Like {@link #take}, but leaves the tasks that are due after a time on the loop's clock. */
+  public Optional<NodeTask> takeDueBy(long nanos, Predicate<NodeTask> filter) {
     Optional<EventLoop.Event> found =
         waiting.entrySet().stream()
-            .filter(entry -> filter.test(entry.getValue()))
+            .filter(entry -> entry.getKey().time() <= nanos && filter.test(entry.getValue()))
             .findFirst()
             .map(Map.Entry::getKey);
     found.ifPresent(loop::skipTo);

@@ -229,6 +229,11 @@ public final class EventLoop {
       this.action = action;
     }
 
+    /** When the event is due, on the loop's clock, in nanoseconds. */
+    public long time() {
+      return time;
+    }
+
     @Override
     public int compareTo(Event other) {
       return time != other.time

@@ -1,5 +1,6 @@
 package glomers.workbench.instrumentation;
 
+import glomers.common.node.Request;
 import glomers.workbench.instrumentation.LibraryCall.Use;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -98,7 +99,7 @@ public record ArgumentEffects(
   void find(MethodEffects call, Object[] arguments, AccessListener listener) {
     for (int i = call.isStatic() ? 0 : 1; i < arguments.length; i++) {
       Object argument = arguments[i];
-      if (argument == null || printsIdentity(call, argument)) {
+      if (argument == null || printsIdentity(call, argument) || isAnsweredRequest(argument)) {
         continue;
       }
       ArrayRange elements = ArrayRange.accessedBy(call.name(), arguments, i);
@@ -113,6 +114,11 @@ public record ArgumentEffects(
         listener.onAccess(argument, Use.UNKNOWN, elements);
       }
     }
+  }
+
+  /** Whether the argument is the request of {@code reply}, which uses only its sender and id. */
+  private boolean isAnsweredRequest(Object argument) {
+    return traversal == Traversal.ENCODING && argument instanceof Request;
   }
 
   /** Whether the call prints an array's identity, which does not depend on its elements. */

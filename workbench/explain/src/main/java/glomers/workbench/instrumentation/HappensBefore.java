@@ -147,8 +147,14 @@ public final class HappensBefore {
     if (current.get() != null) {
       Task task = tasks.get(current.get());
       for (Operand operand : call.operands()) {
-        acquire(call, operand);
-        onOperand.accept(operand);
+        // A read by index sees what the lock has published, but the lock does not span the read.
+        if (operand.use() == Use.READ_BY_INDEX) {
+          onOperand.accept(operand);
+          acquire(call, operand);
+        } else {
+          acquire(call, operand);
+          onOperand.accept(operand);
+        }
         if (call.effects().traversesLater() && ordersMemory(call, operand)) {
           task.traversed.add(operand.state());
         }
@@ -217,7 +223,7 @@ public final class HappensBefore {
 
   private void releaseOperands(LibraryCall call) {
     for (Operand operand : call.operands()) {
-      if (operand.monitor() != null) {
+      if (operand.monitor() != null && operand.use() != Use.READ_BY_INDEX) {
         exit(operand.monitor());
       }
       if (ordersMemory(call, operand)

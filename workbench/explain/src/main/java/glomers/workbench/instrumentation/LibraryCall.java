@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.RandomAccess;
 
 /**
  * One call of a library method. Combines the method's {@link MethodEffects} with the classes that
@@ -23,6 +24,10 @@ public final class LibraryCall {
     /** The call is not known to access the contents. It may store the object, or make a view. */
     UNKNOWN,
     READ,
+    /**
+     * The call reads a synchronized list's size, and then each element, taking the lock each time.
+     */
+    READ_BY_INDEX,
     WRITE
   }
 
@@ -100,6 +105,17 @@ public final class LibraryCall {
     return operands;
   }
 
+  /**
+   * Whether the call relies on the positions of a list's elements, or may change them. An append
+   * under the list's own lock does neither, so it does not disturb a read by index.
+   */
+  public boolean usesPositions(Operand operand) {
+    return operand.use == Use.READ_BY_INDEX
+        || (operand.use == Use.WRITE
+            && operand.state instanceof RandomAccess
+            && (operand.monitor == null || !effects.keepsPositions()));
+  }
+
   /** Whether {@code result} is a thread-safe object of the JDK, or a view of one. */
   boolean isThreadSafe(Object result) {
     return result != null
@@ -131,7 +147,11 @@ public final class LibraryCall {
     boolean isLeftToProgram =
         traversal().leavesToProgram(argument)
             || traversal().leavesToProgram(views.backingObject(argument));
-    add(argument, false, isLeftToProgram ? Use.UNKNOWN : use, monitor, elements);
+    if (use == Use.READ && !isLeftToProgram && readsByIndex(argument)) {
+      add(argument, false, Use.READ_BY_INDEX, views.monitor(argument), elements);
+    } else {
+      add(argument, false, isLeftToProgram ? Use.UNKNOWN : use, monitor, elements);
+    }
     if (use == Use.READ && !isLeftToProgram) {
       addParts(argument, monitor);
     }
@@ -144,6 +164,17 @@ public final class LibraryCall {
         addArgument(part, Use.READ, ArrayRange.all(part), monitor);
       }
     }
+  }
+
+  /**
+   * Whether the use is {@link Use#READ_BY_INDEX}. An append invalidates a sublist, however it is
+   * read.
+   */
+  private boolean readsByIndex(Object argument) {
+    return traversal() == Traversal.ENCODING
+        && argument instanceof RandomAccess
+        && views.monitor(argument) != null
+        && !views.isSublist(argument);
   }
 
   private boolean bypassesLock(Object argument) {

@@ -74,6 +74,11 @@ public record MethodEffects(
               + "|put|release|remove|replace|reset|retain|reverse|rewind|set|shuffle|sort|swap|transfer"
               + "|tryConvert|unlock|update|validate|weakCompare|xor)([A-Z].*)?|copy|rotate");
 
+  /** Matches the name and descriptor of methods that append to a list, or replace its elements. */
+  private static final Pattern KEEPS_POSITIONS =
+      Pattern.compile(
+          "(add(All|Element|Last)?|drainTo|push|replaceAll)\\(L.*|set(ElementAt)?\\(.*");
+
   /** Matches plain and opaque accesses to atomic variables, which create no happens-before edge. */
   private static final Pattern ORDERS_NOTHING = Pattern.compile(".*(Plain|Opaque)");
 
@@ -168,6 +173,11 @@ public record MethodEffects(
    */
   boolean mayPublish() {
     return writes || !(iterates || returnsView || ONLY_OBSERVES.matcher(name).matches());
+  }
+
+  /** Whether the method modifies a list without moving or removing any element. */
+  boolean keepsPositions() {
+    return KEEPS_POSITIONS.matcher(name + descriptor).matches();
   }
 
   /** Whether the library may still traverse an operand after the observer has seen the call end. */

@@ -18,7 +18,10 @@ public enum Traversal {
   SHALLOW,
   /** Calls {@code toString} at any depth, which takes a synchronized wrapper's lock. */
   PRINTING,
-  /** Writes a message as JSON, which iterates at any depth, and takes no wrapper's lock. */
+  /**
+   * Writes a message as JSON, at any depth. Jackson reads a {@code RandomAccess} list by index, and
+   * iterates over any other collection, which takes no wrapper's lock.
+   */
   ENCODING;
 
   private static final Pattern PRINTS =

@@ -15,6 +15,7 @@ public final class Views {
 
   private final IdentityHashMap<Object, Object> backingByView = new IdentityHashMap<>();
   private final Set<Object> accessOrderedMaps = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Object> sublists = Collections.newSetFromMap(new IdentityHashMap<>());
   private boolean nextIsAccessOrdered;
 
   /**
@@ -39,7 +40,15 @@ public final class Views {
         && !isPartial
         && ThreadSafety.of(backingObject(from)) != ThreadSafety.OTHER) {
       backingByView.put(result, from);
+      if (call.name().equals("subList") || isSublist(from)) {
+        sublists.add(result);
+      }
     }
+  }
+
+  /** Whether the object is the result of {@code subList}, or a view of such a result. */
+  boolean isSublist(Object object) {
+    return sublists.contains(object);
   }
 
   /** Returns the object that ultimately backs a view. Any other object is returned unchanged. */

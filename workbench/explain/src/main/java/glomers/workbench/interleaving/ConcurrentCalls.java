@@ -6,6 +6,8 @@ import glomers.workbench.races.Sharing;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -45,6 +47,9 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
    * equal modulo the common table sizes 10, 16, 20, 25, 32, 50, 64 and 100.
    */
   private static final long DISTANT_VALUE = FIRST_VALUE + 33_600;
+
+  /** A handler is assumed to finish in less than this time, even if its thread is preempted. */
+  private static final long MAX_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final int MAX_CAUSED_TASKS = 8;
   private static final int MAX_WAIT_MILLIS = 1_000; // how long to wait for a peer's message
@@ -226,20 +231,30 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
         .map(task -> new Call(name, task.code()));
   }
 
-  /** Returns two calls: one handles a broadcast, and the other runs the resulting tasks. */
+  /**
+   * Returns two calls: one handles a broadcast, and the other runs the resulting tasks. Only tasks
+   * that are due within {@link #MAX_STALL_NANOS} can overtake the handler.
+   */
   private static List<Call> broadcastAndConsequences(Clients clients) {
     Set<NodeTask> before = Set.copyOf(clients.cluster().waiting());
+    AtomicLong dueBy = new AtomicLong(clients.cluster().loop().now() + MAX_STALL_NANOS - 1);
+    Call broadcast = broadcast(clients, "c1", FIRST_VALUE);
+    Runnable handler =
+        () -> {
+          broadcast.code.run();
+          dueBy.set(Long.MAX_VALUE);
+        };
     Runnable consequences =
         () -> {
           for (int i = 0; i < MAX_CAUSED_TASKS; i++) {
-            Optional<NodeTask> next = clients.cluster().take(task -> !before.contains(task));
+            Optional<NodeTask> next =
+                clients.cluster().takeDueBy(dueBy.get(), task -> !before.contains(task));
             if (next.isEmpty()) {
               return;
             }
             next.get().code().run();
           }
         };
-    return List.of(
-        broadcast(clients, "c1", FIRST_VALUE), new Call("follow-up tasks", consequences));
+    return List.of(new Call(broadcast.name, handler), new Call("follow-up tasks", consequences));
   }
 }

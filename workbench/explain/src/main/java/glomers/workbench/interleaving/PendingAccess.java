@@ -4,8 +4,8 @@ package glomers.workbench.interleaving;
  * An access to shared state that a thread is about to perform. Immutable.
  *
  * @param state the object being accessed
- * @param part a field's name, {@code "monitor"} for the object's monitor, or empty for the whole
- *     object
+ * @param part a field's name, {@code "monitor"} for the object's monitor, {@code "positions"} for
+ *     the positions of a list's elements, or empty for the whole object
  * @param writes whether the access modifies the state; acquiring a lock counts as a write
  * @param needsLock whether {@code state} is a non-thread-safe JDK object, such as a {@code
  *     HashMap}; false for accesses to fields and arrays
@@ -25,6 +25,12 @@ record PendingAccess(
   /** Creates an access to a field or to an array's elements. */
   static PendingAccess of(Object owner, String part, boolean writes) {
     return new PendingAccess(owner, part, writes, false, null, false, null);
+  }
+
+  /** Returns the same access to a list's positions. A reader releases the lock between elements. */
+  PendingAccess toPositions() {
+    return new PendingAccess(
+        state, "positions", writes, needsLock, writes ? monitor : null, false, null);
   }
 
   boolean hasSameTarget(PendingAccess other) {

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Handles the program's accesses to state that threads may share: reports each as a scheduling
@@ -211,7 +212,7 @@ final class SharedAccesses {
                         // Views of a part of an array are not tracked, so making one counts as the
                         // read.
                         || (call.effects().returnsView() && operand.state().getClass().isArray()))
-            .map(operand -> accessTo(operand, call))
+            .flatMap(operand -> accessesTo(operand, call))
             .toList();
     if (!accesses.isEmpty() || call.effects().isConstructor()) {
       points.reach(current, accesses, site);
@@ -223,7 +224,7 @@ final class SharedAccesses {
     }
   }
 
-  private static PendingAccess accessTo(Operand operand, LibraryCall call) {
+  private static Stream<PendingAccess> accessesTo(Operand operand, LibraryCall call) {
     Object state = operand.state();
     boolean blocks = operand.isReceiver() && BlockingCalls.isBlocking(call.effects(), state);
     boolean writes = operand.use() == Use.WRITE || blocks;
@@ -233,6 +234,9 @@ final class SharedAccesses {
         monitor == null && (call.usesExistingKey() || call.effects().name().equals("containsKey"));
     Integer keyHash = isPerKey ? Objects.hashCode(call.arguments()[1]) : null;
     boolean waits = blocks && BlockingCalls.waitsUntilAvailable(call.effects(), state);
-    return new PendingAccess(state, "", writes, needsLock, monitor, waits, keyHash);
+    PendingAccess access = new PendingAccess(state, "", writes, needsLock, monitor, waits, keyHash);
+    return call.usesPositions(operand)
+        ? Stream.of(access, access.toPositions())
+        : Stream.of(access);
   }
 }

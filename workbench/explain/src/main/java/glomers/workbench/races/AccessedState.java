@@ -68,6 +68,7 @@ final class AccessedState {
    */
   void accessOperand(LibraryCall call, LibraryCall.Operand operand, int site) {
     Object state = operand.state();
+    boolean writes = operand.use() == LibraryCall.Use.WRITE;
     if (operand.isReceiver() && call.usesExistingKey()) {
       boolean replaces =
           call.effects().onExistingKey() == MethodEffects.ExistingKeyEffect.REPLACES_VALUE;
@@ -76,9 +77,12 @@ final class AccessedState {
       if (replaces) {
         access(state, CollectionPart.ALL_VALUES, site, true);
       }
-    } else if (operand.use() != LibraryCall.Use.UNKNOWN) {
+    } else if (operand.use() == LibraryCall.Use.READ || writes) {
       boolean iterates = !operand.isReceiver() || call.effects().iterates();
-      access(state, operand.elements(), operand.use() == LibraryCall.Use.WRITE, iterates, site);
+      access(state, operand.elements(), writes, iterates, site);
+    }
+    if (call.usesPositions(operand)) {
+      access(state, CollectionPart.POSITIONS, site, writes);
     }
   }
 

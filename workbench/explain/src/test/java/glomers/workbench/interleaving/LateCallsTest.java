@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Timers and replies of peers that come while another handler runs. */
@@ -152,6 +153,18 @@ class LateCallsTest {
     assertThat(find(wrong, Sharing.CLIENTS))
         .map(InterleavingFailure::kind)
         .contains(FindingKind.RACE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"99, '', true", "100, '', false", "1, synchronized, false"})
+  void only_a_timer_that_is_due_soon_overtakes_the_handler_that_set_it(
+      int millis, String lock, boolean fails) throws Exception {
+    String program =
+        Files.readString(Path.of("src/test/resources/timers/CancelsTimers.java"))
+            .replace("CancelsTimers", "Mine")
+            .replace("ofMillis(1)", "ofMillis(" + millis + ")")
+            .replace("synchronized", lock);
+    assertThat(find(program, Sharing.TIMERS).isPresent()).isEqualTo(fails);
   }
 
   private static InterleavingFailure lost(String reader) {

@@ -2,6 +2,8 @@ package glomers.workbench.interleaving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.common.protocol.Body;
+import glomers.common.protocol.MessageCodec;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
@@ -10,8 +12,12 @@ import glomers.workbench.races.Races;
 import glomers.workbench.races.Sharing;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.AbstractList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.RandomAccess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +105,75 @@ class OutboxTest {
     assertThat(report.problem()).isEmpty();
     assertThat(report.races()).hasSize(isRacy ? 1 : 0);
     assertThat(failure(program, Sharing.TIMERS).isPresent()).isEqualTo(isRacy);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          false | Collections.synchronizedList(raw)                | list.add(value);                    | list
+          false | Collections.synchronizedList(raw)                | list.addAll(Set.of(value));         | Collections.unmodifiableList(list)
+          false | new Vector<>()                                   | Collections.addAll(list, value);    | List.of(list)
+          false | Collections.synchronizedList(raw)                | list.add(new Box(value));           | list
+          true  | Collections.synchronizedList(raw)                | list.add(value); list.remove(0);    | list
+          true  | Collections.synchronizedList(raw)                | list.clear();                       | list.size() < 0 ? List.of() : list
+          true  | Collections.synchronizedList(raw)                | list.add(0, value);                 | list
+          true  | Collections.synchronizedList(raw)                | synchronized (raw) { raw.add(0); }  | list
+          true  | Collections.synchronizedList(raw)                | list.add(value);                    | Collections.unmodifiableList(list.subList(0, 0))
+          true  | Collections.synchronizedList(raw)                | list.add(value);                    | Collections.unmodifiableCollection(list)
+          true  | Collections.synchronizedList(new LinkedList<>()) | list.add(value);                    | list
+          """)
+  void sending_a_synchronized_list_by_index_allows_appends(
+      boolean isRacy, String list, String add, String sent) throws Exception {
+    String members =
+        """
+        record Note(Collection<Object> all) implements Body {}
+        static class Box { final List<Long> all = new ArrayList<>(); Box(long value) { all.add(value); } }
+        final List<Object> raw = new ArrayList<>();
+        final List<Object> list = %s;
+        void add(long value) { %s }
+        void tick() { node.send("c99", new Note(%s)); }
+        """;
+    RewrittenProgram program = load(PROGRAM, members.formatted(list, add, sent));
+    assertThat(Races.find(program).races()).hasSize(isRacy ? 1 : 0);
+    assertThat(failure(program, Sharing.TIMERS).isPresent()).isEqualTo(isRacy);
+  }
+
+  /** The model of sending relies on this behaviour of Jackson. */
+  @Test
+  void the_codec_survives_an_append_to_a_synchronized_list() {
+    record Note(Collection<Long> all) implements Body {}
+    class Growing extends AbstractList<Long> implements RandomAccess {
+      @Override
+      public Long get(int index) {
+        modCount++; // as an append does, which makes an iterator fail
+        return 7L;
+      }
+
+      @Override
+      public int size() {
+        return 2;
+      }
+    }
+    assertThat(MessageCodec.text(new Note(Collections.synchronizedList(new Growing()))))
+        .contains("[7,7]");
+  }
+
+  @Test
+  void a_reply_does_not_read_its_request() throws Exception {
+    String members =
+        """
+        final Queue<Push> inbox = new ConcurrentLinkedQueue<>();
+        void add(long value) { send(Set.of(value)); }
+        void tick() { for (Push push; (push = inbox.poll()) != null; ) { push.sets().clear(); } }
+        """;
+    String replies =
+        PROGRAM.replace(
+            "r.body().sets().values().forEach(seen::addAll)",
+            "{ inbox.add(r.body()); node.reply(r, new BroadcastOk()); }");
+    assertThat(Races.find(load(replies, members)).races()).isEmpty();
   }
 
   @Test
