@@ -81,6 +81,14 @@ public final class SmallCluster {
     /** Called when a handler, a callback or a timer's task has thrown an exception. */
     default void onException(LoggedException thrown) {}
 
+    /** Returns the records that a node finds on its disk when it starts, each with a line break. */
+    default String stored() {
+      return "";
+    }
+
+    /** Called when a node syncs its disk, with the records that this makes durable. */
+    default void onSync(String records) {}
+
     /** Called when a delivery or a timer is scheduled. Returns the code to run when it is due. */
     default Runnable wrapDeferred(Runnable code) {
       return code;
@@ -214,6 +222,7 @@ public final class SmallCluster {
   private final class NodeEnvironment implements Environment {
     private final String id;
     private final RandomGenerator random;
+    private final StringBuilder unsynced = new StringBuilder();
 
     NodeEnvironment(String id) {
       this.id = id;
@@ -249,6 +258,22 @@ public final class SmallCluster {
     @Override
     public RandomGenerator random() {
       return random;
+    }
+
+    @Override
+    public String stored() {
+      return surroundings.stored();
+    }
+
+    @Override
+    public void store(String line) {
+      unsynced.append(line).append('\n');
+    }
+
+    @Override
+    public void sync() {
+      surroundings.onSync(unsynced.toString());
+      unsynced.setLength(0);
     }
 
     @Override

@@ -246,6 +246,13 @@ public enum FindingKind {
               + " in the middle of an update?",
           "Checking the state and changing it are two steps. How can you make them atomic?"),
       STEP_ONLY),
+  ACKNOWLEDGED_EARLY(
+      UNLOCKED.id,
+      "a broadcast_ok only after the value has been synced",
+      List.of(
+          "Two handlers get the same value at the same time. How does each know that the value is on the disk?",
+          "When does your node begin to treat a value as known: before the sync, or after it?"),
+      STEP_ONLY),
   ADDED_BY_TWO_HANDLERS("added-by-two-handlers", DUPLICATE_IN_READ.due, UNLOCKED.hints, STEP_ONLY);
 
   /**

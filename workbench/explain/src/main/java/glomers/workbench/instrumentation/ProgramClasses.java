@@ -30,7 +30,7 @@ final class ProgramClasses {
           "java/util/(?!function/|stream/(?!\\w*Stream$)|regex/(?!Matcher)|random/|Optional|Objects).*"
               + "|java/(nio/(charset/)?|security/|text/)\\w+|javax/crypto/\\w+"
               + "|java/lang/(Iterable|Number|StringBuffer|StringBuilder|Thread|ThreadLocal|invoke/VarHandle)"
-              + "|glomers/common/node/(Node|Environment\\$Timer)");
+              + "|glomers/common/node/(Disk|Node|Environment\\$Timer)");
 
   /**
    * Matches the library methods whose calls are instrumented even though their class does not match

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
 final class Clients implements SmallCluster.Surroundings {
   private static final OptionalLong LATENCY_NANOS =
       OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(1));
+  private static final long REPLY_MILLIS = 100;
   static final int MAX_TASKS = 3_000;
 
   private final Scheduler scheduler;
@@ -35,15 +37,21 @@ final class Clients implements SmallCluster.Surroundings {
   private final Map<Long, Message> replies = new LinkedHashMap<>(); // first reply, by request ID
   private final List<LoggedException> exceptions = new ArrayList<>();
   private final Map<String, Set<Long>> acknowledgedBefore = new HashMap<>();
+  private final String stored;
+  private final StringBuilder synced = new StringBuilder();
+  private final Map<Message, Integer> syncedLengths = new LinkedHashMap<>(); // by request
   boolean isDropping; // whether messages between nodes are lost
 
+  /** Starts n0, with the records {@code stored} on its disk. */
   Clients(
       Supplier<NodeProgram> program,
       List<String> args,
       int nodes,
       int maxTasks,
       Scheduler scheduler,
-      ProgramGuard guard) {
+      ProgramGuard guard,
+      String stored) {
+    this.stored = stored;
     this.scheduler = scheduler;
     cluster = new SmallCluster(program, args, nodes, maxTasks, guard, this);
     cluster.start("n0");
@@ -93,6 +101,24 @@ final class Clients implements SmallCluster.Surroundings {
     scheduler.runAlone(describe(body) + " from " + client, call);
   }
 
+  /**
+   * Reads from a node. Returns empty unless every request so far gets its reply soon, and this one
+   * a {@code read_ok}.
+   */
+  Optional<List<Long>> read(String node) {
+    deliverRequest("c9", node, new Body.Read());
+    cluster.advance(REPLY_MILLIS);
+    long count = requests.size(); // also the id of this read
+    return replies.size() == count && replies.get(count).body() instanceof Body.ReadOk read
+        ? Optional.of(read.messages())
+        : Optional.empty();
+  }
+
+  /** Whether the run was aborted, or has used up its tasks. */
+  boolean isStopped() {
+    return scheduler.isStopped() || cluster.loop().isStopped();
+  }
+
   /** Records the values that each node has acknowledged so far; later reads must contain them. */
   void snapshotAcknowledged() {
     acknowledgedBefore.putAll(acknowledged());
@@ -111,6 +137,14 @@ final class Clients implements SmallCluster.Surroundings {
     return values;
   }
 
+  /**
+   * Returns the records that had been synced when a broadcast was first acknowledged, if it was.
+   * Meaningful only in a cluster of one node.
+   */
+  Optional<String> syncedAtAcknowledgement(Message request) {
+    return Optional.ofNullable(syncedLengths.get(request)).map(end -> synced.substring(0, end));
+  }
+
   static String describe(Body body) {
     return body instanceof Body.Broadcast broadcast ? "broadcast " + broadcast.message() : "read";
   }
@@ -125,7 +159,20 @@ final class Clients implements SmallCluster.Surroundings {
     long request = message.inReplyTo().orElse(0);
     if (requests.containsKey(request) && requests.get(request).src().equals(message.dest())) {
       replies.putIfAbsent(request, message);
+      if (message.body() instanceof Body.BroadcastOk) {
+        syncedLengths.putIfAbsent(requests.get(request), synced.length());
+      }
     }
+  }
+
+  @Override
+  public String stored() {
+    return stored;
+  }
+
+  @Override
+  public void onSync(String records) {
+    synced.append(records);
   }
 
   @Override

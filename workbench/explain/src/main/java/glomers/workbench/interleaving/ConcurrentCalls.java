@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A set of calls into a node (handlers, callbacks or timer tasks) to run concurrently. {@link #ALL}
@@ -28,7 +29,11 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
    *
    * @param name a short description for the user, such as {@code read} or {@code a timer}
    */
-  record Call(String name, Runnable code) {}
+  record Call(String name, Runnable code) {
+    Call from(String client) {
+      return new Call(name + " from " + client, code);
+    }
+  }
 
   /** The value that {@link #settled} broadcasts before the concurrent calls begin. */
   private static final long SETTLED_VALUE = 1136;
@@ -109,6 +114,15 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
                   clients ->
                       withTimer(clients, REPLIED_MILLIS, broadcast(clients, "c2", SECOND_VALUE)))));
 
+  /**
+   * The sets whose acknowledgements are checked against the disk. The node has no peers, so nothing
+   * else can keep a value.
+   */
+  static final List<ConcurrentCalls> WITH_CRASH =
+      List.of(
+          singleNode(ConcurrentCalls::sameValueTwice),
+          singleNode(settled(ConcurrentCalls::sameValueTwice)));
+
   private static ConcurrentCalls singleNode(Function<Clients, List<Call>> calls) {
     return new ConcurrentCalls(Sharing.CLIENTS, 1, calls);
   }
@@ -162,6 +176,12 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
 
   private static List<Call> twoBroadcasts(Clients clients) {
     return List.of(broadcast(clients, "c1", FIRST_VALUE), broadcast(clients, "c2", SECOND_VALUE));
+  }
+
+  private static List<Call> sameValueTwice(Clients clients) {
+    return Stream.of("c1", "c2")
+        .map(client -> broadcast(clients, client, FIRST_VALUE).from(client))
+        .toList();
   }
 
   private static List<Call> twoTimers(Clients clients) {

@@ -7,4 +7,11 @@ import glomers.workbench.finding.FindingKind;
  *
  * @param text a sentence that describes the failure, without a full stop
  */
-public record InterleavingFailure(FindingKind kind, String text) {}
+public record InterleavingFailure(FindingKind kind, String text) {
+  /**
+   * The result of a run with a fault that neither keeps every value nor proves a loss. It accuses
+   * nobody.
+   */
+  static final InterleavingFailure UNDECIDED =
+      new InterleavingFailure(FindingKind.NO_ANSWER, "the run is undecided");
+}

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -26,10 +27,10 @@ final class InterleavingSearch implements ProgramGuard.Watched {
    */
   private static final int MAX_RUNS = 400;
 
-  /** The limits of a search that drops messages. It has fewer runs, but they may be much longer. */
-  private static final int MAX_RUNS_WITH_DROPS = 100;
+  /** The limits of a search with a fault. It has fewer runs, but they may be much longer. */
+  private static final int MAX_RUNS_WITH_FAULT = 100;
 
-  private static final int MAX_TASKS_WITH_DROPS = 100_000;
+  private static final int MAX_TASKS_WITH_FAULT = 100_000;
 
   /** A sequential run with more exceptions than these ends the search. */
   private static final int MAX_EXCEPTIONS = 1_000;
@@ -47,7 +48,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   private final boolean usesReference; // whether every run gives each node its own class loader
   private final Predicate<FindingKind> counts; // the search continues past other failures
   private final ProgramGuard guard;
-  private final boolean drops; // whether the calls' messages to peers are lost
+  private final SearchFault fault;
   private int runs;
   private int taskCount;
   private boolean keepsThrowing; // even without concurrency, so further runs only take time
@@ -101,9 +102,9 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       RewrittenProgram program,
       boolean usesReference,
       Predicate<FindingKind> counts,
-      boolean drops,
+      SearchFault fault,
       ProgramGuard guard) {
-    this.drops = drops;
+    this.fault = fault;
     this.program = program;
     this.usesReference = usesReference;
     this.counts = counts;
@@ -124,7 +125,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       if (found.isPresent()) {
         return found;
       }
-      if (!drops || frontier.sequentialFailures.isEmpty()) {
+      if (!hasFault() || frontier.sequentialFailures.isEmpty()) {
         frontiers.add(frontier);
       }
     }
@@ -155,12 +156,16 @@ final class InterleavingSearch implements ProgramGuard.Watched {
     return !usesReference && program.nodes().isPooled();
   }
 
+  private boolean hasFault() {
+    return fault != SearchFault.NONE;
+  }
+
   private boolean shouldStop() {
     return isRefuted
         || keepsThrowing
         || runs >= MAX_RUNS
         || accessCount >= MAX_ACCESSES
-        || (drops && (runs >= MAX_RUNS_WITH_DROPS || taskCount >= MAX_TASKS_WITH_DROPS));
+        || (hasFault() && (runs >= MAX_RUNS_WITH_FAULT || taskCount >= MAX_TASKS_WITH_FAULT));
   }
 
   /**
@@ -216,8 +221,8 @@ final class InterleavingSearch implements ProgramGuard.Watched {
   private Optional<InterleavingFailure> concurrencyFailure(Frontier frontier, ScheduledRun run) {
     Set<InterleavingFailure> failures = new LinkedHashSet<>(run.failures());
     failures.removeAll(frontier.sequentialFailures);
-    failures.remove(RetryJudge.UNDECIDED);
-    if (!drops && failures.isEmpty() && run.timers() > frontier.harmlessTimers) {
+    failures.remove(InterleavingFailure.UNDECIDED);
+    if (!hasFault() && failures.isEmpty() && run.timers() > frontier.harmlessTimers) {
       extraTimers(frontier.concurrentCalls, run)
           .ifPresentOrElse(failures::add, () -> frontier.harmlessTimers = run.timers());
     }
@@ -266,19 +271,29 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       ConcurrentCalls concurrentCalls, ThreadSchedule schedule, Mode mode) {
     long maxSteps =
         mode == Mode.SEQUENTIAL ? Long.MAX_VALUE : EXTRA_STEPS + 10 * longestSequentialCall;
-    int maxTasks = drops || mode == Mode.PROLONGED ? TaskChains.MAX_TASKS : Clients.MAX_TASKS;
+    int maxTasks = hasFault() || mode == Mode.PROLONGED ? TaskChains.MAX_TASKS : Clients.MAX_TASKS;
     Scheduler scheduler =
         new Scheduler(program.sites(), schedule, guard, mode == Mode.DETAILED, maxSteps);
+    scheduler.accesses().observesDisk = fault == SearchFault.CRASH;
     try {
       boolean isReference = usesReference || (mode == Mode.DETAILED && isPooled());
       Supplier<NodeProgram> nodes = isReference ? program.nodes()::reference : program.nodes();
-      Clients clients =
-          new Clients(nodes, program.args(), concurrentCalls.nodes(), maxTasks, scheduler, guard);
-      if (drops) {
+      Function<String, Clients> startFromDisk =
+          stored ->
+              new Clients(
+                  nodes,
+                  program.args(),
+                  concurrentCalls.nodes(),
+                  maxTasks,
+                  scheduler,
+                  guard,
+                  stored);
+      Clients clients = startFromDisk.apply("");
+      if (fault == SearchFault.DROPS) {
         clients.cluster().ids().forEach(clients.cluster()::start);
       }
       List<ConcurrentCalls.Call> calls = concurrentCalls.calls().apply(clients);
-      clients.isDropping = drops;
+      clients.isDropping = fault == SearchFault.DROPS;
       List<ControlledThread> threads = new ArrayList<>();
       for (ConcurrentCalls.Call call : calls) {
         threads.add(new ControlledThread(threads.size(), call.name(), call.code(), scheduler));
@@ -295,9 +310,11 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       Set<InterleavingFailure> failures = Set.of();
       if (!calls.isEmpty() && mode != Mode.PROLONGED) {
         failures =
-            drops
-                ? RetryJudge.finishAndJudge(clients, scheduler)
-                : InterleavingJudge.finishAndJudge(clients, scheduler);
+            switch (fault) {
+              case NONE -> InterleavingJudge.finishAndJudge(clients, scheduler);
+              case DROPS -> RetryJudge.finishAndJudge(clients);
+              case CRASH -> CrashJudge.finishAndJudge(clients, startFromDisk);
+            };
       }
       taskCount += clients.cluster().tasksRun();
       // Exceptions that occur sequentially are not reported as failures, but they may hide bugs.

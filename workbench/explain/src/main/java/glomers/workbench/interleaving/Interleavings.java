@@ -43,11 +43,22 @@ public final class Interleavings {
       Sharing sharing,
       boolean usesReference,
       Predicate<FindingKind> counts) {
-    Report report = search(program, sharing, usesReference, counts, false);
+    Report report = search(program, sharing, usesReference, counts, SearchFault.NONE);
     // A message that arrives hides an entry that a race has erased from the sender's outbox.
     return report.found.isEmpty() && sharing == Sharing.TIMERS
-        ? new Report(search(program, sharing, usesReference, counts, true).found, report.problem)
+        ? new Report(
+            search(program, sharing, usesReference, counts, SearchFault.DROPS).found,
+            report.problem)
         : report;
+  }
+
+  /**
+   * Searches for an interleaving in which a node acknowledges a value that would not survive a
+   * crash. Finds none if the value would be lost even without concurrency, as in a design without a
+   * disk.
+   */
+  public static Optional<Interleaving> findEarlyAcknowledgement(RewrittenProgram program) {
+    return search(program, Sharing.CLIENTS, false, kind -> true, SearchFault.CRASH).found;
   }
 
   private static Report search(
@@ -55,20 +66,23 @@ public final class Interleavings {
       Sharing sharing,
       boolean usesReference,
       Predicate<FindingKind> counts,
-      boolean drops) {
+      SearchFault fault) {
     ProgramGuard guard = new ProgramGuard();
     InterleavingSearch search =
-        new InterleavingSearch(program, usesReference, counts, drops, guard);
+        new InterleavingSearch(program, usesReference, counts, fault, guard);
     List<ConcurrentCalls> callSets =
-        drops
-            ? ConcurrentCalls.WITH_DROPS
-            : ConcurrentCalls.ALL.stream().filter(calls -> calls.sharing() == sharing).toList();
+        switch (fault) {
+          case NONE ->
+              ConcurrentCalls.ALL.stream().filter(calls -> calls.sharing() == sharing).toList();
+          case DROPS -> ConcurrentCalls.WITH_DROPS;
+          case CRASH -> ConcurrentCalls.WITH_CRASH;
+        };
     Optional<InterleavingSearch.FailingRun> found =
         guard.run(
             () -> search.find(callSets, MAX_PREEMPTIONS),
             overrun -> search.recordProblem(overrun.text()));
     return search.isRefuted
-        ? search(program, sharing, true, counts, drops)
+        ? search(program, sharing, true, counts, fault)
         : new Report(found.map(failing -> explain(failing, program)), search.problem);
   }
 

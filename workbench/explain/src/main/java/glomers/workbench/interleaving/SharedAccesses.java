@@ -1,5 +1,6 @@
 package glomers.workbench.interleaving;
 
+import glomers.common.node.Disk;
 import glomers.workbench.instrumentation.AccessKind;
 import glomers.workbench.instrumentation.HappensBefore;
 import glomers.workbench.instrumentation.LibraryCall;
@@ -40,6 +41,7 @@ final class SharedAccesses {
   private final ReferenceSources referenceSources = new ReferenceSources();
   private final IdentityHashMap<Object[], LibraryCall> activeCalls = new IdentityHashMap<>();
   private Object result;
+  boolean observesDisk; // whether the order of replies and disk writes matters
 
   SharedAccesses(
       List<Site> sites,
@@ -201,7 +203,11 @@ final class SharedAccesses {
             && HOLDS_LOCK.matcher(call.effects().name()).matches());
   }
 
-  /** Reports a library call as a scheduling point, if it accesses mutable state or makes a copy. */
+  /**
+   * Reports a library call as a scheduling point, if it accesses mutable state or makes a copy. If
+   * the disk is observed, its calls conflict with each reply, and with each timer, whose task may
+   * reply or sync.
+   */
   private void reach(ControlledThread current, LibraryCall call, int site) {
     List<PendingAccess> accesses =
         call.operands().stream()
@@ -218,6 +224,12 @@ final class SharedAccesses {
       points.reach(current, accesses, site);
       if (!accesses.isEmpty() && accesses.get(0).writes() && current.isAt(site)) {
         referenceSources.onModify(current, call.arguments()[0]);
+      }
+    } else if (observesDisk
+        && (call.receiver() instanceof Disk || call.effects().sendsOrSetsTimer())) {
+      points.reach(current, List.of(PendingAccess.of(Disk.class, "", true)), site);
+      if (call.receiver() instanceof Disk disk) { // its methods are synchronized
+        turns.await(() -> monitors.isFreeFor(current, disk), site, false);
       }
     } else if (call.effects().sendsOrSetsTimer()) {
       points.recordLine(current, site, ExecutedLine.NO_POINT);

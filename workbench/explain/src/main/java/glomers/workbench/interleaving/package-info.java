@@ -10,7 +10,7 @@
  * each set of {@code ConcurrentCalls}, a {@code Scheduler} runs the rewritten program on real
  * threads, one at a time, following a {@code ThreadSchedule}. Accesses to shared state become
  * {@code SchedulingPoint}s, from which {@code Conflicts} derives the next schedules. {@code
- * InterleavingJudge} checks each run, and {@code InterleavingTable} formats a failing run for the
- * user.
+ * InterleavingJudge} checks each run, unless the search adds a {@code SearchFault}, and {@code
+ * InterleavingTable} formats a failing run for the user.
  */
 package glomers.workbench.interleaving;

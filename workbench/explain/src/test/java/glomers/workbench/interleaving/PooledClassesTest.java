@@ -46,7 +46,8 @@ class PooledClassesTest {
     RewrittenProgram program =
         new RacingProgram(VALUES + state, SENDS + broadcast, READ, "").rewritten(directory);
     ProgramGuard guard = new ProgramGuard();
-    InterleavingSearch search = new InterleavingSearch(program, false, kind -> true, false, guard);
+    InterleavingSearch search =
+        new InterleavingSearch(program, false, kind -> true, SearchFault.NONE, guard);
     List<ConcurrentCalls> acrossNodes =
         List.of(ConcurrentCalls.ALL.get(ConcurrentCalls.ALL.size() - 1));
     Optional<InterleavingSearch.FailingRun> found =

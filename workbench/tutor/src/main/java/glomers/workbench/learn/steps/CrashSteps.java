@@ -71,7 +71,8 @@ final class CrashSteps {
               Check.All.of(
                   runs(18, CrashScenarios::immediateCrash),
                   runs(2, CrashScenarios::beforeSync),
-                  new TargetedCrashes(CrashKind.CRASH))),
+                  new TargetedCrashes(CrashKind.CRASH),
+                  MistakeCheck.earlyAcknowledgement())),
           new Step(
                   "replies",
                   Challenge.CRASH,

@@ -70,12 +70,24 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
                 .map(found -> interleavingFailure(found, subject)));
   }
 
+  /** Returns a check for a handler that acknowledges a value while another is still writing it. */
+  static Check earlyAcknowledgement() {
+    return ofThreads(
+        subject ->
+            subject
+                .threads()
+                .flatMap(ThreadFindings::earlyAcknowledgement)
+                .map(found -> interleavingFailure(found, subject)));
+  }
+
   private static StepFailure interleavingFailure(Interleaving found, Subject subject) {
     FindingKind kind = found.failure().kind();
     return StepFailure.withoutSeed(
-        kind == FindingKind.DUPLICATE_IN_READ
-            ? FindingKind.ADDED_BY_TWO_HANDLERS
-            : FindingKind.UNLOCKED,
+        switch (kind) {
+          case DUPLICATE_IN_READ -> FindingKind.ADDED_BY_TWO_HANDLERS;
+          case ACKNOWLEDGED_EARLY -> kind;
+          default -> FindingKind.UNLOCKED;
+        },
         kind.due(),
         found.failure().text(),
         Line.exact(found.table()),

@@ -52,6 +52,7 @@ public record StepFailure(
           FindingKind.DATA_RACE,
           FindingKind.RACE,
           FindingKind.UNLOCKED,
+          FindingKind.ACKNOWLEDGED_EARLY,
           FindingKind.ADDED_BY_TWO_HANDLERS);
 
   /** The kinds whose expectation ends with a time limit. */

@@ -76,6 +76,11 @@ public final class ThreadFindings {
                     : Optional.of(found));
   }
 
+  /** Searches for an interleaving that acknowledges a value before it is synced. */
+  Optional<Interleaving> earlyAcknowledgement() {
+    return Interleavings.findEarlyAcknowledgement(program);
+  }
+
   /** Returns a warning if any of the searches requested so far could not be completed. */
   public Optional<String> remark() {
     return problem.map("the concurrency checks are incomplete because "::concat);

@@ -1,0 +1,65 @@
+package glomers.workbench.interleaving;
+
+import static glomers.workbench.interleaving.InterleavingFailure.UNDECIDED;
+
+import glomers.common.protocol.Body;
+import glomers.common.protocol.Message;
+import glomers.workbench.finding.FindingKind;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Judges a single node's broadcasts as if the node had crashed right after each acknowledgement.
+ * The records' format is the program's own, so only a restart can tell whether they hold a value.
+ */
+final class CrashJudge {
+  /** The waits for an acknowledgement, or for a recovery. Most programs need only the first. */
+  private static final List<Long> WAIT_MILLIS = List.of(100L, 900L, 9_000L);
+
+  private static final String LOST =
+      "value %d is lost if n0 crashes right after its broadcast_ok to %s: n0 restarts with the records that it had synced by then, and a read does not show the value";
+
+  private CrashJudge() {}
+
+  /**
+   * Waits for the acknowledgements, and checks each.
+   *
+   * @param restart starts the program in a new cluster, with the given records on its disk
+   */
+  static Set<InterleavingFailure> finishAndJudge(
+      Clients clients, Function<String, Clients> restart) {
+    for (long millis : WAIT_MILLIS) {
+      if (clients.replies().size() < clients.requests().size()) {
+        clients.cluster().advance(millis);
+      }
+    }
+    Set<InterleavingFailure> failures = new LinkedHashSet<>();
+    for (Message request : clients.requests().values()) {
+      clients
+          .syncedAtAcknowledgement(request)
+          .flatMap(records -> findLoss(request, restart.apply(records)))
+          .ifPresent(failures::add);
+    }
+    return failures;
+  }
+
+  private static Optional<InterleavingFailure> findLoss(Message request, Clients restarted) {
+    long value = ((Body.Broadcast) request.body()).message();
+    Optional<List<Long>> shown = Optional.empty();
+    for (long millis : WAIT_MILLIS) {
+      restarted.cluster().advance(millis);
+      shown = restarted.read("n0");
+      if (shown.isPresent() && shown.get().contains(value)) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(
+        shown.isEmpty() || restarted.isStopped()
+            ? UNDECIDED
+            : new InterleavingFailure(
+                FindingKind.ACKNOWLEDGED_EARLY, LOST.formatted(value, request.src())));
+  }
+}
