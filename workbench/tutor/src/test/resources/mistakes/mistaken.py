@@ -25,6 +25,8 @@ def init(request):
     me = body["node_id"]
     peers = [node for node in body["node_ids"] if node != me]
     reply(request, "init_ok")
+    if mistake == "answers init twice":
+        reply(request, "init_ok")
 
 
 def broadcast(request):

@@ -68,6 +68,11 @@ public enum FindingKind {
           "What does the program wait for before it replies? Could it reply right away instead?"),
       INVALID,
       DEPENDS_ON_TIME),
+  SECOND_INIT_OK(
+      SILENCED.id,
+      "exactly one reply to init",
+      List.of("Does your library answer init for you? If so, your own handler must not reply."),
+      INVALID),
   NOT_FLUSHED("not-flushed", "a flush after each message"),
   /**
    * A node's replies appeared only after its STDIN was closed. If the source code shows that a

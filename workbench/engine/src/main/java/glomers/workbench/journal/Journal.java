@@ -22,6 +22,9 @@ public interface Journal {
   /** The cause of loss if nothing is read that the sender writes: the node is silenced. */
   String UNREAD_OUTPUT = "unread output";
 
+  /** The cause of loss if the receiver is a client that has been closed. */
+  String CLOSED_CLIENT = "disconnected client";
+
   /** The cause of loss if a store of Maelstrom shows neither a receipt nor a cut link. */
   String NO_RECEIPT = "an unknown cause";
 
@@ -62,7 +65,7 @@ public interface Journal {
    * @param sent when it was sent, on the loop's clock, in nanoseconds
    * @param arrived when it was delivered or lost, on the loop's clock, in nanoseconds
    * @param lostBy the cause of the loss, if it was lost: the {@linkplain InjectedFault#name name}
-   *     of a fault, {@link #UNREAD_INPUT} or {@link #UNREAD_OUTPUT}
+   *     of a fault, or a constant such as {@link #UNREAD_INPUT}
    */
   record Entry(long id, Packet packet, long sent, long arrived, Optional<String> lostBy) {}
 }

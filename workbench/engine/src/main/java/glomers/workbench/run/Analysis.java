@@ -46,7 +46,7 @@ public record Analysis(Scenario scenario, Findings findings) {
   private static String unnoticed(List<Packet> repeated) {
     Packet packet = repeated.get(0);
     return repeated.stream().anyMatch(one -> one.msgId().isPresent() || one.hasOddMsgId())
-        ? "This traffic may grow with each new value. Once a value is acknowledged, stop sending it"
+        ? "This traffic may grow with each new value. Once a value is acknowledged, stop sending it. Also check whether a node passes on a value that it already had"
         : "These messages have no msg_id, so %s does not have to reply. Perhaps %s resends them because it gets no acknowledgement, or perhaps it forwards values that it has already seen"
             .formatted(packet.dest(), packet.src());
   }

@@ -5,6 +5,7 @@ import glomers.common.protocol.Message;
 import glomers.common.protocol.Unreadable;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingListener;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
@@ -135,6 +136,11 @@ public final class Client implements Network.Endpoint {
     boolean exists = !closed;
     receive(packet);
     return exists;
+  }
+
+  @Override
+  public String whyLost() {
+    return Journal.CLOSED_CLIENT;
   }
 
   private void receive(Packet packet) {

@@ -17,7 +17,7 @@ public record Fault(String name, String kind, String words, String step) {
       init-echoed            | no-init-ok                | n0 answered init with a message of type "init" (expected "init_ok"): {"type":"init","in_reply_to":1} | init
       init-answers-nothing   | no-init-ok                | matches no request | init
       init-refused           | no-init-ok                | n0 answered init with error 13: not today | init
-      answers-init-twice     | silenced                  | n0 sent a message to c0, which was not connected | -
+      answers-init-twice     | silenced                  | n0 answered init twice | -
       silent-at-topology     | no-topology-ok            | did not answer topology within | topology
       topology-refused       | no-topology-ok            | n0 answered topology with error 10: what? | topology
       topology-with-more     | no-topology-ok            | has the extra key "peers", which Maelstrom rejects | topology

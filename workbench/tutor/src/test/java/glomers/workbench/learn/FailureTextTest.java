@@ -15,8 +15,11 @@ import glomers.workbench.scenario.Challenge;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Help.Ansi;
 
 /** What a step says about a failure, and what it leaves out. */
@@ -99,6 +102,49 @@ class FailureTextTest {
     StepReport report = climb("duplicates", PROGRAM.replace("!values.add", "values.add"), "tells");
     assertThat(report.result()).isInstanceOf(StepResult.Failed.class);
     assertThat(report.stepToSkip()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "duplicates, !isNew, true",
+    "faults, !isNew, true",
+    "duplicates, isNew, false",
+    "faults, isNew, false"
+  })
+  void a_node_that_stops_answering_after_a_repeat_gets_the_task_and_the_skip(
+      String id, String stopsIf, boolean isOffered) throws Exception {
+    String source =
+        """
+        import glomers.common.node.*;
+        import glomers.common.protocol.Body.*;
+        import java.util.*;
+
+        public class Mine implements NodeProgram {
+          record All(Set<Long> values, long round) implements glomers.common.protocol.Body {}
+          final Set<Long> values = new TreeSet<>();
+          final Set<String> handled = new TreeSet<>();
+          boolean stuck;
+          public String name() { return "mine"; }
+          void check(boolean isNew) { stuck |= %s; }
+          public void start(Node node, List<String> args) {
+            node.on(Topology.class, r -> node.reply(r, new TopologyOk()));
+            node.on(Read.class, r -> { if (!stuck) node.reply(r, new ReadOk(List.copyOf(values))); });
+            node.on(Broadcast.class, r -> {
+              check(values.add(r.body().message()));
+              if (!stuck) node.reply(r, new BroadcastOk());
+            });
+            node.on(All.class, r -> { values.addAll(r.body().values()); check(handled.add(r.src() + r.body())); });
+            node.every(java.time.Duration.ofMillis(300), () ->
+                node.peers().forEach(peer -> node.send(peer, new All(values, node.nanoTime()))));
+          }
+        }
+        """;
+    StepReport report = climb(id, source.formatted(stopsIf));
+    StepFailure failure = ((StepResult.Failed) report.result()).failure();
+    assertThat(failure.kind()).hasToString("no-answer");
+    assertThat(report.guide().task().equals(report.step().guide().task())).isEqualTo(isOffered);
+    assertThat(report.stepToSkip()).isEqualTo(Optional.of(id).filter(any -> isOffered));
+    assertThat(report.step().whyMaelstromPasses(failure)).isEmpty();
   }
 
   private static Ladder ladder(String step) {

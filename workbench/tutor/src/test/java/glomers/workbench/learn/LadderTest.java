@@ -171,6 +171,7 @@ class LadderTest {
                 kind,
                 false,
                 false,
+                false,
                 "",
                 "",
                 List.of(),
@@ -288,7 +289,18 @@ class LadderTest {
   private static StepReport failed(Step step, FindingKind kind) {
     StepFailure failure =
         new StepFailure(
-            kind, kind, false, false, "", "", List.of(), 0, "", Optional.empty(), Optional.empty());
+            kind,
+            kind,
+            false,
+            false,
+            false,
+            "",
+            "",
+            List.of(),
+            0,
+            "",
+            Optional.empty(),
+            Optional.empty());
     return new StepReport(step, new StepResult.Failed(failure), 0);
   }
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Help.Ansi;
 
 /** Each mistake stops the ladder at the step that it is about, with words that name it. */
@@ -145,17 +146,28 @@ class MistakesTest {
     assertProcessStops(mistake, step, words, directory);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"duplicates", "faults"})
+  void a_process_that_ends_at_a_copied_reply_may_skip_the_step_about_copies(String id)
+      throws Exception {
+    StepReport report = tryStep(id, "expects one reply");
+    assertStopped(LADDER, report, id, "died");
+    assertThat(report.stepToSkip()).contains(id);
+  }
+
   @Test
-  void a_process_that_ends_at_a_copied_reply_may_skip_the_step_about_copies() throws Exception {
-    Subject subject = process("expects one reply", Timeouts.MAELSTROM, directory);
-    List<Step> steps =
-        LADDER.steps().stream().filter(step -> step.id().equals("duplicates")).toList();
-    StepReport report =
-        new Climb(new Ladder(Challenge.C3B, steps), new CounterexampleFiles(directory))
-            .run(subject, Climb.Listener.NONE)
-            .get(0);
-    assertStopped(LADDER, report, "duplicates", "died");
-    assertThat(report.stepToSkip()).isPresent();
+  void a_process_that_answers_init_twice_is_told_only_that() throws Exception {
+    StepReport report = tryStep("topology", "answers init twice");
+    assertStopped(LADDER, report, "topology", "n0 answered init twice");
+    assertStopped(LADDER, report, "topology", "(disconnected client)");
+    assertThat(report.guide().task()).contains("init").doesNotContain("topology");
+  }
+
+  private StepReport tryStep(String id, String mistake) throws Exception {
+    List<Step> steps = LADDER.steps().stream().filter(step -> step.id().equals(id)).toList();
+    return new Climb(new Ladder(Challenge.C3C, steps), new CounterexampleFiles(directory))
+        .run(process(mistake, Timeouts.MAELSTROM, directory), Climb.Listener.NONE)
+        .get(0);
   }
 
   static void assertProcessStops(String mistake, String step, String words, Path directory)

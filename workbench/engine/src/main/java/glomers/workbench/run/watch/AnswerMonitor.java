@@ -163,7 +163,9 @@ public final class AnswerMonitor implements Answers, Watcher {
           "%s answered a request that had already been answered: %s"
               .formatted(answer.src(), answer.text()));
     }
-    if (closed) {
+    if (closed && answer.type().equals("init_ok")) {
+      silenced.answeredInitAgain(answer);
+    } else if (closed) {
       silenced.wroteTo(answer);
     }
   }

@@ -73,6 +73,7 @@ public final class SilencedNodes implements Watcher {
     if (now - since(request, node, sent) > timeoutNanos) {
       silence(
           node,
+          FindingKind.SILENCED,
           String.format(
               Locale.ROOT,
               "%s answered the request %s after %.1f s, but client %s had already timed out and disconnected",
@@ -85,7 +86,18 @@ public final class SilencedNodes implements Watcher {
 
   /** A node sent a client that was closed a message that is not the first answer to a request. */
   void wroteTo(Packet message) {
-    silence(message.src(), ofGoneClient(message.src(), message.dest(), message.text()));
+    silence(
+        message.src(),
+        FindingKind.SILENCED,
+        ofGoneClient(message.src(), message.dest(), message.text()));
+  }
+
+  /** A node sent a second {@code init_ok}, to the client that the first one had closed. */
+  void answeredInitAgain(Packet reply) {
+    silence(
+        reply.src(),
+        FindingKind.SECOND_INIT_OK,
+        reply.src() + " answered init twice: " + reply.text());
   }
 
   /** Describes a message to a client that was closed. */
@@ -93,11 +105,11 @@ public final class SilencedNodes implements Watcher {
     return "%s sent a message to %s, which was not connected: %s".formatted(node, client, message);
   }
 
-  private void silence(String node, String why) {
+  private void silence(String node, FindingKind kind, String why) {
     if (nodes.add(node)) {
       listener.add(
           node,
-          FindingKind.SILENCED,
+          kind,
           why
               + ". Like Maelstrom, the workbench then ignores all further messages from "
               + node

@@ -4,20 +4,15 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.explain.ThrownText;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.history.Operation;
 import glomers.workbench.program.SourceLines;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuiltFile;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.run.watch.RepeatedValues;
-import glomers.workbench.scenario.FaultKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Builds the "got" half of a failure's expected/got message. An exception thrown by the program is
@@ -67,17 +62,6 @@ public final class Got {
     }
     boolean keepsKind = kind == FindingKind.DATA_RACE || outcome.exceptions().isEmpty();
     return keepsKind ? kind : FindingKind.EXCEPTION;
-  }
-
-  /** Whether a duplicated message or a repeated broadcast may have caused the failure. */
-  static boolean followsCopy(FindingKind kind, Outcome outcome) {
-    Set<Long> values = new HashSet<>();
-    return kind == FindingKind.NO_ANSWER
-        ? RepeatedValues.aloneLackReplies(outcome.history())
-        : outcome.injectedFaults().stream().anyMatch(it -> it.fault().kind() == FaultKind.DUPLICATE)
-            || outcome.history().stream()
-                .filter(it -> it.isBroadcast() && it.type() == Operation.Type.INVOKE)
-                .anyMatch(broadcast -> !values.add(broadcast.broadcastValue()));
   }
 
   /**

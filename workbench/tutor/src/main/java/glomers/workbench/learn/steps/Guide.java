@@ -1,5 +1,6 @@
 package glomers.workbench.learn.steps;
 
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.program.language.Language;
 import glomers.workbench.program.language.Trait;
 import java.nio.file.Path;
@@ -33,6 +34,12 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
           "The failure may be unrelated to what this step tests.",
           List.of(
               "Compare \"expected\" with \"got\". Which line of your code causes the difference?"));
+
+  /** The guide for a second reply to init, which arrives after the step about init has ended. */
+  static final Guide SECOND_INIT_OK =
+      new Guide(
+          "Answer init only once. Until your node does, this step can't be tested.",
+          FindingKind.SECOND_INIT_OK.hints());
 
   public Guide {
     hints = List.copyOf(hints);

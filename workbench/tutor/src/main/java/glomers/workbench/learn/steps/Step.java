@@ -32,6 +32,7 @@ public record Step(
       Set.of(
           FindingKind.NOT_STARTABLE,
           FindingKind.NO_INIT_OK,
+          FindingKind.SECOND_INIT_OK,
           FindingKind.NO_TOPOLOGY_OK,
           FindingKind.UNEXPECTED_VALUE);
 

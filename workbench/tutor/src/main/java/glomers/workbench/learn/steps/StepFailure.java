@@ -18,6 +18,7 @@ import java.util.Set;
  *
  * @param cause the kind of mistake that probably explains it: an exception, if there was one
  * @param followsCopy whether a message or a value that arrived twice may have caused it
+ * @param haltsAfterCopy whether a node died or stopped answering after such a message or value
  * @param abortedRun whether the finding aborted its run
  * @param expected what was expected
  * @param got what happened instead
@@ -31,6 +32,7 @@ public record StepFailure(
     FindingKind kind,
     FindingKind cause,
     boolean followsCopy,
+    boolean haltsAfterCopy,
     boolean abortedRun,
     String expected,
     String got,
@@ -89,7 +91,8 @@ public record StepFailure(
     this(
         kind,
         Got.cause(kind, run),
-        Got.followsCopy(kind, run),
+        Repeats.mayExplain(kind, run),
+        Repeats.precedeHalt(kind, run),
         run.abortedBy().filter(finding -> finding.is(kind)).isPresent(),
         expected,
         got,
@@ -107,6 +110,7 @@ public record StepFailure(
         kind,
         cause,
         followsCopy,
+        haltsAfterCopy,
         abortedRun,
         expected,
         got,
@@ -128,7 +132,18 @@ public record StepFailure(
     String late = got + "\nEvery value would reach every node if the test ran longer.";
     FindingKind why = FindingKind.LATE_VALUE;
     return new StepFailure(
-        kind, why, followsCopy, abortedRun, expected, late, lines, seed, command, page, simulated);
+        kind,
+        why,
+        followsCopy,
+        haltsAfterCopy,
+        abortedRun,
+        expected,
+        late,
+        lines,
+        seed,
+        command,
+        page,
+        simulated);
   }
 
   /** The same failure, with what was unusual about the run in which it was found. */
@@ -136,7 +151,18 @@ public record StepFailure(
     List<Line> all = new ArrayList<>(lines);
     all.add(0, Line.of("This failure was found in a run with " + unusual + "."));
     return new StepFailure(
-        kind, cause, followsCopy, abortedRun, expected, got, all, seed, command, page, simulated);
+        kind,
+        cause,
+        followsCopy,
+        haltsAfterCopy,
+        abortedRun,
+        expected,
+        got,
+        all,
+        seed,
+        command,
+        page,
+        simulated);
   }
 
   /** The simulated run that a debugger can stop in, if there is one. */
@@ -198,6 +224,7 @@ public record StepFailure(
         kind,
         false,
         false,
+        false,
         expected,
         got,
         lines,
@@ -227,6 +254,7 @@ public record StepFailure(
     return new StepFailure(
         kind,
         kind,
+        false,
         false,
         false,
         expected(kind, subject),

@@ -1,6 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,9 +14,18 @@ import java.util.function.Predicate;
 public record StepReport(Step step, StepResult result, long millis) {
   /** The words for what happened: the step's own, unless it is about another mistake. */
   public Guide guide() {
-    return besideTheStep()
-        .map(failure -> failure.isLoss() ? Guide.LOST : Guide.OTHER)
-        .orElse(step.guide());
+    if (!(result instanceof StepResult.Failed failed)) {
+      return step.guide();
+    }
+    StepFailure failure = failed.failure();
+    if (failure.kind() == FindingKind.SECOND_INIT_OK) {
+      return Guide.SECOND_INIT_OK;
+    } else if (!step.isBeside(failure)) {
+      return step.guide();
+    } else if (failure.haltsAfterCopy()) {
+      return new Guide(step.guide().task(), Guide.OTHER.hints());
+    }
+    return failure.isLoss() ? Guide.LOST : Guide.OTHER;
   }
 
   /**
@@ -23,11 +33,13 @@ public record StepReport(Step step, StepResult result, long millis) {
    * finding belongs to the optional step that is about it, whichever step reports it.
    */
   public Optional<String> stepToSkip() {
-    Optional<String> own =
-        step.extra().filter(any -> besideTheStep().isEmpty()).map(any -> step.id());
-    return result instanceof StepResult.Failed failed
-        ? stepThatExcuses(failed.failure()).or(() -> own)
-        : own;
+    Optional<String> own = step.extra().map(any -> step.id());
+    if (!(result instanceof StepResult.Failed failed)) {
+      return own;
+    }
+    StepFailure failure = failed.failure();
+    boolean mayHelp = !step.isBeside(failure) || failure.haltsAfterCopy();
+    return stepThatExcuses(failure).or(() -> own.filter(any -> mayHelp));
   }
 
   private Optional<String> stepThatExcuses(StepFailure failure) {
@@ -49,12 +61,6 @@ public record StepReport(Step step, StepResult result, long millis) {
         .filter(id -> !id.equals(step.id()))
         .map(id -> id.equals(GlomersSteps.CONCURRENT) ? "the concurrency checks" : "this check")
         .orElse("this step");
-  }
-
-  private Optional<StepFailure> besideTheStep() {
-    return result instanceof StepResult.Failed failed
-        ? Optional.of(failed.failure()).filter(step::isBeside)
-        : Optional.empty();
   }
 
   public boolean passed() {
