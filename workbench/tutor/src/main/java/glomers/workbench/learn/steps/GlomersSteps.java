@@ -148,8 +148,8 @@ final class GlomersSteps {
                   "shows each value once",
                   new Guide(
                           "The same value can arrive more than once, from clients and from nodes."
-                              + " List it only once in a read, and don't send it back to its"
-                              + " sender.",
+                              + " Answer every request, but list the value only once in a read,"
+                              + " and don't send it back to its sender.",
                           List.of(
                               "The same value can arrive twice: from a client that tries again, or from a"
                                   + " network that delivers a message twice.",

@@ -35,10 +35,10 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
           List.of(
               "Compare \"expected\" with \"got\". Which line of your code causes the difference?"));
 
-  /** The guide for a second reply to init, which arrives after the step about init has ended. */
+  /** The guide for a second reply to init, which may arrive too late for the step about init. */
   static final Guide SECOND_INIT_OK =
       new Guide(
-          "Answer init only once. Until your node does, this step can't be tested.",
+          "Your node answered init twice. Send only one init_ok.",
           FindingKind.SECOND_INIT_OK.hints());
 
   public Guide {
