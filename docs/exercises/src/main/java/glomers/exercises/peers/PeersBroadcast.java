@@ -56,6 +56,7 @@ public final class PeersBroadcast implements NodeProgram {
     }
   }
 
+  /** Sends a new value even to its sender, which may have crashed and forgotten it. */
   private synchronized void add(long value) {
     if (values.add(value)) {
       for (String peer : node.peers()) {

@@ -70,12 +70,13 @@ public final class ValuesInStore implements NodeProgram {
     List<Long> more = new ArrayList<>(all);
     more.add(value);
     node.rpc(store, new Cas("values", all, more, true), CasOk.class, TIMEOUT)
-        .whenComplete((ok, failure) -> then.run());
+        .exceptionally(failure -> null)
+        .thenRun(then);
   }
 
   private void read(Consumer<List<Long>> then) {
     node.rpc(store, new Read("values"), ReadOk.class, TIMEOUT)
-        .whenComplete(
+        .handle(
             (reply, failure) -> {
               if (failure == null) {
                 then.accept(reply.value());
@@ -83,6 +84,7 @@ public final class ValuesInStore implements NodeProgram {
                   && error.code() == ErrorCode.KEY_DOES_NOT_EXIST.code()) {
                 then.accept(List.of());
               }
+              return null;
             });
   }
 }
