@@ -30,8 +30,9 @@ class PicturesTest {
   private static final boolean REWRITE = Boolean.getBoolean("glomers.docs.rewrite");
   private static final Path PICTURES = PagesTest.HOME.resolve("docs/pictures");
 
-  /** It shows lines of a program, which no command draws. */
-  private static final Path BY_HAND = PICTURES.resolve("lost-update.svg");
+  /** They illustrate an idea instead of a run, so no command draws them. */
+  private static final List<Path> BY_HAND =
+      List.of(PICTURES.resolve("lost-update.svg"), PICTURES.resolve("problem.svg"));
 
   private static final Pattern COMMAND =
       Pattern.compile("\\./glomers (simulate [^`\\n]*) --svg (docs/pictures/[a-z0-9-]+\\.svg)");
@@ -86,8 +87,8 @@ class PicturesTest {
   void every_picture_is_shown_on_a_page_and_has_its_command() throws Exception {
     List<Path> known =
         Stream.concat(
-                drawn().map(Drawn::file),
-                Stream.of(SideBySideTest.CHART, OverviewPicture.FILE, BY_HAND))
+                Stream.concat(drawn().map(Drawn::file), BY_HAND.stream()),
+                Stream.of(SideBySideTest.CHART, OverviewPicture.FILE))
             .toList();
     String pages = String.join("\n", PagesTest.pages().stream().map(PicturesTest::read).toList());
     try (Stream<Path> files = Files.list(PICTURES)) {

@@ -11,9 +11,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A term of the glossary is explained, or linked to the glossary, where the chapters first use it.
+ * Only chapter 1, which must be clear without the glossary, may define a term in italics instead of
+ * linking it.
  */
 class TermsTest {
   private static final Pattern TERM = Pattern.compile("(?m)^### (.+)$");
@@ -35,9 +39,12 @@ class TermsTest {
           "stable",
           "target");
 
-  /** Blocks, code spans, headings and the targets of links: they contain no prose. */
+  /**
+   * Blocks, code spans, headings, the targets of links, and the name "Gossip Glomers": they contain
+   * no prose.
+   */
   private static final Pattern NO_PROSE =
-      Pattern.compile("(?ms)^```.*?^```$|`[^`\n]*`|^#[^\n]*$|]\\([^)]*\\)");
+      Pattern.compile("(?ms)^```.*?^```$|`[^`\n]*`|^#[^\n]*$|]\\([^)]*\\)|Gossip Glomers");
 
   @Test
   void a_term_is_linked_to_the_glossary_in_the_paragraph_that_first_uses_it() throws IOException {
@@ -48,7 +55,7 @@ class TermsTest {
         chapters.stream()
             .flatMap(page -> place(page, term).stream())
             .findFirst()
-            .filter(place -> !place.isLinked())
+            .filter(place -> !place.isExplained())
             .ifPresent(
                 place ->
                     problems.add(
@@ -61,16 +68,17 @@ class TermsTest {
     assertThat(problems).isEmpty();
   }
 
-  @Test
-  void a_term_without_its_link_is_found() throws IOException {
-    Page page = ChaptersTest.pages().get(0);
-    Page without =
-        new Page(page.path(), page.text().replace("(glossary.md#seed)", "(glossary.md)"));
-    assertThat(place(page, "seed").orElseThrow().isLinked()).isTrue();
-    assertThat(place(without, "seed").orElseThrow().isLinked()).isFalse();
+  @ParameterizedTest
+  @CsvSource({"0, seed, *seed*, seed", "1, body, [body](glossary.md#body), *body*"})
+  void a_term_without_its_link_or_definition_is_found(
+      int chapter, String term, String explained, String bare) throws IOException {
+    Page page = ChaptersTest.pages().get(chapter);
+    Page without = new Page(page.path(), page.text().replace(explained, bare));
+    assertThat(place(page, term).orElseThrow().isExplained()).isTrue();
+    assertThat(place(without, term).orElseThrow().isExplained()).isFalse();
   }
 
-  private record Place(String place, boolean isLinked) {}
+  private record Place(String place, boolean isExplained) {}
 
   /** Where a page first uses a term in its prose. */
   private static Optional<Place> place(Page page, String term) {
@@ -84,9 +92,12 @@ class TermsTest {
     }
     int end = page.text().indexOf("\n\n", use.end());
     String anchor = "glossary.md#" + term.toLowerCase(Locale.ROOT).replace(' ', '-') + ")";
+    String soFar = page.text().substring(0, end);
+    boolean isDefined =
+        page.path().endsWith("setup.md")
+            && Pattern.compile("\\*" + term + "s?\\*").matcher(soFar).find();
     return Optional.of(
-        new Place(
-            page.place(page.lineAt(use.start())), page.text().substring(0, end).contains(anchor)));
+        new Place(page.place(page.lineAt(use.start())), isDefined || soFar.contains(anchor)));
   }
 
   private static List<String> terms() throws IOException {

@@ -10,8 +10,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures how fast the page of a run with more than 100,000 messages answers, and prints a table.
- * No build runs it, because a busy machine would fail it; {@code docs/bench.md} has its command.
- * Each answer is the first one of a browser that was just started.
+ * No build runs it, because a busy machine would fail it. Each answer is the first one of a browser
+ * that was just started.
+ *
+ * <pre>{@code
+ * mvn -q -pl integration-tests -am test -Dtest=PageSpeed -Dsurefire.failIfNoSpecifiedTests=false
+ * tail -11 integration-tests/target/surefire-reports/glomers.page.PageSpeed-output.txt
+ * }</pre>
  */
 final class PageSpeed {
   private static final int ROUNDS = 3;

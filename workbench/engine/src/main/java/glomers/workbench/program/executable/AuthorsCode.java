@@ -62,6 +62,11 @@ public record AuthorsCode(Optional<Path> project, List<Path> files, List<Path> n
     return new AuthorsCode(Optional.empty(), List.of(script), List.of());
   }
 
+  /**
+   * Returns the first of these that exists: the project's sources if the script starts a JVM, the
+   * sources of the one program that it names, or the script itself. A named file counts even if it
+   * is only an argument, as in {@code --config settings.py}.
+   */
   private static AuthorsCode ofShellScript(Path script) {
     List<String> words = ShellScript.words(script);
     List<String> sources =

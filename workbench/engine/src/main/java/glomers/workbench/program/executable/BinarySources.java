@@ -25,7 +25,7 @@ final class BinarySources {
 
   /**
    * Returns the binary's source files that still exist, excluding downloaded libraries. The list is
-   * empty if the build recorded no paths.
+   * empty if the build recorded no paths, as with C or {@code go build -trimpath}.
    */
   static List<Path> of(Path binary) {
     try {
