@@ -153,6 +153,8 @@ class MistakesTest {
     StepReport report = tryStep(id, "expects one reply");
     assertStopped(LADDER, report, id, "died");
     assertThat(report.stepToSkip()).contains(id);
+    assertThat(new LadderText(LADDER, Ansi.OFF).explanation(report))
+        .noneMatch(line -> line.contains("would still pass"));
   }
 
   @Test

@@ -113,8 +113,14 @@ public record Step(
                     .formatted(challenge.id(), more.because));
   }
 
-  /** The same, unless it would falsely comfort a learner who works on this challenge. */
+  /**
+   * The same, unless it would falsely comfort a learner who works on this challenge, or whose node
+   * died or hung: that this followed a repeat does not prove that the repeat caused it.
+   */
   public Optional<String> whyMaelstromPasses(StepFailure failure, Challenge goal) {
-    return whyMaelstromPasses(failure).filter(any -> goal == challenge || extra.get().holdsLater);
+    // Missing replies are excused only if the node answered everything except the repeats.
+    boolean isUnproven = failure.haltsAfterCopy() && failure.kind() != FindingKind.NO_ANSWER;
+    return whyMaelstromPasses(failure)
+        .filter(any -> !isUnproven && (goal == challenge || extra.get().holdsLater));
   }
 }
