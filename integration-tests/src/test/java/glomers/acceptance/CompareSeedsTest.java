@@ -40,19 +40,19 @@ class CompareSeedsTest {
     String row =
         String.format(
             Locale.ROOT,
-            "3c origin 4 of 4 %.0f ms %.0f ms %.1f\n",
-            median(runs, it -> it.at("/workload/stable-latencies/0.5").asDouble()),
-            median(runs, it -> it.at("/workload/stable-latencies/1").asDouble()),
+            "3c origin 4 of 4 %.1f %.0f ms %.0f ms\n",
             median(
                 runs,
                 it ->
                     it.at("/net/servers/send-count").asDouble()
-                        / it.at("/workload/attempt-count").asInt()));
+                        / it.at("/workload/attempt-count").asInt()),
+            median(runs, it -> it.at("/workload/stable-latencies/0.5").asDouble()),
+            median(runs, it -> it.at("/workload/stable-latencies/1").asDouble()));
 
     String output = run("compare 3b 3c-origin --seeds 2..5").output();
 
     assertThat(output.replaceAll(" +", " "))
-        .contains(row, "3b 0 of 4 never never 4.0\n")
+        .contains(row, "3b 0 of 4 4.0 for ever for ever\n")
         .containsPattern("to repeat it \\S+ simulate 3b .* --seed 2\n");
     assertThat(output.lines())
         .allMatch(line -> line.length() <= 80 || line.contains("to repeat it"));

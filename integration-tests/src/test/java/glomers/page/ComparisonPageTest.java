@@ -101,7 +101,7 @@ class ComparisonPageTest {
                 .map(
                     row ->
                         row.at("/results/missing-count").asInt() > 0
-                            ? "never"
+                            ? "for ever"
                             : grouped(row, "/results/workload/stable-latencies/1"))
                 .toList());
     assertThat(page.texts(block.formatted("retries")))

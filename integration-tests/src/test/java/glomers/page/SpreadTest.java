@@ -34,7 +34,7 @@ class SpreadTest {
           .isBetween(origin.get(2) - 1, origin.get(2) + 1);
 
       page.one("#spread-all .seed.invalid").click();
-      assertThat(page.texts(".tooltip")).containsExactly("seed 5: never, invalid");
+      assertThat(page.texts(".tooltip")).containsExactly("seed 5: for ever, invalid");
 
       page.size(400, 900);
       assertThat(page.run("return document.body.scrollWidth <= window.innerWidth")).isEqualTo(true);

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 
 /** A table of outcomes, one line each, at most 80 columns wide; their problems may be longer. */
 public final class ComparisonTable {
-  private static final String ROW = "%s %-7s %7s %6s %7s %9s %6s %7s %6s %s%n";
+  private static final String ROW = "%s %-7s %7s %9s %6s %6s %8s %7s %6s %s%n";
   private static final String HEADS =
       """
-               missing    delay in ms     messages per          ms to
-       verdict  values median longest operation  value retries  quiet
+               missing     messages per     delay in ms          ms to
+       verdict  values operation  value median  longest retries  quiet
       """;
 
   /** The room for a name, in characters. A longer name gets a line of its own. */
@@ -121,10 +121,10 @@ public final class ComparisonTable {
         nameCell(row.name, width),
         outcome.verdict().toString().toLowerCase(Locale.ROOT),
         figures.completed() ? figures.missing() : "-",
-        figures.missing() > 0 ? "-" : RunFigures.text(figures.medianDelay(), 0),
-        RunFigures.text(figures.longestDelay(), 0),
         ResultRows.messagesPerOperation(outcome),
         RunFigures.text(figures.messagesPerValue(), 1),
+        figures.missing() > 0 ? "-" : RunFigures.text(figures.medianDelay(), 0),
+        RunFigures.text(figures.longestDelay(), 0),
         row.retries.retries() + (row.retries.complete() ? "" : "+"),
         outcome.quiescence().map(quiescence -> quiet(quiescence)).orElse("-"),
         outcome

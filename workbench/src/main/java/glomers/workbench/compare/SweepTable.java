@@ -9,13 +9,13 @@ import java.util.List;
 
 /** The table of a comparison over many seeds: a row for each program, at most 80 columns wide. */
 public final class SweepTable {
-  private static final String CELLS = " %16s %9s %9s %10s %12s";
+  private static final String CELLS = " %16s %10s %9s %9s %12s";
 
   private static final String LEGEND =
       """
       Delays and node-to-node message counts are medians over all runs.
       %s
-      never: values were missing at the end
+      for ever: values were missing at the end
       """
           .formatted(RunFigures.DELAY);
 
@@ -26,17 +26,17 @@ public final class SweepTable {
     int width = ComparisonTable.nameWidth(programs.stream().map(ProgramSweep::name));
     String targets = programs.get(0).targetsMet().isPresent() ? "met targets" : "";
     StringBuilder table =
-        new StringBuilder(line("", width, "", "median", "longest", "messages", ""));
-    table.append(line("", width, "valid runs", "delay", "delay", "per value", targets));
+        new StringBuilder(line("", width, "", "messages", "median", "longest", ""));
+    table.append(line("", width, "valid runs", "per value", "delay", "delay", targets));
     for (ProgramSweep program : programs) {
       table.append(
           line(
               program.name(),
               width,
               program.valid(),
+              RunFigures.text(program.median(RunFigures::messagesPerValue), 1),
               RunFigures.millis(program.median(RunFigures::medianDelay)),
               RunFigures.millis(program.median(RunFigures::longestDelay)),
-              RunFigures.text(program.median(RunFigures::messagesPerValue), 1),
               program.targetsMet().orElse("")));
       table.append(Row.block(program.summary().remarks()));
       program

@@ -61,7 +61,7 @@ public record RunFigures(
       return "-";
     }
     return Double.isInfinite(figure)
-        ? "never"
+        ? "for ever"
         : String.format(Locale.ROOT, "%." + decimals + "f", figure);
   }
 }

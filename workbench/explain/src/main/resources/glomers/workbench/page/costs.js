@@ -16,7 +16,7 @@ export const COSTS = [
   { id: "msgs-per-op", name: "Messages per operation", of: (run) => run.results.net.servers["msgs-per-op"] ?? null, text: one, target: "msgs-per-op-under" },
   { id: "msgs-per-value", name: "Messages per value", of: perValue, text: one, parts: true },
   { id: "half", name: "Median delay, ms", of: (run) => latency(run, "0.5"), text: whole, target: "median-ms-under" },
-  { id: "all", name: "Longest delay, ms", of: (run) => latency(run, "1"), text: whole, target: "max-ms-under", none: (run) => (hasMissing(run) ? "never" : "-") },
+  { id: "all", name: "Longest delay, ms", of: (run) => latency(run, "1"), text: whole, target: "max-ms-under", none: (run) => (hasMissing(run) ? "for ever" : "-") },
   { id: "retries", name: "Retries", of: (run) => run.retries, text: (retries, run) => whole(retries) + (run["retries-complete?"] ? "" : "+") },
   { id: "quiet", name: "Time to quiet, ms", of: quiet, text: (ms) => (ms === Infinity ? "never" : whole(ms)) },
 ];

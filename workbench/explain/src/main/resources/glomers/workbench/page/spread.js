@@ -30,8 +30,8 @@ export function spread(names, sweeps, settings, title) {
     h(
       "div",
       { class: "blocks" },
-      chart("all", "Longest delay: how long a value was missing from reads, in ms", names, sweeps),
       chart("cost", "Messages between nodes per value", names, sweeps),
+      chart("all", "Longest delay: how long a value was missing from reads, in ms", names, sweeps),
     ),
   );
 }
@@ -39,7 +39,7 @@ export function spread(names, sweeps, settings, title) {
 /** @type {(key: "all" | "cost", title: string, names: string[], sweeps: Sweep[]) => HTMLElement} */
 function chart(key, title, names, sweeps) {
   const figures = sweeps.flatMap((sweep) => sweep[key].dots.map(({ figure }) => figure));
-  const beyond = ["never", "-"].filter((word) => figures.includes(word)).slice(0, 1);
+  const beyond = ["for ever", "-"].filter((word) => figures.includes(word)).slice(0, 1);
   const scale = d3.scaleLinear([0, d3.max(figures, Number) || 1], [0, beyond.length > 0 ? AXIS_END : 100]);
   /** @type {Position} */
   const position = (figure) => `left: ${scale(Number(figure)) ?? BEYOND}%`;
@@ -49,7 +49,7 @@ function chart(key, title, names, sweeps) {
     { id: `spread-${key}`, class: "block" },
     h("h3", {}, title),
     sweeps.map((sweep, p) => [
-      h("p", { class: "seeds-label" }, h("strong", {}, names[p]), ` median ${sweep[key].median}; ${sweep.valid} runs valid`),
+      h("p", { class: "seeds-label" }, h("strong", {}, names[p]), ` median: ${sweep[key].median}; ${sweep.valid} runs valid`),
       h(
         "div",
         { class: "seeds", role: "img", "aria-label": `The runs of program "${names[p]}"` },
