@@ -48,6 +48,13 @@ class DrawnOrderTest {
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("runs")
+  @ValueSource(
+      strings = {
+        "simulate crash-disk --node-count 3 --seed 4",
+        "simulate crash-disk --time-limit 6 --nemesis crash --nemesis-interval 0.5 --seed 1",
+        "simulate 3c --time-limit 6 --latency 50 --nemesis crash,pause --nemesis-interval 0.5 --seed 2",
+        "simulate 3c --node-count 3 --time-limit 8 --rate 30 --concurrency 30 --nemesis crash --nemesis-interval 0.3 --seed 3"
+      })
   void each_program_is_drawn_in_an_order_that_happened(String command) throws Exception {
     check(command);
   }

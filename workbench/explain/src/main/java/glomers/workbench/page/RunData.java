@@ -52,6 +52,11 @@ public final class RunData {
       map.put("links", injected.fault().links().stream().map(link -> link(link, nodes)).toList());
       map.put("paused", injected.fault().paused().stream().map(nodes::indexOf).toList());
       map.put("down", injected.fault().crashed().stream().map(nodes::indexOf).toList());
+      // A crash that no handler triggered is forced at the restart, and so takes no time.
+      map.put(
+          "inHandler",
+          injected.fault().atOutput() > 0
+              && injected.end().orElse(Long.MAX_VALUE) > injected.begin());
       faults.add(map);
     }
     return faults;

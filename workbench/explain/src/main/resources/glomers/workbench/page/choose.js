@@ -77,10 +77,20 @@ function matchingMessages(run, { value, node = null, type = null, window: [from,
   const types = m.types.map((name) => type === null || name === type);
   const matches = (i) =>
     m.sent(i) <= to && m.arrived(i) >= from && types[m.columns.template[i]] && (node === null || m.src(i) === node || m.dest(i) === node);
-  if (value !== null) {
-    return m.bySending([...new Set([...m.of(value), ...m.repliesTo(value), ...tracedMessages(run, value)])].filter(matches));
-  }
-  return Array.from(m.inOrder.filter(matches));
+  return Array.from(messagesAbout(run, value).filter(matches));
+}
+
+/** A value's messages, their replies, and the messages that its trace names, in the order in which they were sent. For null, all messages. */
+export function messagesAbout(run, value) {
+  const m = run.messages;
+  return value === null ? m.inOrder : m.bySending([...new Set([...m.of(value), ...m.repliesTo(value), ...tracedMessages(run, value)])]);
+}
+
+/** A value's broadcasts, and the broadcasts that its trace names. For null, all operations. */
+export function operationsAbout(run, value) {
+  const { operations } = run;
+  const isTold = inTrace(run, value);
+  return d3.range(operations.count).filter((i) => value === null || (!operations.isRead(i) && (operations.value(i) === value || (run.trace && isTold(operations.node(i), run.timeOf(i))))));
 }
 
 /** Returns a test of whether the trace of a value has an event of a node at a time. A trace's times are rounded to milliseconds. */
@@ -103,32 +113,23 @@ function operationsOf(run, { value = null, node = null, allOperations = false, n
     return [];
   }
   const { operations } = run;
-  const isTold = inTrace(run, value);
-  const chosen = [];
-  const firstWith = new Map(); // by node
-  const lastWithout = new Map();
-  const last = new Map();
-  for (let i = 0; i < operations.count; i++) {
-    const end = operations.end(i) === Infinity ? operations.begin(i) : operations.end(i);
-    if (operations.begin(i) > to || end < from || (node !== null && operations.node(i) !== node)) {
-      continue;
-    }
-    if (value === null || allOperations || (!operations.isRead(i) && (operations.value(i) === value || (run.trace && isTold(operations.node(i), run.timeOf(i)))))) {
-      chosen.push(i);
-    } else if (operations.isRead(i) && end >= run.values.begun(value)) {
-      const shows = operations.shows(i, value);
-      if (shows !== undefined) {
-        last.set(operations.node(i), i);
-      }
-      if (shows === true && !firstWith.has(operations.node(i))) {
-        firstWith.set(operations.node(i), i);
-      } else if (shows === false) {
-        lastWithout.set(operations.node(i), i);
-      }
-    }
-  }
-  const reads = new Set([...firstWith.values(), ...lastWithout.values(), ...last.values()]);
-  return [...chosen, ...reads].slice(0, MOST_OPERATIONS);
+  const end = (i) => (operations.end(i) === Infinity ? operations.begin(i) : operations.end(i));
+  const matches = (i) => operations.begin(i) <= to && end(i) >= from && (node === null || operations.node(i) === node);
+  const about = operationsAbout(run, allOperations ? null : value);
+  const reads = value === null || allOperations ? [] : keyReads(run, value, about, matches);
+  return [...about.filter(matches), ...reads].slice(0, MOST_OPERATIONS);
+}
+
+/** Each node's first read with a value, its last read without it, and its last read. Reads that precede the value's broadcast are left out. */
+function keyReads(run, value, broadcasts, matches) {
+  const { operations } = run;
+  const first = d3.least(broadcasts.filter((i) => operations.value(i) === value), (i) => run.timeOf(i));
+  const begun = first === undefined ? -1 : run.timeOf(first);
+  const shows = (i) => operations.shows(i, value);
+  const follows = (i) => (run.timeOf(i, value) === begun ? i > first || shows(i) : run.timeOf(i, value) > begun);
+  const reads = d3.range(operations.count).filter((i) => matches(i) && shows(i) !== undefined && follows(i));
+  const ofNodes = d3.groups(reads, (i) => operations.node(i)).flatMap(([, own]) => [own.find(shows), own.findLast((i) => !shows(i)), own.at(-1)]);
+  return new Set(ofNodes.filter((i) => i !== undefined));
 }
 
 /** The faults during the messages; for a value, from its broadcast to its last message, and the crashes that took it from a node. */

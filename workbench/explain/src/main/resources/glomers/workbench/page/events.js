@@ -23,15 +23,18 @@ class Event {
 export function eventsOf(run, { messages, operations, faults, repeats = [], value = null }) {
   const m = run.messages;
   const marks = d3.sort(operations).map((i) => new Event(run.operations.isRead(i) ? "read" : "broadcast", run.timeOf(i, value), run.operations.node(i), i));
-  // A read follows the messages of its instant, unless it missed the value that one of them brought.
-  const isLast = ({ kind, time, node, i }) => kind === "read" && !(run.values.held(node, value).some(([from]) => from === time) && run.operations.shows(i, value) === false);
+  // A read follows the messages of its instant, unless it missed the value that one of them brought, or its node then crashed.
+  const isLast = ({ kind, time, node, i }) => kind === "read" && !run.crashInHandler(node, time) && !(run.values.held(node, value).some(([from]) => from === time) && run.operations.shows(i, value) === false);
   const heals = faults.filter((f) => !run.faults[f].open).map((f) => new Event("heal", run.faults[f].end, null, f));
   const isInstant = ({ i }) => run.faults[i].begin === run.faults[i].end;
+  const begins = faults.map((f) => new Event("fault", run.faults[f].begin, null, f));
+  const isInHandler = ({ kind, i }) => kind === "fault" && run.faults[i].inHandler;
   const others = [
     ...heals.filter((heal) => !isInstant(heal)),
-    ...faults.map((f) => new Event("fault", run.faults[f].begin, null, f)),
+    ...begins.filter((begin) => !isInHandler(begin)),
     ...heals.filter(isInstant),
     ...marks.filter((mark) => !isLast(mark)),
+    ...begins.filter(isInHandler),
     ...repeats.map((repeated) => new Event("repeats", repeated.first, null, repeated)),
     ...marks.filter(isLast),
   ].sort((a, b) => a.time - b.time);
@@ -42,6 +45,8 @@ export function eventsOf(run, { messages, operations, faults, repeats = [], valu
     flow?.until(event.time, isLast(event), add);
     if (event.kind === "broadcast") {
       flow?.broadcast(event.i, event.time, add);
+    } else if (isInHandler(event)) {
+      flow?.untilCrash(run.faults[event.i], add);
     }
     events.push(event);
   }
@@ -130,6 +135,11 @@ export function byNumber(run, { steps }, { value, room }) {
   };
 }
 
+/** The intervals in which a node had a value, without those that lie outside a period. */
+function heldDuring(run, node, value, [begin, end]) {
+  return run.values.held(node, value).filter(([from, until]) => from <= end && until >= begin);
+}
+
 /** Places by a scale of time. */
 export function byTime(run, window, value) {
   const scale = d3.scaleLinear(window, [TOP, HEIGHT - TOP]);
@@ -142,13 +152,15 @@ export function byTime(run, window, value) {
     arrived: (i) => scale(Math.min(m.arrived(i), run.end)),
     operation: (i) => scale(run.timeOf(i, value)),
     fault: (f) => [Math.max(0, scale(run.faults[f].begin)), Math.min(HEIGHT, scale(run.faults[f].end))],
-    held: (n, value) => run.values.held(n, value).map((times) => times.map((time) => (time === Infinity ? time : scale(time)))),
+    held: (n, value) => heldDuring(run, n, value, window).map((times) => times.map((time) => (time === Infinity ? time : scale(time)))),
     ticks: scale.ticks(10).map((time) => ({ y: scale(time), time })),
   };
 }
 
 /** Places one step below the other. */
-export function byStep(run, steps, { value, rows, room }) {
+export function byStep(run, steps, { value, rows, room, stretch }) {
+  // A message or a fault that overlaps the period has rows outside it.
+  const drawn = d3.extent([...stretch, ...steps.steps.flat().map(({ time }) => time)]);
   const row = (step) => (rows ? rows.of(steps, step) : step);
   const place = (step) => TOP + row(step) * STEP + STEP / 2 + room(step);
   const height = TOP + Math.max(1, rows?.count ?? steps.count) * STEP + STEP / 2 + room(steps.count) + TOP;
@@ -174,7 +186,7 @@ export function byStep(run, steps, { value, rows, room }) {
     arrived: (i) => (steps.ofEnd.has(i) ? place(steps.ofEnd.get(i)) : place(steps.ofSend.get(i)) + STEP),
     operation: (i) => place(steps.ofOperation.get(i)),
     fault: (f) => [place(steps.ofFault.get(f)), steps.ofHeal.has(f) ? place(steps.ofHeal.get(f)) : height],
-    held: (n) => run.values.held(n, value).map((held) => [since(n, held), until(n, held)]),
+    held: (n) => heldDuring(run, n, value, drawn).map((held) => [since(n, held), until(n, held)]),
     ticks: steps.steps.map((events, s) => ({ y: place(s), time: steps.time(s), events })).map((tick, s, all) => ({ ...tick, same: s > 0 && run.clock(all[s - 1].time) === run.clock(tick.time) })),
   };
 }

@@ -55,24 +55,36 @@ export class Flow {
       while (isDue(ahead) && !(messages.dest(ahead) === node && messages.isDelivered(ahead))) {
         ahead++;
       }
-      this.until(time, true, add, ahead);
+      this.until(time, true, add, () => (this.ends[this.#nextEnd] ?? Infinity) > ahead);
     }
     this.#actedAt[node] = time;
     this.got[node].add(operations.value(i));
   }
 
   /**
-   * Adds the events before a time, and also those at this time if they are wanted, but none after the end of the message "last".
+   * Adds the events up to a crash inside a handler. Whatever its nodes sent or received at that instant precedes the crash.
    *
-   * @type {(time: number, inclusive: boolean, add: AddEvent, last?: number) => void}
+   * @type {(crash: {begin: number, down: number[]}, add: AddEvent) => void}
    */
-  until(time, inclusive, add, last = Infinity) {
+  untilCrash({ begin, down }, add) {
+    const { messages } = this;
+    const send = this.sends.findLastIndex((i) => messages.sent(i) === begin && down.includes(messages.src(i)));
+    const end = this.ends.findLastIndex((i) => messages.arrived(i) === begin && messages.isDelivered(i) && down.includes(messages.dest(i)));
+    this.until(begin, true, add, () => this.#nextSend > send && this.#nextEnd > end);
+  }
+
+  /**
+   * Adds the events before a time, and also those at this time if they are wanted. Stops early once "isDone" holds.
+   *
+   * @type {(time: number, inclusive: boolean, add: AddEvent, isDone?: () => boolean) => void}
+   */
+  until(time, inclusive, add, isDone = () => false) {
     const { messages, sends, ends } = this;
-    for (;;) {
+    while (!isDone()) {
       const send = this.#nextSend < sends.length ? messages.sent(sends[this.#nextSend]) : Infinity;
       const end = this.#nextEnd < ends.length ? messages.arrived(ends[this.#nextEnd]) : Infinity;
       const first = Math.min(send, end);
-      if (first === Infinity || first > time || (first === time && !inclusive) || (ends[this.#nextEnd] ?? Infinity) > last) {
+      if (first === Infinity || first > time || (first === time && !inclusive)) {
         return;
       }
       if (send < end || (send === end && (!this.isSent[ends[this.#nextEnd]] || this.#hasCause(sends[this.#nextSend], send)))) {

@@ -20,3 +20,9 @@ export function count(number, noun) {
 export function whole(number) {
   return String(number).replace(/\B(?=(\d{3})+(?!\d))/g, "\u202f");
 }
+
+/** Such as "n0, n1 and n2". More than "max" names become "n0, n1, n2, n3 and 5 more". */
+export function list(names, max = 6, conjunction = "and") {
+  const some = names.length > max ? [...names.slice(0, 4), `${names.length - 4} more`] : names;
+  return some.length < 2 ? some.join() : `${some.slice(0, -1).join(", ")} ${conjunction} ${some.at(-1)}`;
+}

@@ -1,5 +1,5 @@
 // How one value spread, as far as the records show: who had it from when, and at whom tries failed, and what stopped them.
-import { count, millis, seconds } from "glomers/format";
+import { count, list, millis, seconds } from "glomers/format";
 
 /**
  * The way of a value.
@@ -69,10 +69,9 @@ export function tryText(run, nodes) {
   const causes = [...stoppedBy].map(
     ([by, number]) => `${stoppedBy.size > 1 ? count(number, "message") : number === 1 ? "That message" : "Those messages"} ${number === 1 ? "was" : "were"} ${by === null ? "still in flight when the run ended" : `stopped by ${by}${during(run, by)}`}`,
   );
-  return `${list(senders)} sent the value to ${list(nodes.map((each) => each.name))} ${when}. ${causes.join(", and ")}.`;
+  return `${list(senders, Infinity)} sent the value to ${list(nodes.map((each) => each.name), Infinity)} ${when}. ${causes.join(", and ")}.`;
 }
 
-const list = (names, type = "conjunction") => new Intl.ListFormat("en-GB", { type }).format(names);
 const those = (nodes) => (nodes.length === 1 ? nodes[0].name : "those nodes");
 
 function during(run, name) {
@@ -94,7 +93,7 @@ export function neverText(run, value, nodes) {
   }
   const failed = nodes.flatMap((each) => each.tries);
   if (failed.length === 0) {
-    return `Nobody sent the value to ${list(nodes.map((each) => each.name), "disjunction")}.`;
+    return `Nobody sent the value to ${list(nodes.map((each) => each.name), Infinity, "or")}.`;
   }
   const last = d3.max(failed, (i) => run.messages.sent(i));
   const stops = failed.map((i) => run.messages.lostBy(i));

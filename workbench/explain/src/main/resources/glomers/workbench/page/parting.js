@@ -1,5 +1,5 @@
 // Where two programs part: what they do alike with a value, and the first thing that they do differently. Only what the records show.
-import { seconds } from "glomers/format";
+import { list, seconds } from "glomers/format";
 import { neverGot } from "glomers/journey";
 
 /**
@@ -156,10 +156,4 @@ function ending(run, value) {
     return `there is no final read for ${say(unread)}${unread.length < since.length ? ", but every other node has the value at the end" : ""}`;
   }
   return `all nodes have the value at ${since.every((time, n) => run.showsArrival(n, value, time)) ? seconds(Math.max(...since)) : "the end"}`;
-}
-
-/** Such as: n0, n1 and n2. */
-function list(names) {
-  const some = names.length > 6 ? [...names.slice(0, 4), `${names.length - 4} more`] : names;
-  return some.length === 1 ? some[0] : `${some.slice(0, -1).join(", ")} and ${some[some.length - 1]}`;
 }

@@ -1,6 +1,7 @@
 // The events of a run in one order, for the replay. Events at the same microsecond, as there are many in a simulation without latency, are put in
 // an order in which one can have led to the next: a message is sent before it arrives, and what a node sends comes right after what made it send.
 
+import { messagesAbout, operationsAbout } from "glomers/choose";
 import { Flow, KIND } from "glomers/flow";
 import { Gains } from "glomers/replay-gains";
 
@@ -9,7 +10,7 @@ export { KIND };
 /** How many events are put in order in one step. */
 const STEP = 20_000;
 
-/** The events of a run; with a value, only those of its messages, their replies and its broadcasts, and of the faults. */
+/** The events of a run; with a value, only those of the faults, and of the messages and broadcasts about that value. */
 export class Events {
   /**
    * They are there when order() is done.
@@ -31,7 +32,7 @@ export class Events {
   /** Puts the events in order in short steps. */
   *order() {
     const { run, value } = this;
-    const messages = chosenMessages(run, value);
+    const messages = run.messages ? messagesAbout(run, value) : [];
     yield;
     const most = 2 * (messages.length + run.operations.count + run.faults.length);
     this.kind = new Uint8Array(most);
@@ -54,31 +55,31 @@ export class Events {
 
   *#merge(messages) {
     const { run, value } = this;
-    const others = [];
+    const { operations } = run;
+    const others = []; // [time, kind, ref, the crash inside a handler that the event is or precedes]
     run.faults.forEach((fault, f) => {
-      others.push([fault.begin, KIND.FAULT_BEGIN, f]);
+      others.push([fault.begin, KIND.FAULT_BEGIN, f, fault.inHandler && fault]);
       if (!fault.open) {
         others.push([fault.end, KIND.FAULT_END, f]);
       }
     });
-    for (let i = 0; i < run.operations.count; i++) {
-      if (value === null || (!run.operations.isRead(i) && run.operations.value(i) === value)) {
-        others.push([run.operations.isRead(i) ? run.operations.begin(i) : run.timeOf(i), KIND.INVOKE, i]);
-        if (run.operations.end(i) < Infinity) {
-          others.push([run.operations.end(i), KIND.COMPLETE, i]);
-        }
+    for (const i of operationsAbout(run, value)) {
+      const end = operations.end(i);
+      others.push([operations.isRead(i) ? operations.begin(i) : run.timeOf(i), KIND.INVOKE, i]);
+      if (end < Infinity) {
+        others.push([end, KIND.COMPLETE, i, operations.outcome(i) === "ok" && run.crashInHandler(operations.node(i), end)]);
       }
     }
-    // A crash may be over at once.
-    const rank = ([time, kind, ref]) => (kind === KIND.FAULT_END && run.faults[ref].begin === time ? KIND.FAULT_BEGIN + 0.5 : kind);
-    others.sort((a, b) => a[0] - b[0] || rank(a) - rank(b) || a[2] - b[2]);
+    others.sort((a, b) => a[0] - b[0] || rank(run, a) - rank(run, b) || a[2] - b[2]);
     const flow = run.messages ? new Flow(run, messages, value) : null;
     yield;
     const add = (kind, ref, time) => this.#add(kind, ref, time);
     let next = STEP;
-    for (const [time, kind, ref] of others) {
-      flow?.until(time, kind === KIND.COMPLETE, add);
-      if (kind === KIND.INVOKE && !run.operations.isRead(ref)) {
+    for (const [time, kind, ref, crash] of others) {
+      flow?.until(time, kind === KIND.COMPLETE && !crash, add);
+      if (crash) {
+        flow?.untilCrash(crash, add);
+      } else if (kind === KIND.INVOKE && !operations.isRead(ref)) {
         flow?.broadcast(ref, time, add);
       }
       add(kind, ref, time);
@@ -134,11 +135,10 @@ export class Events {
   }
 }
 
-/** In the order in which they were sent. */
-function chosenMessages(run, value) {
-  const m = run.messages;
-  if (!m) {
-    return [];
+/** Orders the events of one instant. A crash inside a handler follows its node's replies to clients, and any other crash may be over at once. */
+function rank(run, [time, kind, ref, crash]) {
+  if (crash) {
+    return KIND.COMPLETE - (kind === KIND.COMPLETE ? 0.5 : 0.25);
   }
-  return value === null ? m.inOrder : m.bySending([...m.of(value), ...m.repliesTo(value)]);
+  return kind === KIND.FAULT_END && run.faults[ref].begin === time ? KIND.FAULT_BEGIN + 0.5 : kind;
 }

@@ -86,7 +86,10 @@ export class Gains {
   #addAt(time, node, value, sign) {
     const { events } = this;
     if (time < Infinity && events.count > 0) {
-      this.#add(Math.min(events.from(time), events.count - 1), node, value, sign);
+      const first = events.from(time);
+      // A node loses its values at the crash, which may follow other events of that instant.
+      const crash = sign === -1 ? events.kind.subarray(first, events.after(time)).lastIndexOf(KIND.FAULT_BEGIN) : 0;
+      this.#add(Math.min(first + Math.max(0, crash), events.count - 1), node, value, sign);
     }
   }
 

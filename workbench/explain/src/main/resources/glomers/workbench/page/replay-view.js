@@ -75,7 +75,7 @@ export class View {
         `${skips ? " Quiet stretches are skipped." : ""} A lost message is marked with a cross halfway between the two nodes.`,
     ];
     if (events.value !== null) {
-      notes.push(`The replay follows only value ${events.value}.`);
+      notes.push(`The replay follows value ${events.value}.`);
     }
     if (!messages) {
       notes.push("No messages are shown, because it is not known which values they carried.");

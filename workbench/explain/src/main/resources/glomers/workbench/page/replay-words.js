@@ -1,10 +1,7 @@
 // The steps of the replay in words.
-import { count } from "glomers/format";
+import { list } from "glomers/format";
 import { KIND } from "glomers/replay-events";
 import { faultText } from "glomers/words";
-
-/** How many names or values a sentence lists. */
-const MOST = 5;
 
 /** What happens in a step, in one sentence. */
 export function sentence(events, step) {
@@ -24,10 +21,17 @@ export function sentence(events, step) {
         ? `${on(run, i)} answers the ${asked(operations, i)}.`
         : `The ${asked(operations, i)} ${operations.isRead(i) ? "does not succeed" : "is not acknowledged"}: ${on(run, i)} ${operations.outcome(i)}.`;
     case KIND.SEND:
-      return `${run.nodes[messages.src(i)]} sends ${contents(run, step.map((s) => ref[s]))} to ${list(step.map((s) => run.nodes[messages.dest(ref[s])]))}.`;
+      return `${run.nodes[messages.src(i)]} sends ${sendsText(run, step.map((s) => ref[s]))}.`;
     default:
       return arrival(events, k, i);
   }
+}
+
+/** Names the receivers of each type of message, such as "broadcast_ok to n1, and broadcast (value 7) to n2 and n3". */
+function sendsText(run, sent) {
+  const { messages, nodes } = run;
+  const receivers = (some) => list([...new Set(some.map((i) => nodes[messages.dest(i)]))]);
+  return d3.groups(sent, (i) => messages.type(i)).map(([, some]) => `${contents(run, some)} to ${receivers(some)}`).join(", and ");
 }
 
 function arrival(events, k, i) {
@@ -40,19 +44,19 @@ function arrival(events, k, i) {
   const gains = d3.range(events.firstGain[k], events.firstGain[k + 1]).filter((g) => events.gainNode[g] === messages.dest(i) && events.gainSign[g] > 0);
   const gained = gains.map((g) => events.gainValue[g]);
   const isHeld = (value) => run.values.held(messages.dest(i), value).some(([from, until]) => from <= messages.arrived(i) && messages.arrived(i) <= until);
-  const isKnown = !messages.isReply(i) && messages.values(i).length > 0 && messages.values(i).every(isHeld);
+  const isKnown = !messages.isReply(i) && messages.values(i).some((value) => value === (events.value ?? value)) && messages.values(i).every(isHeld);
   const news = gained.length > 0 ? `, and now has ${valueList(gained)}` : isKnown ? `, but ${events.value === null ? "learns nothing new" : `already has value ${events.value}`}` : "";
   return `${nodes[messages.dest(i)]} receives ${what} from ${nodes[messages.src(i)]}${news}.`;
 }
 
-/** What messages have in them: their type, and their values if they are the same. */
+/** Describes messages of one type: with their values if these are the same, or else with their number. */
 function contents(run, ids) {
   const { messages } = run;
   const type = messages.type(ids[0]);
   const values = messages.values(ids[0]);
-  const alike = ids.every((i) => messages.type(i) === type && messages.values(i).join() === values.join());
-  if (!alike) {
-    return count(ids.length, "message");
+  const alike = ids.every((i) => messages.values(i).join() === values.join());
+  if (!alike || new Set(ids.map((i) => messages.dest(i))).size < ids.length) {
+    return `${ids.length} ${type} messages`;
   }
   return values.length === 0 ? type : `${type} (${valueList(values)})`;
 }
@@ -81,10 +85,4 @@ function asked(operations, i) {
 
 function on(run, i) {
   return run.nodes[run.operations.node(i)];
-}
-
-/** Such as "n0, n1 and n2", or "n0, n1, n2, n3 and 5 more". */
-export function list(names) {
-  const all = names.length <= MOST ? names : [...names.slice(0, MOST - 1), `${names.length - MOST + 1} more`];
-  return all.length < 2 ? all.join() : `${all.slice(0, -1).join(", ")} and ${all[all.length - 1]}`;
 }

@@ -11,7 +11,8 @@
 //   topology     the suggested links between nodes, as pairs
 //   workloadEnd  when the clients stopped to begin new operations
 //   steps        if it is there, all times are the numbers of steps, from 1, and this says what happens in each
-//   faults       {name, kind, colour (of page.css; amber if missing), touched ("message" or "node"), detail, begin, end, affected (missing if it is not known), links, paused, down}; links are the directions that are cut, as pairs
+//   faults       {name, kind, colour (of page.css; amber if missing), touched ("message" or "node"), detail, begin, end, affected (missing if it is not known), links, paused, down, inHandler}; links are the directions that are cut, as pairs;
+//                inHandler is true for a crash that interrupted a handler
 //   operations   of clients, as columns, in the order of invocation: node, read (1) or broadcast (0), value (of a broadcast), begin, took,
 //                outcome (an index in "outcomes"), log and shown: a read showed the first so many of the values in that one of "logs";
 //                "total" is how many there were in the run
@@ -114,11 +115,9 @@ export class Run {
     return values.held(node, operations.value(i)).find(([from]) => begin < from && from <= end)?.[0] ?? begin;
   }
 
-  /** Whether a fault stops messages from a node to another at a time. */
-  isCut(src, dest, time) {
-    return this.faults.some(
-      (fault) => fault.begin <= time && time < fault.end && fault.links.some(([from, to]) => from === src && to === dest),
-    );
+  /** The crash that interrupted a handler at a time, and took a node down; undefined if there is none. */
+  crashInHandler(node, time) {
+    return this.faults.find(({ inHandler, begin, down }) => inHandler && begin === time && down.includes(node));
   }
 }
 

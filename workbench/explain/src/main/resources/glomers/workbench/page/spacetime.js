@@ -37,7 +37,7 @@ export function spaceTime(element, run, options = {}) {
   const right = TIME_WIDTH + lanes.lane * run.nodes.length;
   const outer = Math.max(width, right);
   const lines = lanes.texts > 0 ? whats.map((text) => wrapped(text, (outer - right - BESIDE) / LETTER)) : [];
-  const y = toScale ? byTime(run, chosen.stretch, value) : (run.steps ? byNumber : byStep)(run, steps, { value, rows, room: roomOf(lines) });
+  const y = toScale ? byTime(run, chosen.stretch, value) : (run.steps ? byNumber : byStep)(run, steps, { value, rows, room: roomOf(lines), stretch: chosen.stretch });
 
   const head = laneNames(run, value, x, lanes.lane).attr("width", outer);
   const svg = d3.create("svg").attr("class", `space-time ${toScale ? "to-scale" : "in-steps"}`).attr("width", outer).attr("height", y.height);

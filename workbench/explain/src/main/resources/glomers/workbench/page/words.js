@@ -25,8 +25,9 @@ export function textOf(run, events, value) {
     case "loss":
       return `${linkOf(run, event.i)} ${typeOf(run, event.i, value)} lost to ${messages.lostBy(event.i)}`;
     default: {
-      const distinct = (sends, text) => [...new Set(sends.map(({ i }) => text(i)))];
-      const what = ([, sends]) => `${distinct(sends, (i) => typeOf(run, i, value)).join(" and ")} to ${distinct(sends, (i) => nodes[messages.dest(i)]).join(", ")}`;
+      const receivers = ([, sends]) => [...new Set(sends.map(({ i }) => nodes[messages.dest(i)]))].join(", ");
+      const byType = (sends) => d3.groups(sends, ({ i }) => typeOf(run, i, value));
+      const what = ([, sends]) => d3.groups(byType(sends), receivers).map(([to, types]) => `${types.map(([type]) => type).join(" and ")} to ${to}`).join(", and ");
       const alike = d3.groups(d3.groups(events, ({ node }) => nodes[node]), what);
       return alike.map(([text, senders]) => `${senders.map(([name]) => name).join(", ")} ${senders.length > 1 ? "send" : "sends"} ${text}`).join("; ");
     }
