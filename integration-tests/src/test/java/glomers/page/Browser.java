@@ -82,6 +82,11 @@ final class Browser implements AutoCloseable {
     runAsync("for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);");
   }
 
+  /** Goes back to the previous page. */
+  void back() {
+    driver.navigate().back();
+  }
+
   /** Scrolls to a section, and waits until it is drawn: some are drawn only when they are seen. */
   void see(String section) {
     run("document.getElementById(arguments[0]).scrollIntoView()", section);

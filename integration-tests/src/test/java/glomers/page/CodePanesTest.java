@@ -73,7 +73,7 @@ class CodePanesTest {
     project("mine", edited);
     Files.writeString(directory.resolve("mine/Tool.java"), "// why\nclass Tool {}\n");
     try (Browser page = compare("--program", "mine")) {
-      assertSections(page, "code", "costs", "journeys");
+      assertSections(page, "journeys", "code", "costs");
       assertThat(page.texts("#spread h2")).containsExactly("Challenge 3b with many seeds");
       assertThat(page.texts(".scoreboard tbody th"))
           .containsExactly("mine", "3b", "3a", "3c flood", "3c origin");
@@ -238,7 +238,7 @@ class CodePanesTest {
     assertThat(page.all("#scoreboard ~ section:not(#spread)"))
         .extracting(section -> section.getDomAttribute("id"))
         .containsExactly(ids);
-    assertThat(page.all("header nav a"))
+    assertThat(page.all("header nav a:not([href='#spread'])"))
         .extracting(link -> link.getDomAttribute("href").substring(1))
         .containsExactly(ids);
   }

@@ -163,11 +163,11 @@ class ComparisonPageTest {
       assertThat(page.count(column + ".cross"))
           .isEqualTo((int) messages.stream().filter(message -> message.has("lost")).count());
     }
-    assertThat(page.count("#journeys .message.reply")).as("those of 3c origin").isEqualTo(4);
+    assertThat(page.count("#journeys .message.reply")).as("of origin and flood").isEqualTo(4 + 16);
     page.one("#all-replies").click();
-    assertThat(page.count("#journeys .message.reply")).isEqualTo(4 + 16);
+    assertThat(page.count("#journeys .message.reply")).isZero();
     page.one("#all-replies").click();
-    assertThat(page.texts("#journeys .hint").get(0)).startsWith("Each node has a lane");
+    assertThat(page.texts("#journeys .note").get(0)).startsWith("Each node has a lane");
     assertThat(page.texts("#other-faults"))
         .as("partition 1 ends at 10.000 s in 3a, and at 2.334 s in the others")
         .containsExactly(

@@ -106,11 +106,12 @@ class EvidenceTest {
           .contains("In \"3c flood\", all nodes have the value at the end");
     }
     try (Browser page = open("simulate 3c --node-count 25 --nemesis none --seed 1")) {
-      page.select("type-value", 0);
-      assertThat(page.texts(".spread").get(0))
+      page.select("pick-value", 0);
+      assertThat(page.texts(".panel .facts").get(0))
           .contains("The value spread to 25 of 25 nodes within 0 ms, in at most 1 hop.");
-      page.select("type-value", 96);
-      assertThat(page.texts(".spread").get(0)).contains("The value spread to 25 of 25 nodes.");
+      page.select("pick-value", 96);
+      assertThat(page.texts(".panel .facts").get(0))
+          .contains("The value spread to 25 of 25 nodes.");
       assertThat(page.texts(".frontier tbody tr"))
           .filteredOn(row -> row.contains("an unknown time"))
           .flatMap(row -> List.of(row.split(", ", -1)))

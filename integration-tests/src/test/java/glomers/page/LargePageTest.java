@@ -18,7 +18,7 @@ class LargePageTest {
       String bars = "document.querySelectorAll('#knowledge .has').length";
       assertThat(
               page.run(
-                  "const input = document.getElementById('type-value'); input.value = 4;"
+                  "const input = document.getElementById('pick-value'); input.value = 4;"
                       + "input.dispatchEvent(new Event('change'));"
                       + "return [document.querySelectorAll('#diagram .panel .frontier').length, "
                       + bars

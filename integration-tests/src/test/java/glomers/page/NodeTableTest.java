@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The table beside the diagram, which shows the nodes that had a value. */
+/** The table beside the diagram, and the explanation of a value that the results do not explain. */
 @Tag("slow")
 class NodeTableTest {
   @Test
   void senders_that_one_fault_stopped_share_a_sentence() {
     try (Browser page = Browser.open(Report.of("simulate", "3c", "--seed", "1").page())) {
-      assertThat(page.texts(".frontier").get(0)).containsOnlyOnce("stopped by");
-      assertThat(page.texts(".frontier tfoot td"))
-          .containsExactly(
+      assertThat(story(page))
+          .containsOnlyOnce("stopped by")
+          .contains(
+              "A read still lacked the value 2628 ms after",
               "n0, n1, n2 and n4 sent the value to n3 in 40 messages between 15.301 s and 19.801 s,"
                   + " before n3 had it. Those messages were stopped by partition 2 (15.014 s to"
                   + " 20.000 s).");
@@ -31,10 +32,22 @@ class NodeTableTest {
       assertThat(String.join(", ", page.texts(".frontier tbody th")).split(", ", -1))
           .hasSize(25)
           .doesNotHaveDuplicates();
-      assertThat(page.texts(".frontier").get(0))
+      assertThat(story(page))
           .containsOnlyOnce("stopped by")
           .containsOnlyOnce("Nobody sent the value to those nodes after 0.836 s");
       assertThat(page.complaints()).isEmpty();
     }
+  }
+
+  /** Returns what the page says about its first value if the results have no explanation. */
+  private static String story(Browser page) {
+    page.runAsync(
+        """
+        const run = (await import("glomers/run")).Run.ofPage();
+        const { valuePanel } = await import("glomers/valuepanel");
+        run.results.explanations = [];
+        document.querySelector(".panel").replaceChildren(...valuePanel(run, run.values.telling));
+        """);
+    return page.texts(".panel .facts").get(0);
   }
 }

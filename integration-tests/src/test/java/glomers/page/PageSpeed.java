@@ -24,7 +24,7 @@ final class PageSpeed {
   /** What a reader chooses, by form control; a time is chosen with a button. */
   private static final Map<String, String> CHOICES =
       Map.of(
-          "value", "choose('type-value', 40)",
+          "value", "choose('pick-value', 40)",
           "node", "choose('pick-node', 7)",
           "type", "choose('pick-type', 'broadcast_ok')",
           "time", "document.querySelector('#diagram [aria-label=\"Zoom in\"]').click()");

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.WebElement;
 
 /** Pages that are drawn in a wide window and then printed on A4. */
 @Tag("slow")
@@ -17,12 +19,23 @@ class PrintTest {
       """
       document.body.style.width = "190mm";
       const edge = document.body.getBoundingClientRect().right;
-      return [...document.querySelectorAll("svg, svg text, .lane, table, article")]
+      return [...document.querySelectorAll("svg, svg text, select, .lane, table, article")]
         .filter((each) => each.getBoundingClientRect().right > edge)
         .map((each) => each.cloneNode().outerHTML);
       """;
 
   @TempDir private Path directory;
+
+  @Test
+  void a_comparison_names_its_scenario_its_value_and_the_programs_whose_code_it_shows()
+      throws Exception {
+    try (Browser page = Browser.open(Report.pageOf(directory, "compare --challenge 3c --seed 1"))) {
+      page.usePrintStyles();
+      assertThat(page.all("#pick-scenario, #pick-value, #pick-left, #pick-right"))
+          .hasSize(4)
+          .allMatch(WebElement::isDisplayed);
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"simulate 3c --seed 1", "compare --challenge 3c --seed 1"})

@@ -82,13 +82,11 @@ class ReportPageTest {
       JsonNode first = results.get("explanations").get(0);
       List<String> facts = first.get("text").valueStream().map(JsonNode::asString).toList();
       assertThat(page.texts("#diagram .panel .facts li")).isEqualTo(facts);
-      assertThat(page.texts("#why summary")).hasSize(results.get("explanations").size() - 1);
+
       assertThat(String.join(" ", facts)).contains("partition 1 stopped them");
-      assertThat(page.texts("#why > p"))
-          .containsExactly(
-              "5 more values were lost. Choose a value in the bar to see what happened to it.");
-      assertThat(results.at("/workload/lost-count").asInt() - 5)
-          .isEqualTo(results.get("explanations").size());
+      assertThat(page.texts("#pick-value option"))
+          .filteredOn(text -> text.endsWith(": lost"))
+          .hasSize(results.at("/workload/lost-count").asInt());
       assertThat(page.texts(".lines dd").get(7)).isEqualTo(everywhere(report));
       assertThat(page.texts(".lines dd").get(1))
           .matches(
@@ -211,7 +209,7 @@ class ReportPageTest {
       assertThat(page.count("#stable-latency rect.band")).isEqualTo(1);
       assertThat(marks(page, "#operation-latency path.dots")).isEqualTo(4);
       assertThat(page.count("#traffic, #knowledge, #diagram svg, #replay svg")).isZero();
-      assertThat(page.texts("#why button")).as("there is no diagram to follow it in").isEmpty();
+
       assertThat(page.complaints()).isEmpty();
     }
   }

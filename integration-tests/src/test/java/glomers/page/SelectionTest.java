@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.acceptance.CommandRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,9 +21,9 @@ class SelectionTest {
     try (Browser page = open("simulate 3b --challenge 3c --seed 1")) {
       assertThat(page.count("#knowledge .lacks")).as("the chart of all values").isPositive();
       page.run("document.querySelectorAll('.faults button')[1].click()");
-      assertThat(page.one("#type-value").getDomProperty("value")).isEmpty();
+      assertThat(page.one("#pick-value").getDomProperty("value")).isEmpty();
       assertThat(page.count(MESSAGES + ".lost")).isEqualTo(34);
-      page.select("type-value", 8);
+      page.select("pick-value", 8);
       assertThat(page.count(MESSAGES)).isEqualTo(4);
 
       page.select("time-from", 15);
@@ -33,7 +35,7 @@ class SelectionTest {
       assertThat(page.run("return selection.getBoundingClientRect().top")).isEqualTo(0L);
       page.one("#whole-run").click();
       assertThat(page.count(MESSAGES)).isEqualTo(4);
-      page.one("#all-values").click();
+      page.select("pick-value", "");
       assertThat(page.count(MESSAGES)).isEqualTo(388);
 
       page.select("time-to", 5);
@@ -59,14 +61,17 @@ class SelectionTest {
   void many_replies_are_drawn_on_request_and_an_omission_is_marked_at_its_time() {
     try (Browser page = open("simulate 3c --seed 1")) {
       assertThat(page.count(MESSAGES + ".reply")).isZero();
-      assertThat(page.one(".replies").getText()).contains("only the lost ones are drawn");
+      assertThat(page.one("#diagram .note").getText())
+          .contains("hide the replies that were not lost");
+      assertThat(page.one("#all-replies").isDisplayed()).isFalse();
+      page.one("#show-filters").click();
       page.select("pick-type", "broadcast_ok");
       assertThat(page.count(MESSAGES + ".reply")).isEqualTo(16);
       page.select("pick-type", "");
       page.one("#all-replies").click();
       assertThat(page.count(MESSAGES + ".reply")).isEqualTo(16);
 
-      page.one("#all-values").click();
+      page.select("pick-value", "");
       page.select("pick-scale", "time");
       assertThat(page.one(".cut-off text").getRect().y)
           .isGreaterThan(page.one("#diagram .time:last-of-type").getRect().y);
@@ -74,7 +79,7 @@ class SelectionTest {
   }
 
   @Test
-  void the_page_of_learn_draws_the_reply_that_its_trace_blames(@TempDir Path directory)
+  void the_page_of_learn_draws_and_replays_the_reply_that_its_trace_blames(@TempDir Path directory)
       throws Exception {
     Path source = Path.of("../docs/practice/src/main/java/broadcast/BroadcastNode.java");
     Files.copy(source, directory.resolve(source.getFileName()));
@@ -86,7 +91,72 @@ class SelectionTest {
               "n0 → n1 gossip_ok arrives",
               "client to n1: broadcast 101, acknowledged",
               "n2 → n1 gossip_ok arrives");
+      page.one(".all-about a").click();
+      assertThat(replaySteps(page, 15))
+          .contains("n1 receives gossip_ok from n2.")
+          .noneMatch(text -> text.contains("already has value 101"));
     }
+  }
+
+  @Test
+  void one_list_has_every_value_and_a_typed_number_chooses_exactly_that_value() {
+    try (Browser page = open("simulate 3c --seed 1")) {
+      assertThat(page.texts("#pick-value option"))
+          .hasSize(1 + 97)
+          .startsWith("all values", "72: stale for 2628 ms");
+      page.one("#pick-value").sendKeys("7");
+      assertThat(page.one(".panel h3").getText()).contains("value 7 ");
+    }
+  }
+
+  @Test
+  void typing_a_period_does_not_scroll_the_page() {
+    try (Browser page = open("simulate 3c --seed 1")) {
+      page.see("replay");
+      Object top = page.run("return scrollY");
+      page.run("document.getElementById('time-from').focus()");
+      page.one("#time-from").sendKeys("1.25");
+      assertThat(page.run("return scrollY")).isEqualTo(top);
+    }
+  }
+
+  @Test
+  void the_bar_and_the_page_agree_after_going_back() {
+    try (Browser page = open("simulate 3b --challenge 3c --seed 1 --shrink")) {
+      page.select("pick-value", 8);
+      page.one("#verdict .links a").click();
+      page.back();
+      assertThat(page.one(".panel h3").getText())
+          .contains("value " + page.one("#pick-value").getDomProperty("value") + " ");
+    }
+  }
+
+  @Test
+  void each_type_of_message_has_its_own_receivers() {
+    try (Browser page = open("simulate 3c --seed 1")) {
+      assertThat(replaySteps(page, 8))
+          .contains("n0 sends broadcast_ok to n1, and broadcast (value 72) to n2, n3 and n4.");
+      page.runAsync(
+          """
+          const run = (await import("glomers/run")).Run.ofPage();
+          const { textOf } = await import("glomers/words");
+          const first = (all) => ({ kind: "send", node: 0, i: all.find((i) => run.messages.src(i) === 0 && run.messages.isDelivered(i)) });
+          window.said = textOf(run, [run.messages.repliesTo(72), run.messages.of(72)].map(first), 72);
+          """);
+      assertThat(page.run("return said"))
+          .isEqualTo("n0 sends broadcast_ok to n1, and broadcast to n2");
+    }
+  }
+
+  /** Returns what the replay says in its first steps. */
+  private static List<String> replaySteps(Browser page, int count) {
+    page.see("replay");
+    List<String> texts = new ArrayList<>();
+    for (int step = 0; step < count; step++) {
+      page.one("[aria-label='Step forward']").click();
+      texts.addAll(page.texts("#replay .now"));
+    }
+    return texts;
   }
 
   private static Browser open(String command) {

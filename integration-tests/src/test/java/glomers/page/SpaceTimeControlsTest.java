@@ -60,7 +60,7 @@ class SpaceTimeControlsTest {
       assertThat(window(page)).containsExactly(0.0, end);
 
       // All messages of a value are drawn, so the diagram's scale has the whole run.
-      page.select("type-value", 40);
+      page.select("pick-value", 40);
       page.one("#whole-run").click();
       page.select("pick-scale", "time");
       page.run(
@@ -105,7 +105,7 @@ class SpaceTimeControlsTest {
   }
 
   @Test
-  void a_value_that_came_everywhere_is_described_in_one_line() throws Exception {
+  void a_value_that_came_everywhere_is_described_in_a_few_sentences() throws Exception {
     Report report = Report.of("simulate", "3c", "--seed", "3");
     long value = 40;
     List<JsonNode> with =
@@ -115,16 +115,13 @@ class SpaceTimeControlsTest {
             .toList();
     long lost = with.stream().filter(message -> message.has("lost")).count();
     try (Browser page = Browser.open(report.page())) {
-      page.select("type-value", value);
-      assertThat(page.texts("#diagram .panel .spread").get(0))
+      page.select("pick-value", value);
+      assertThat(page.texts("#diagram .panel .facts").get(0))
           .contains("The value spread to 5 of 5 nodes")
           .contains(with.size() + " messages carried the value: 4 spread it to a new node")
           .containsPattern("and " + lost + " (was|were) lost");
       assertThat(page.count("#diagram line.had")).isEqualTo(5);
-      page.select("type-value", 123456789);
-      assertThat(page.texts("#diagram .panel").get(0))
-          .contains("no record of a client broadcasting value 123456789");
-      assertThat(page.count("#diagram .message")).isZero();
+
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -42,10 +42,9 @@ class SpaceTimeTest {
           .containsExactlyElementsOf(
               lost.stream().map(message -> message.get("dest").asString()).sorted().toList());
       assertThat(page.count("#diagram line.had")).isEqualTo(5 - missing.size());
-      assertThat(page.texts("#diagram .frontier tfoot td"))
-          .hasSize(1)
-          .allMatch(text -> text.contains("stopped by partition 1 (0.000 s to 5.921 s)"))
-          .allMatch(text -> text.contains("partition 1 ended at 5.921 s"));
+      assertThat(page.all("#diagram .panel > *, #diagram .panel tfoot"))
+          .extracting(it -> it.getTagName())
+          .containsExactly("h3", "ol", "table");
       // The last reads of the nodes without it, as the history has them.
       assertThat(page.count("#diagram .mark.without")).isEqualTo(missing.size());
       assertThat(page.complaints()).isEmpty();
@@ -92,26 +91,6 @@ class SpaceTimeTest {
         assertThat(drawn.subList(drawn.size() - 5, drawn.size()))
             .contains("client to n" + node + ": read " + shows + " value 1");
       }
-      assertThat(page.complaints()).isEmpty();
-    }
-  }
-
-  @Test
-  void the_number_of_a_stale_value_is_explained_and_attempts_say_until_when_they_count()
-      throws Exception {
-    Report report = Report.of("simulate", "3c", "--seed", "1");
-    JsonNode stale = report.results().at("/workload/worst-stale").get(0);
-    long value = stale.get("element").asLong();
-    try (Browser page = Browser.open(report.page())) {
-      String latency = "stable latency " + stale.get("stable-latency").asLong() + " ms";
-      assertThat(page.texts("#pick-value option")).contains(value + ": " + latency);
-      page.select("pick-value", value);
-      assertThat(page.texts("#diagram .stable-latency").get(0))
-          .contains(latency.replace("latency ", "latency is "));
-      assertThat(page.texts("#diagram .frontier tfoot td"))
-          .filteredOn(text -> text.contains(" between "))
-          .isNotEmpty()
-          .allMatch(text -> text.matches(".* in \\d+ messages between .*, before .* had it\\. .*"));
       assertThat(page.complaints()).isEmpty();
     }
   }

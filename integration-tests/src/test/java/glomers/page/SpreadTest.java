@@ -43,12 +43,30 @@ class SpreadTest {
   }
 
   @Test
-  void the_first_command_shows_the_seeds_of_its_costs_below_the_grid() throws Exception {
+  void the_first_command_shows_the_seeds_of_its_costs_below_the_picture() throws Exception {
     try (Browser page = Browser.open(Report.pageOf(directory, "compare"))) {
-      assertThat(page.count("#scoreboard + #spread #spread-all .seed")).isEqualTo(4 * 30);
+      assertThat(page.count("#scoreboard + #journeys + #spread #spread-all .seed"))
+          .isEqualTo(4 * 30);
       assertThat(page.texts("#spread .hint").get(0)).contains("5 nodes", "partition");
-      assertThat(page.texts("#one-seed")).containsExactly("The rest of this page shows seed 1.");
+
       assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void columns_keep_their_names_in_view_while_the_reader_scrolls() throws Exception {
+    try (Browser page = Browser.open(Report.pageOf(directory, "compare --challenge 3c --seed 1"))) {
+      for (int width : List.of(1300, 500)) {
+        page.size(width, 800);
+        page.runAsync(
+            """
+            const column = document.querySelector("#journeys article:last-child");
+            column.scrollIntoView({ block: "center" });
+            await new Promise(requestAnimationFrame);
+            window.named = document.elementFromPoint(column.getBoundingClientRect().left + 9, 18);
+            """);
+        assertThat(page.run("return named.textContent")).isEqualTo("3c origin");
+      }
     }
   }
 

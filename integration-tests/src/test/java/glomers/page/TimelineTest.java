@@ -5,16 +5,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.WebElement;
 
 /** The charts over time of the page of a run. */
 @Tag("slow")
 class TimelineTest {
   @Test
-  void a_sentence_replaces_the_chart_of_waiting_times_if_no_client_waited() {
+  void lost_and_missing_values_have_different_colours() {
+    try (Browser page =
+        Browser.open(Report.of("simulate 3b --challenge 3c --seed 1".split(" ")).page())) {
+      assertThat(page.all("#stable-latency .key"))
+          .extracting(key -> key.getCssValue("background-color"))
+          .hasSize(3)
+          .doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void a_sentence_replaces_a_chart_for_as_long_as_it_has_nothing_to_show() {
+    try (Browser page = Browser.open(Report.of("simulate", "3b", "--seed", "1").page())) {
+      assertThat(page.all(".chart:not(#traffic)"))
+          .extracting(WebElement::getText)
+          .containsExactly(
+              "No value reached one node later than another.",
+              "No value was stale: every stable latency was under 1 ms.",
+              "No client waited for a reply: every operation took 0 ms.");
+    }
     try (Browser page = Browser.open(Report.of("simulate", "3c", "--seed", "1").page())) {
-      assertThat(page.count("#operation-latency svg")).isZero();
-      assertThat(page.texts("#operation-latency"))
-          .containsExactly("No client waited for a reply: every operation took 0 ms.");
+      page.select("time-from", 25);
+      assertThat(page.all("#knowledge svg, #stable-latency svg"))
+          .noneMatch(WebElement::isDisplayed);
+      page.one("#whole-run").click();
+      assertThat(page.all("#knowledge svg, #stable-latency svg"))
+          .hasSize(2)
+          .allMatch(WebElement::isDisplayed);
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -9,7 +9,7 @@ const LETTER = 6;
 
 /**
  * A chart over time. draw(chart) is called for each change, with a chart of the form {plot, x, width, height, y(scale, label)}. If the chart
- * "followsValue", a change of the value that is followed is one of them.
+ * "followsValue", a change of the value that is followed is one of them. If there is nothing to show, draw returns a sentence, which replaces the chart.
  */
 export class Chart {
   constructor(run, selection, { id, title, height, legend = [], followsValue = false, label, draw }) {
@@ -29,7 +29,7 @@ export class Chart {
 
   /** Draws the chart anew, for the width that it has now. */
   render() {
-    const outer = Math.max(280, this.svg.clientWidth || 800);
+    const outer = Math.max(280, this.element.clientWidth || 800);
     this.width = outer - MARGIN.left - MARGIN.right;
     this.x = d3.scaleLinear(this.selection.window, [0, this.width]);
     const svg = d3
@@ -53,7 +53,10 @@ export class Chart {
       .attr("class", "axis")
       .attr("transform", `translate(0,${this.height})`)
       .call(d3.axisBottom(this.x).ticks(Math.max(2, this.width / 90)).tickFormat((micros) => `${+(micros / 1e6).toFixed(6)} s`).tickSizeOuter(0));
-    this.draw(this);
+    const sentence = this.draw(this);
+    if (this.element.classList.toggle("empty", sentence !== undefined)) {
+      this.note.textContent = sentence;
+    }
   }
 
   /** Draws the axis on the left. */

@@ -12,7 +12,7 @@ const MAX_REPLIES = 8;
  *
  * @typedef {object} Wanted
  * @property {number|null} value only messages with this value, their replies, and the messages that its trace names
- * @property {boolean} allReplies also the replies that were not lost, even if there are many
+ * @property {boolean} allReplies whether to include the replies that were not lost; if missing, they are included unless there are many
  * @property {number|null} node only messages from or to this node
  * @property {string|null} type only messages of this type
  * @property {[number, number]} window only what happened between these times
@@ -26,14 +26,15 @@ const MAX_REPLIES = 8;
  * @typedef {{cause: string, count: number, first: number, last: number}} Repeats
  */
 
-/** @returns {{value: number|null, hasManyReplies: boolean, messages: number[], repeats: Repeats[], matching: number, operations: number[], faults: number[], stretch: [number, number], cutOff: number}} indices and times */
+/** @returns {{value: number|null, allReplies: boolean, optionalReplies: number, messages: number[], repeats: Repeats[], matching: number, operations: number[], faults: number[], stretch: [number, number], cutOff: number}} indices and times */
 export function choose(run, wanted, most = MOST_MESSAGES) {
   const { value = null, window = [0, run.end], skip = 0, fold = false } = wanted;
   const matches = matchingMessages(run, { ...wanted, value, window });
   const replies = new Set(value === null || wanted.type ? [] : run.messages?.repliesTo(value));
   const isOptional = (i) => replies.has(i) && run.messages.lostBy(i) === null;
-  const hasManyReplies = replies.size > 0 && matches.filter(isOptional).length > MAX_REPLIES;
-  const all = hasManyReplies && !wanted.allReplies ? matches.filter((i) => !isOptional(i)) : matches;
+  const optionalReplies = matches.filter(isOptional).length;
+  const { allReplies = optionalReplies <= MAX_REPLIES } = wanted;
+  const all = allReplies ? matches : matches.filter((i) => !isOptional(i));
   const { matching, repeats } = fold && value !== null ? folded(run.messages, all) : { matching: all, repeats: [] };
   const messages = matching.slice(skip, skip + most);
   const from = skip > 0 ? run.messages.sent(matching[skip] ?? matching[0]) : window[0];
@@ -42,7 +43,7 @@ export function choose(run, wanted, most = MOST_MESSAGES) {
   const operations = operationsOf(run, wanted, stretch);
   const faults = faultsOf(run, value, messages, operations, stretch);
   const cutOff = Math.min(pageCutOff(run, value), next === undefined ? Infinity : stretch[1]);
-  return { value, hasManyReplies, messages, repeats: repeats.filter(({ first }) => stretch[0] <= first && first <= stretch[1]), matching: matching.length, operations, faults, stretch, cutOff };
+  return { value, allReplies, optionalReplies, messages, repeats: repeats.filter(({ first }) => stretch[0] <= first && first <= stretch[1]), matching: matching.length, operations, faults, stretch, cutOff };
 }
 
 /** The time from which the page may lack messages with the value, or any messages if it is null; Infinity if it has them all. */

@@ -16,6 +16,7 @@
 //   sweeps     for each program, its runs with many seeds, as spread.js describes them; missing if there is only one seed
 //   swept      the name of the scenario of the sweeps
 import { commandLine, h } from "glomers/dom";
+import { list } from "glomers/format";
 import { soon } from "glomers/parts";
 import { verdictOf } from "glomers/verdict";
 import { scoreboard } from "glomers/scoreboard";
@@ -33,7 +34,7 @@ function heading(sections) {
   return h(
     "header",
     { id: "verdict" },
-    h("h1", {}, `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}, compared`),
+    h("h1", {}, `${list(names, Infinity)}, compared`),
     h("p", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", { class: "said" }, data.text)),
     data.notes.map((note) => h("p", { class: "uncounted" }, note)),
     h("nav", { class: "controls", "aria-label": "Sections" }, sections.map((section) => h("a", { href: `#${section.id}` }, section.querySelector("h2").textContent))),
@@ -43,17 +44,16 @@ function heading(sections) {
 
 function oneSeed() {
   const why = data["valid?"] === true ? "the first seed" : `the first seed with the verdict "${verdictOf(data["valid?"])[0]}"`;
-  return h("p", { id: "one-seed" }, "The rest of this page shows ", h("strong", {}, `seed ${data.scenarios[0].seed}`), isOneScenario ? `, ${why}.` : ".");
+  return h("p", { id: "one-seed" }, "The rest of this page shows ", h("strong", {}, `seed ${data.scenarios[0].seed}`), `, ${why}.`);
 }
 
 const value = sameValue(data);
-const sections = [...(value ? [value.element] : []), costs(data), code(data)];
-// The chapters ask readers to write a program before they read ours, so the code comes first only for those whose own program works.
-if (data.programs.some(({ isOurs }) => !isOurs) && data["valid?"] === true) {
-  sections.reverse();
-}
 const title = isOneScenario ? "All seeds" : `Challenge ${data.swept} with many seeds`;
-const seeds = data.sweeps ? [spread(names, data.sweeps, data.scenarios.find(({ name }) => name === data.swept).settings, title), oneSeed()] : [];
-const overview = isOneScenario ? [...seeds, scoreboard(data)] : [scoreboard(data), ...seeds];
-document.getElementById("page").append(heading(sections), ...overview, ...sections);
+const seeds = data.sweeps && spread(names, data.sweeps, data.scenarios.find(({ name }) => name === data.swept).settings, title);
+// With one scenario, the seeds decide the verdict, so they come first. Otherwise, they belong to the costs.
+const figures = [!isOneScenario && seeds, costs(data)];
+// The chapters ask readers to write a program before they read ours, so the code precedes the costs only for those whose own program works.
+const isSolved = data.programs.some(({ isOurs }) => !isOurs) && data["valid?"] === true;
+const sections = [value?.element, ...(isSolved ? [code(data), ...figures] : [...figures, code(data)])].filter(Boolean);
+document.getElementById("page").append(heading(sections), ...(isOneScenario && seeds ? [seeds, oneSeed()] : []), scoreboard(data), ...sections);
 soon(() => value?.draw());

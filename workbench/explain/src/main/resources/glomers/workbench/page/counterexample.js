@@ -3,9 +3,10 @@ import { diagram } from "glomers/diagram";
 import { Run } from "glomers/run";
 import { Selection } from "glomers/selection";
 import { selectionBar } from "glomers/selection-bar";
-import { reasons, verdict } from "glomers/verdict";
+import { terms } from "glomers/terms";
+import { verdict } from "glomers/verdict";
 
 const run = Run.ofPage();
 const selection = new Selection(run);
 selection.set({ value: run.values.withFate("lost")[0] ?? null });
-document.getElementById("page").append(verdict(run), selectionBar(run, selection), diagram(run, selection), reasons(run, () => {}, selection.value));
+document.getElementById("page").append(verdict(run), selectionBar(run, selection), diagram(run, selection), terms());

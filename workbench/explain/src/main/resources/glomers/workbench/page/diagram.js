@@ -1,5 +1,5 @@
 // The section with the space-time diagram: filters, zoom, and what is known about the chosen value beside it.
-import { h, section } from "glomers/dom";
+import { choice, h, section } from "glomers/dom";
 import { whole } from "glomers/format";
 import { colour, kinds } from "glomers/bands";
 import { legendOf } from "glomers/chart";
@@ -12,15 +12,16 @@ import { whyEmpty } from "glomers/words";
 import { windowControls, zoomable } from "glomers/zoom";
 
 export function diagram(run, selection) {
-  const wanted = { node: null, type: null, allOperations: false, noOperations: false, allReplies: false, skip: 0 };
-  const view = { toScale: false };
+  const wanted = { node: null, type: null, allOperations: false, noOperations: false, skip: 0 };
+  let toScale = false;
+  const hint = h("p", { class: "hint" });
   const plot = h("div", { class: "diagram-plot" });
   const panel = h("div", { class: "panel", "aria-live": "polite" });
   const note = h("p", { class: "note", role: "status" });
   const pages = h("span", { class: "pages" });
   const replies = replySwitch((allReplies) => change({ allReplies }));
-  const chosenIn = (window) => choose(run, { value: selection.value, window, fold: !view.toScale, ...wanted });
-  let followed = null;
+  const chosenIn = (window) => choose(run, { value: selection.value, window, fold: !toScale, ...wanted });
+  let followed;
 
   const draw = () => {
     if (selection.value !== followed) {
@@ -29,9 +30,11 @@ export function diagram(run, selection) {
       element.classList.toggle("follows", followed !== null || run.steps !== null);
     }
     const chosen = chosenIn(selection.window);
-    const drawn = spaceTime(plot, run, { value: selection.value, chosen, toScale: view.toScale });
-    replies.hidden = !chosen.hasManyReplies;
-    if (view.toScale) {
+    const drawn = spaceTime(plot, run, { value: selection.value, chosen, toScale });
+    replies.hidden = chosen.optionalReplies === 0;
+    replies.control.checked = chosen.allReplies;
+    hint.textContent = `Each node has a lane, and ${run.steps ? "each step has a row" : "time runs downwards"}. To read a message, hover over it, or select it with Tab and the arrow keys.${toScale ? " Drag to pan, and Ctrl+scroll to zoom." : ""}`;
+    if (toScale) {
       zoomable(drawn.svg, run, drawn.scale, (window) => selection.set({ window }));
     }
     note.textContent = noteOf(run, chosen, wanted, selection);
@@ -43,33 +46,28 @@ export function diagram(run, selection) {
   };
 
   const filters = h(
-    "details",
-    {},
-    h("summary", {}, "Filters and spacing"),
-    h(
-      "form",
-      { class: "controls", submit: (event) => event.preventDefault(), "aria-label": "What the diagram shows" },
-      choice("Node", "pick-node", [["", "all"], ...run.nodes.map((node, n) => [n, node])], (value) => change({ node: value === "" ? null : Number(value) })),
-      choice("Type", "pick-type", [["", "all"], ...typesOf(run).map((type) => [type, type])], (value) => change({ type: value === "" ? null : value })),
-      choice("Operations", "pick-operations", [["", "for this value"], ["all", "all"], ["none", "none"]], (value) =>
-        change({ allOperations: value === "all", noOperations: value === "none" }),
-      ),
-      run.steps
-        ? null
-        : choice("Spacing", "pick-scale", [["", "one row per event"], ["time", "to scale"]], (value) => {
-            view.toScale = value === "time";
-            part.change();
-          }),
+    "form",
+    { id: "filters", class: "controls", hidden: true, submit: (event) => event.preventDefault(), "aria-label": "What the diagram shows" },
+    choice("Node", { id: "pick-node" }, [["", "all"], ...run.nodes.entries()], (value) => change({ node: value === "" ? null : Number(value) })),
+    choice("Type", { id: "pick-type" }, [["", "all"], ...d3.sort(new Set(run.messages.types)).map((type) => [type, type])], (value) => change({ type: value === "" ? null : value })),
+    choice("Operations", { id: "pick-operations" }, [["", "for this value"], ["all", "all"], ["none", "none"]], (value) =>
+      change({ allOperations: value === "all", noOperations: value === "none" }),
     ),
+    run.steps
+      ? null
+      : choice("Spacing", { id: "pick-scale" }, [["", "one row per event"], ["time", "to scale"]], (value) => {
+          toScale = value === "time";
+          part.change();
+        }),
     run.steps || run.isSmall ? null : windowControls(run, selection, chosenIn),
+    replies,
   );
   const element = section(
     "diagram",
     "Space-time diagram",
-    h("p", { class: "hint" }, `Each node has a lane, and ${run.steps ? "each step has a row" : "time runs downwards"}. To read a message, hover over it, or select it with Tab and the arrow keys.`),
-    h("div", { class: "filters" }, filters, replies),
+    filters,
     legendOf([...LEGEND, ...kinds(run).map((kind) => [`band ${kind}`, kind, colour(run.faults.find((fault) => fault.kind === kind))])]),
-    h("div", { class: "journey" }, h("div", {}, plot, note, pages), h("div", { class: "beside" }, run.steps ? stepList(run) : null, panel)),
+    h("div", { class: "journey" }, h("div", {}, plot, note, pages, hint), h("div", { class: "beside" }, panel)),
   );
 
   const part = new Part(element, draw);
@@ -78,33 +76,17 @@ export function diagram(run, selection) {
   return element;
 }
 
-/** The steps of a counterexample in full. */
-function stepList(run) {
-  return h("ol", { class: "facts steps" }, run.steps.map((text) => h("li", { class: "said" }, text)));
-}
-
-function typesOf(run) {
-  return run.messages ? [...new Set(run.messages.types)].sort() : [];
-}
-
-function choice(name, id, options, onChange) {
-  const select = h("select", { id, change: (event) => onChange(event.target.value) }, options.map(([value, text]) => h("option", { value }, text)));
-  return h("label", { for: id }, `${name} `, select);
-}
-
 /** What the diagram leaves out. */
-function noteOf(run, { messages, matching, repeats, stretch }, { skip, node, type }, selection) {
-  if (!run.messages) {
-    return "This run's messages are not available, so the diagram shows only operations and faults.";
-  }
+function noteOf(run, { messages, matching, repeats, stretch, allReplies, optionalReplies }, { skip, node, type }, selection) {
   const more = d3.sum(repeats, (alike) => alike.count);
   const drawn = messages.length < matching
-    ? `Showing messages ${whole(skip + 1)} to ${whole(skip + messages.length)} of ${whole(matching)}. The diagram covers ${run.clock(stretch[0])} to ${run.clock(stretch[1])}. At most ${MOST_MESSAGES} messages are drawn at once.`
+    ? `Showing messages ${whole(skip + 1)} to ${whole(skip + messages.length)} of ${whole(matching)}. The diagram covers ${run.clock(stretch[0])} to ${run.clock(stretch[1])}.`
     : more > 0
-      ? `Showing ${whole(matching)} of the ${whole(matching + more)} messages that match. Repeated losses on the same link are hidden.${run.steps ? "" : ' To see them, set Spacing to "to scale".'}`
+      ? `Showing ${whole(matching)} of the ${whole(matching + more)} messages that match. Repeated losses on the same link are hidden${run.steps ? "" : " unless the diagram is to scale"}.`
       : matching > 1 ? `Showing all ${whole(matching)} messages that match.` : matching === 1 ? "Showing the only message that matches." : whyEmpty(run, selection, node, type);
   const { count, total } = run.messages;
-  return count < total ? `${drawn} This page includes only ${whole(count)} of the run's ${whole(total)} messages between nodes.` : drawn;
+  const replies = allReplies || optionalReplies === 0 ? "" : " The filters hide the replies that were not lost.";
+  return drawn + replies + (count < total ? ` This page includes only ${whole(count)} of the run's ${whole(total)} messages between nodes.` : "");
 }
 
 function pageButtons({ messages, matching }, wanted, turnTo) {

@@ -3,6 +3,10 @@
 /** Makes an HTML element. Attributes that are functions become listeners; children that are strings become text. */
 export function h(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
+  // After "Back", a browser would restore what a control shows, but not what the page draws.
+  if (tag === "select" || tag === "input") {
+    element.setAttribute("autocomplete", "off");
+  }
   for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === "function") {
       element.addEventListener(name, value);
@@ -18,6 +22,17 @@ export function h(tag, attributes = {}, ...children) {
 export function prose(text) {
   const pieces = (part) => part.replace(/(\d) (m?s)\b/g, "$1\u00a0$2").split(/(?<=\/)|(?<=,)(?=")/);
   return text.split(/`([^`]+)`/).map((part, i) => (i % 2 === 1 ? h("code", {}, part) : pieces(part).flatMap((piece) => [piece, h("wbr")]).slice(0, -1)));
+}
+
+/** A labelled list to choose from. An option is [value, text]; a third element of true selects it. */
+export function choice(name, attributes, options, onChange) {
+  const select = h("select", { ...attributes, change: () => onChange(select.value) }, options.map(([value, text, selected]) => h("option", { value, selected }, text)));
+  return h("label", {}, `${name} `, select);
+}
+
+/** A numbered explanation. */
+export function facts(sentences) {
+  return h("ol", { class: "facts" }, sentences.map((sentence) => h("li", { class: "said" }, prose(sentence))));
 }
 
 /** A section of the page with a heading that links can point to. */

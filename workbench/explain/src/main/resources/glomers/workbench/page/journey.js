@@ -76,7 +76,7 @@ const those = (nodes) => (nodes.length === 1 ? nodes[0].name : "those nodes");
 
 function during(run, name) {
   const fault = run.faults.find((each) => each.name === name);
-  return fault === undefined || run.steps ? "" : ` (${seconds(fault.begin)} to ${fault.open ? "the end" : seconds(fault.end)})`;
+  return fault === undefined ? "" : ` (${seconds(fault.begin)} to ${fault.open ? "the end" : seconds(fault.end)})`;
 }
 
 /** Whether the records prove that a value never reached a node. */
@@ -102,14 +102,14 @@ export function neverText(run, value, nodes) {
   return `Nobody sent the value to ${those(nodes)} after ${run.clock(last)}${ended ? `, even though ${ended}` : ""}.`;
 }
 
-/** How the value spread, in one line. */
-export function spreadText(run, value, nodes) {
+/** How the value spread, in sentences. The first names its origin. */
+export function spreadSentences(run, value, nodes) {
   const asked = d3.sort(nodes.filter((each) => each.from === "a client"), (each) => each.had);
   const holders = nodes.filter((each) => each.had < Infinity);
   const begun = asked[0]?.had ?? run.values.begun(value);
   const parts = [asked.length > 0 ? asked.map(({ name, had }) => `${name} got the value from a client at ${run.clock(had)}.`).join(" ") : "This page does not show which node got the value from a client."];
   const last = Math.max(...holders.map((each) => each.had));
-  const within = run.steps ? `by ${run.clock(last)}` : `within ${millis(Math.max(0, last - begun))}`;
+  const within = `within ${millis(Math.max(0, last - begun))}`;
   const m = run.messages;
   if (holders.length > 1 && m) {
     const all = m.of(value);
@@ -118,9 +118,9 @@ export function spreadText(run, value, nodes) {
     const hops = Math.max(...nodes.map((each) => each.hops));
     const isTraced = holders.every(({ from }) => from === "a client" || (from !== null && nodes[from].had < Infinity));
     parts.push(`The value spread to ${holders.length} of ${nodes.length} nodes${isTraced ? ` ${within}, in at most ${count(hops, "hop")}` : ""}.`);
-    parts.push(`${count(all.length, "message")}${m.hasAllOf(value) ? "" : " on this page"} carried the value: ${brought} spread it to a new node, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
+    parts.push(`In all, ${count(all.length, "message")}${m.hasAllOf(value) ? "" : " on this page"} carried the value: ${brought} spread it to a new node, and ${lost} ${lost === 1 ? "was" : "were"} lost.`);
     const replies = m.repliesTo(value).filter((i) => m.lostBy(i) !== null).length;
     parts.push(...(replies > 0 ? [`On the way back, ${replies} ${replies === 1 ? "reply was" : "replies were"} lost.`] : []));
   }
-  return parts.join(" ");
+  return parts;
 }

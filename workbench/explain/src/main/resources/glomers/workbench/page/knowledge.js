@@ -37,6 +37,12 @@ export function knowledge(run, selection) {
       const step = (to - from) / cells;
       const data = nodes.map((node, n) => d3.range(cells).map((c) => lacks(n, from + (c + 1) * step)));
       const most = d3.max(data.flat()) ?? 0;
+      const limits = (values.count < values.total ? ` This covers only ${values.count} of the ${values.total} values.` : "") + unknownText(run);
+      if (most === 0) {
+        // A lag that is shorter than a cell may fall between two samples.
+        const isLevel = values.columns.value.every((value) => new Set(nodes.map((node, n) => String(values.held(n, value)))).size === 1);
+        return (isLevel ? "No value reached one node later than another." : `In this period, the page has no record of a node lagging behind the others for more than ${Math.ceil(step / 1000)} ms.`) + limits;
+      }
       shades(data, most).forEach((stretches, shade) => {
         const path = stretches.map(({ n, first, last }) => `M${(first * chart.width) / cells} ${y(nodes[n])}H${(last * chart.width) / cells}v${y.bandwidth()}H${(first * chart.width) / cells}Z`);
         chart.plot.append("path").attr("class", "lacks").attr("fill-opacity", 0.15 + (0.85 * (shade + 1)) / SHADES).attr("d", path.join(""));
@@ -45,8 +51,7 @@ export function knowledge(run, selection) {
         `${nodes[n]} at ${seconds(time)}`,
         isUnknown(time) ? "not known" : `has ${has[n](time)} of ${anywhere(time)} values`,
       ]);
-      const part = values.count < values.total ? ` The chart covers only ${values.count} of the ${values.total} values.` : "";
-      chart.note.textContent = `The stronger the colour, the more values a node lacks that others have. The largest lag shown is ${count(most, "value")}.${part}${unknownText(run)} Choose another value in the bar to see only that value.`;
+      chart.note.textContent = `The stronger the colour, the more values a node lacks that others have. The largest lag shown is ${count(most, "value")}.${limits}`;
     },
   });
 }

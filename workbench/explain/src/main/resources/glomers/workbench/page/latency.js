@@ -1,5 +1,5 @@
 // Two charts of latencies: of the clients' operations, and of values until they are in all reads.
-import { h, tooltip } from "glomers/dom";
+import { tooltip } from "glomers/dom";
 import { count, millis, seconds } from "glomers/format";
 import { Chart, dots } from "glomers/chart";
 import { FATES } from "glomers/run";
@@ -11,15 +11,11 @@ const KINDS = [
   ["read, not ok", "failed-read"],
 ];
 
-/** How long clients waited, by kind and outcome. A sentence replaces the chart if every operation succeeded at once. */
+/** How long clients waited, by kind and outcome. */
 export function operationLatency(run, selection) {
   const { operations } = run;
   const took = (i) => (operations.end(i) === Infinity ? run.end - operations.begin(i) : operations.end(i) - operations.begin(i));
   const most = d3.max(d3.range(operations.count), took) ?? 0;
-  if (most === 0 && operations.count > 0 && d3.range(operations.count).every((i) => operations.outcome(i) === "ok")) {
-    const text = operations.count < operations.total ? `Each of the first ${count(operations.count, "operation")} took 0 ms.` : "No client waited for a reply: every operation took 0 ms.";
-    return { element: h("p", { id: "operation-latency" }, text), render() {} };
-  }
   const present = new Set(d3.range(operations.count).map((i) => operations.kind(i)));
   return new Chart(run, selection, {
     id: "operation-latency",
@@ -28,20 +24,20 @@ export function operationLatency(run, selection) {
     legend: KINDS.filter(([kind]) => present.has(kind)).map(([kind, type]) => [type, kind]),
     label: () => `Latency of ${count(operations.count, "operation")} over time. The maximum is ${millis(most)}.`,
     draw(chart) {
+      const shown = d3.range(operations.count).filter((i) => isIn(operations.begin(i), selection.window));
+      chart.note.textContent = operations.count < operations.total ? `This page includes only the first ${operations.count} of ${operations.total} operations.` : "";
+      if (shown.length === 0) {
+        return `There are no client operations to show in this period. ${chart.note.textContent}`;
+      }
+      if (most === 0 && [...present].every((kind) => kind.endsWith(", ok"))) {
+        return operations.count < operations.total ? `Each of the first ${count(operations.count, "operation")} took 0 ms.` : "No client waited for a reply: every operation took 0 ms.";
+      }
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
       for (const [kind, type] of KINDS) {
-        const points = [];
-        for (let i = 0; i < operations.count; i++) {
-          if (operations.kind(i) === kind && isIn(operations.begin(i), selection.window)) {
-            points.push([chart.x(operations.begin(i)), y(took(i))]);
-          }
-        }
-        dots(chart.plot, type, points);
+        dots(chart.plot, type, shown.filter((i) => operations.kind(i) === kind).map((i) => [chart.x(operations.begin(i)), y(took(i))]));
       }
-      chart.note.textContent =
-        operations.count < operations.total ? `Only the first ${operations.count} of ${operations.total} operations are shown.` : "";
-      nearest(chart, operations.count, (i) => [operations.begin(i), took(i)], y, (i) => [
+      nearest(chart, shown, (i) => [operations.begin(i), took(i)], y, (i) => [
         `${operations.isRead(i) ? "read" : `broadcast ${operations.value(i)}`}: ${run.nodes[operations.node(i)] ?? "the node"} ${operations.outcome(i) === "ok" ? "replied" : operations.outcome(i)}`,
         `started at ${seconds(operations.begin(i))}, took ${millis(took(i))}`,
       ]);
@@ -63,6 +59,13 @@ export function stableLatency(run, selection) {
     legend: FATES.filter((fate, f) => rows.some((i) => columns.fate[i] === f)).map((fate) => [fate.replace(" ", "-"), fate]),
     label: () => `Stable latency of ${count(rows.length, "value")} over time. No latency exceeds ${millis(most)}.`,
     draw(chart) {
+      if (rows.every((i) => FATES[columns.fate[i]] === "stable")) {
+        return rows.length > 0 ? "No value was stale: every stable latency was under 1 ms." : "No value has a stable latency.";
+      }
+      const shown = rows.filter((i) => isIn(columns.known[i], selection.window));
+      if (shown.length === 0) {
+        return "There are no stable latencies to show in this period.";
+      }
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
       const known = [["0.5", "median"], ["0.99", "99%"], ["1", "max"]].filter(([quantile]) => quantiles[quantile] !== undefined);
@@ -73,7 +76,7 @@ export function stableLatency(run, selection) {
       }
       chart.rules(rules.map(([ms, type, text]) => [y(ms * 1000), type, text]));
       FATES.forEach((fate, f) => {
-        const points = rows.filter((i) => columns.fate[i] === f && isIn(columns.known[i], selection.window));
+        const points = shown.filter((i) => columns.fate[i] === f);
         dots(chart.plot, fate.replace(" ", "-"), points.map((i) => [chart.x(columns.known[i]), y(micros(i))]));
       });
       chart.note.textContent = rows.some((i) => FATES[columns.fate[i]] === "lost")
@@ -81,11 +84,11 @@ export function stableLatency(run, selection) {
         : "";
       nearest(
         chart,
-        rows.length,
-        (r) => [columns.known[rows[r]], micros(rows[r])],
+        shown,
+        (i) => [columns.known[i], micros(i)],
         y,
-        (r) => [`value ${columns.value[rows[r]]}, ${FATES[columns.fate[rows[r]]]}: ${columns.latency[rows[r]]} ms`, `first acknowledged or read at ${seconds(columns.known[rows[r]])}`],
-        (r) => selection.follow(columns.value[rows[r]]),
+        (i) => [`value ${columns.value[i]}, ${FATES[columns.fate[i]]}: ${columns.latency[i]} ms`, `first acknowledged or read at ${seconds(columns.known[i])}`],
+        (i) => selection.follow(columns.value[i]),
       );
     },
   });
@@ -112,9 +115,8 @@ function isIn(time, [from, to]) {
 }
 
 /** Shows the mark that is nearest to the pointer, and chooses it when it is clicked. */
-function nearest(chart, count, at, y, describe, choose = () => {}) {
-  const inWindow = d3.range(count).filter((i) => isIn(at(i)[0], chart.selection.window));
-  const tree = d3.quadtree(inWindow, (i) => chart.x(at(i)[0]), (i) => y(at(i)[1]));
+function nearest(chart, shown, at, y, describe, choose = () => {}) {
+  const tree = d3.quadtree(shown, (i) => chart.x(at(i)[0]), (i) => y(at(i)[1]));
   const find = (event) => tree.find(...d3.pointer(event, chart.plot.node()), 24);
   chart
     .hover((event) => {

@@ -30,11 +30,9 @@ export const LEGEND = [
   ["had-key", "has the value"],
 ];
 
-/** The note and the switch for diagrams that have too many replies to draw at first. */
+/** The checkbox for the replies that were not lost, in its label. Lost replies are always drawn. */
 export function replySwitch(onChange) {
-  const note = h("span", {}, "Where a value has many replies, only the lost ones are drawn. ");
-  const box = h("input", { type: "checkbox", id: "all-replies", change: () => onChange((note.hidden = box.checked)) });
-  return h("p", { class: "hint replies" }, note, h("label", {}, box, " Draw all replies"));
+  return h("label", {}, h("input", { type: "checkbox", id: "all-replies", change: ({ target }) => onChange(target.checked) }), " All replies");
 }
 
 /** Messages as arrows. One of them can have the keyboard's focus; the arrow keys move it. */

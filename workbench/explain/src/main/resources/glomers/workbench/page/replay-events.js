@@ -32,7 +32,7 @@ export class Events {
   /** Puts the events in order in short steps. */
   *order() {
     const { run, value } = this;
-    const messages = run.messages ? messagesAbout(run, value) : [];
+    const messages = messagesAbout(run, value);
     yield;
     const most = 2 * (messages.length + run.operations.count + run.faults.length);
     this.kind = new Uint8Array(most);
@@ -71,16 +71,16 @@ export class Events {
       }
     }
     others.sort((a, b) => a[0] - b[0] || rank(run, a) - rank(run, b) || a[2] - b[2]);
-    const flow = run.messages ? new Flow(run, messages, value) : null;
+    const flow = new Flow(run, messages, value);
     yield;
     const add = (kind, ref, time) => this.#add(kind, ref, time);
     let next = STEP;
     for (const [time, kind, ref, crash] of others) {
-      flow?.until(time, kind === KIND.COMPLETE && !crash, add);
+      flow.until(time, kind === KIND.COMPLETE && !crash, add);
       if (crash) {
-        flow?.untilCrash(crash, add);
+        flow.untilCrash(crash, add);
       } else if (kind === KIND.INVOKE && !operations.isRead(ref)) {
-        flow?.broadcast(ref, time, add);
+        flow.broadcast(ref, time, add);
       }
       add(kind, ref, time);
       if (this.count >= next) {
@@ -88,7 +88,7 @@ export class Events {
         yield;
       }
     }
-    flow?.until(Infinity, false, add);
+    flow.until(Infinity, false, add);
     yield;
   }
 

@@ -68,18 +68,15 @@ export class View {
     }
   }
 
-  #note({ skips, events }) {
+  #note({ events }) {
     const { messages, values } = this.run;
     const notes = [
-      `Playback is not to scale. At normal speed, events play at least ${SLOW_MOTION} times slower than in the run, and a message takes at least ${SHORTEST_FLIGHT / 1000} s.` +
-        `${skips ? " Quiet stretches are skipped." : ""} A lost message is marked with a cross halfway between the two nodes.`,
+      `Playback is not to scale. At normal speed, events play at least ${SLOW_MOTION} times slower than in the run, and a message takes at least ${SHORTEST_FLIGHT / 1000} s.`,
     ];
     if (events.value !== null) {
       notes.push(`The replay follows value ${events.value}.`);
     }
-    if (!messages) {
-      notes.push("No messages are shown, because it is not known which values they carried.");
-    } else if (messages.count < messages.total) {
+    if (messages.count < messages.total) {
       notes.push(`This page includes only ${whole(messages.count)} of the run's ${count(messages.total, "message")}.`);
     }
     if (values.count < values.total) {

@@ -1,5 +1,5 @@
 // The run once more, as a film: it plays, steps event by event, and can be dragged to any time.
-import { h, section } from "glomers/dom";
+import { choice, h, section } from "glomers/dom";
 import { onWidth, Part, soon } from "glomers/parts";
 import { playerInSteps } from "glomers/replay-player";
 import { Stage } from "glomers/replay-stage";
@@ -90,25 +90,16 @@ function controls(player, stage, parts) {
     parts.play,
     button("◀ Step", "Step back", () => player().step(-1)),
     button("Step ▶", "Step forward", () => player().step(1)),
-    choice("Speed", "speed", SPEEDS.map((speed) => [speed, `${speed}×`]), 1, (speed) => (player().speed = Number(speed))),
+    choice("Speed", { class: "speed" }, SPEEDS.map((speed) => [speed, `${speed}×`, speed === 1]), (speed) => (player().speed = Number(speed))),
     stage.layouts.topology === null
       ? null
-      : choice("Nodes", "layout", places, "circle", (layout) => {
+      : choice("Nodes", { class: "layout" }, places, (layout) => {
           stage.layout = layout;
           player().onChange();
         }),
     h("label", {}, skips, " Skip quiet stretches"),
     parts.motion,
   );
-}
-
-function choice(title, type, options, chosen, onChoice) {
-  const select = h(
-    "select",
-    { class: type, change: () => onChoice(select.value) },
-    options.map(([value, text]) => h("option", { value, selected: value === chosen }, text)),
-  );
-  return h("label", {}, `${title} `, select);
 }
 
 function beside(run, parts) {

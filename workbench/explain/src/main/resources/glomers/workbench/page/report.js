@@ -3,6 +3,7 @@ import { Run } from "glomers/run";
 import { Selection } from "glomers/selection";
 import { selectionBar } from "glomers/selection-bar";
 import { reasons, verdict } from "glomers/verdict";
+import { terms } from "glomers/terms";
 import { timeline } from "glomers/timeline";
 import { inside } from "glomers/trace";
 import { diagram } from "glomers/diagram";
@@ -11,11 +12,7 @@ import { replay } from "glomers/replay";
 const run = Run.ofPage();
 const selection = new Selection(run);
 selection.set({ value: run.values.telling });
-const follow = (value) => {
-  selection.follow(value);
-  document.getElementById("diagram").scrollIntoView();
-};
-const sections = run.messages === null ? [timeline] : run.isSmall ? [diagram, replay] : [diagram, timeline, replay];
-const [first, ...others] = sections.map((section) => section(run, selection));
-const why = reasons(run, run.messages && follow, selection.value);
-document.getElementById("page").append(verdict(run), selectionBar(run, selection), ...(run.messages === null ? [why, first] : [first, why]), ...inside(run).filter((element) => element !== null), ...others);
+const sections = run.messages
+  ? [diagram(run, selection), terms(), ...inside(run), run.isSmall ? null : timeline(run, selection), replay(run, selection)]
+  : [reasons(run), terms(), timeline(run, selection), ...inside(run)];
+document.getElementById("page").append(verdict(run), selectionBar(run, selection), ...sections.filter(Boolean));

@@ -72,7 +72,7 @@ export class Run {
     return new Run(JSON.parse(document.getElementById("data").textContent));
   }
 
-  /** Whether the diagram shows all at one look, as that of a shrunk scenario does: then it needs no charts, and says itself why a value was lost. */
+  /** Whether the diagram shows all at one look, as that of a shrunk scenario does: then it needs no charts. */
   get isSmall() {
     return this.messages !== null && this.messages.total <= MOST_IN_A_LOOK && this.operations.total <= MOST_IN_A_LOOK;
   }

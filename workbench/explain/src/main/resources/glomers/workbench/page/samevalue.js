@@ -1,5 +1,5 @@
 // The journey of one value through each program, side by side, from the same seed; and where the programs part.
-import { h, section } from "glomers/dom";
+import { choice, h, section } from "glomers/dom";
 import { count, seconds } from "glomers/format";
 import { legendOf } from "glomers/chart";
 import { choose } from "glomers/choose";
@@ -13,7 +13,6 @@ import { spaceTime } from "glomers/spacetime";
 /** How many messages of a program are drawn at most, and how many rows if each step has its own. */
 const MOST_MESSAGES = 600;
 const MOST_ROWS = 150;
-const TOO_MANY = "There are too many events to give each one its own row.";
 
 /** @returns null if there is nothing to show; else the element, and what draws it when it is in the page */
 export function sameValue({ programs, scenarios }) {
@@ -24,18 +23,17 @@ export function sameValue({ programs, scenarios }) {
   const names = programs.map((program) => program.label);
   const pairs = programs.map(({ before }, r) => [before, r]).filter(([before]) => before >= 0);
   const failsUser = ({ name, runs }) => programs.some((program, r) => !program.isOurs && !program.notWrittenFor.includes(name) && runs[r].results["valid?"] === false);
-  const chosen = { scenario: all.find(failsUser) ?? all.find((scenario) => scenario.journeys.telling) ?? all[0], value: null, toScale: false, allReplies: false };
+  const chosen = { scenario: all.find(failsUser) ?? all.find((scenario) => scenario.journeys.telling) ?? all[0], value: null, toScale: false, allReplies: null };
   const parts = h("ul", { id: "parting" });
   const note = h("p", { class: "note" });
   const faults = h("p", { class: "note", id: "other-faults" });
-  const columns = h("div", { class: "columns journey-columns", tabindex: 0, role: "region", "aria-label": "How the value spreads in each program" });
-  const pickValue = h("select", { id: "pick-value", class: "long", "aria-label": "Value", change: () => show({ value: Number(pickValue.value) }) });
-  const pickScenario = h(
-    "select",
-    { id: "pick-scenario", class: "long", "aria-label": "Scenario", change: () => show({ scenario: all[pickScenario.selectedIndex], value: null }) },
-    all.map((scenario) => h("option", { value: scenario.name, selected: scenario === chosen.scenario }, `${scenario.name}: ${scenario.settings}`)),
-  );
-  const scale = h("button", { type: "button", "aria-pressed": "false", click: () => show({ toScale: !chosen.toScale }) }, "Draw time to scale");
+  // The names are outside the columns, because nothing inside a box that scrolls sideways can stick to the window.
+  const heads = h("div", { class: "columns heads" });
+  const columns = h("div", { class: "columns", tabindex: 0, role: "region", "aria-label": "How the value spreads in each program", scroll: () => (heads.scrollLeft = columns.scrollLeft) });
+  const pickValue = h("select", { id: "pick-value", class: "long", change: () => show({ value: Number(pickValue.value) }) });
+  const options = all.map((scenario) => [scenario.name, `${scenario.name}: ${scenario.settings}`, scenario === chosen.scenario]);
+  const pickScenario = choice("Scenario", { id: "pick-scenario", class: "long" }, options, () => show({ scenario: all[pickScenario.control.selectedIndex], value: null }));
+  const scale = h("button", { type: "button", "aria-pressed": "false", click: () => show({ toScale: !chosen.toScale }) }, "To scale");
   const replies = replySwitch((allReplies) => show({ allReplies }));
   const runsOf = cached((scenario) => scenario.journeys.runs.map((data) => new Run(data)));
 
@@ -54,36 +52,36 @@ export function sameValue({ programs, scenarios }) {
   }
 
   function draw(runs) {
-    const { value, toScale, allReplies } = chosen;
+    const { value, toScale } = chosen;
     const stretch = stretchOf(runs, value);
-    const picks = runs.map((run) => ({ ...choose(run, { value, window: stretch, allReplies }, MOST_MESSAGES), stretch }));
-    replies.hidden = !picks.some((pick) => pick.hasManyReplies);
-    const rows = new Rows(picks.map((pick, r) => new Steps(eventsOf(runs[r], pick))));
+    const picksOf = (allReplies) => runs.map((run) => ({ ...choose(run, { value, window: stretch, allReplies }, MOST_MESSAGES), stretch }));
+    const rowsOf = (picks) => new Rows(picks.map((pick, r) => new Steps(eventsOf(runs[r], pick))));
+    // One choice holds for all columns, or else a program would seem not to reply.
+    const allReplies = chosen.allReplies ?? rowsOf(picksOf(true)).count <= MOST_ROWS;
+    const picks = picksOf(allReplies);
+    const rows = rowsOf(picks);
+    replies.hidden = picks.every((pick) => pick.optionalReplies === 0);
+    replies.control.checked = allReplies;
     const scaled = toScale || rows.count > MOST_ROWS;
     scale.disabled = rows.count > MOST_ROWS;
-    scale.title = scale.disabled ? TOO_MANY : "";
-    const places = runs.map(() => h("div", { class: "place" }));
-    columns.replaceChildren(...runs.map((run, r) => h("article", { "data-program": names[r] }, h("h3", {}, names[r]), h("p", { class: "hint" }, about(run, value, picks[r])), places[r])));
+    const places = names.map((name) => h("article", { "data-program": name, "aria-label": name }));
+    element.style.setProperty("--lanes", runs[0].nodes.length);
+    columns.replaceChildren(...places);
     runs.forEach((run, r) => spaceTime(places[r], run, { value, window: stretch, toScale: scaled, texts: false, chosen: picks[r], rows: scaled ? null : rows }));
-    note.textContent = noteOf(scaled, rows.count > MOST_ROWS);
+    heads.replaceChildren(...runs.map((run, r) => h("div", {}, h("h3", {}, names[r]), h("p", { class: "hint" }, about(run, value, picks[r])), places[r].querySelector(".lane-names"))));
+    note.textContent = `Each node has a lane, and time runs downwards. ${noteOf(scaled, scale.disabled)} Only messages that carry the value, and their ${allReplies ? "" : "lost "}replies, are drawn. Shaded bands mark faults.`;
   }
 
   window.addEventListener("resize", () => draw(runsOf(chosen.scenario)));
   const element = section(
     "journeys",
     "How one value spreads",
-    h(
-      "p",
-      { class: "hint" },
-      "Each node has a lane, and time runs downwards. Only messages that carry the value, and their replies, are drawn. Shaded bands mark faults.",
-    ),
-    h("p", { class: "controls" }, h("label", {}, "Scenario ", pickScenario), h("label", {}, "Value ", pickValue), scale),
+    h("p", { class: "controls" }, pickScenario, h("label", {}, "Value ", pickValue), scale, replies),
     note,
+    legendOf(LEGEND),
+    h("div", { class: "side-by-side" }, heads, columns),
     faults,
     parts,
-    legendOf(LEGEND),
-    replies,
-    columns,
   );
   return { element, draw: () => show({}) };
 }
@@ -134,6 +132,6 @@ function about(run, value, pick) {
 
 function noteOf(toScale, tooMany) {
   return toScale
-    ? `All columns have the same time scale.${tooMany ? ` ${TOO_MANY}` : ""}`
+    ? `All columns have the same time scale.${tooMany ? " There are too many events to give each one its own row." : ""}`
     : "Time is not to scale, but events in the same row happened at about the same time.";
 }

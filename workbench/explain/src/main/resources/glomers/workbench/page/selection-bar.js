@@ -1,23 +1,24 @@
 // @ts-check
-// The bar that stays in view, and shows the chosen value and period, each with a button that clears it.
+// The one row of controls, which stays in view: the chosen value and period, and a button that shows the diagram's filters.
 import { h } from "glomers/dom";
 import { picker } from "glomers/valuepanel";
 import { periodFields } from "glomers/zoom";
 
 /** @type {(run: any, selection: import("glomers/selection").Selection) => HTMLElement} */
 export function selectionBar(run, selection) {
-  const allValues = h("button", { type: "button", id: "all-values", click: () => selection.follow(null) }, "All values");
-  const wholeRun = h("button", { type: "button", id: "whole-run", click: () => selection.set({ window: [0, run.end] }) }, "Whole run");
-  const show = () => {
-    allValues.disabled = selection.value === null;
-    wholeRun.disabled = selection.isWholeRun;
-  };
-  selection.onChange(show);
-  show();
+  const wholeRun = h("button", { type: "button", id: "whole-run", disabled: true, click: () => selection.set({ window: [0, run.end] }) }, "Whole run");
+  selection.onChange(() => (wholeRun.disabled = selection.isWholeRun));
+  const toggle = h("button", { type: "button", id: "show-filters", "aria-controls": "filters", "aria-expanded": "false" }, "Filters");
+  toggle.addEventListener("click", () => {
+    const filters = /** @type {HTMLElement} */ (document.getElementById("filters"));
+    toggle.setAttribute("aria-expanded", !filters.toggleAttribute("hidden"));
+    filters.scrollIntoView({ block: "nearest" });
+  });
   return h(
     "div",
     { id: "selection", class: "controls", role: "group", "aria-label": "The value and the period that the page shows" },
-    run.messages ? h("span", {}, picker(run, selection), allValues) : null,
+    run.messages && picker(run, selection),
     run.steps ? null : h("span", {}, periodFields(run, selection), wholeRun),
+    run.messages && toggle,
   );
 }

@@ -25,6 +25,9 @@ export function traffic(run, selection) {
     legend: [...present.map(([kind, text]) => [kind, `${text}: ${sum(kind)}`]), ...(sum("lost") ? [["lost-count", `lost in total: ${sum("lost")}`]] : [])],
     label: () => `Messages per second over time, peaking at ${Math.round(most)}. Totals: ${present.map(([kind, text]) => `${sum(kind)} ${text}`).join(", ")}.`,
     draw(chart) {
+      if (present.length === 0) {
+        return "No messages were sent after setup.";
+      }
       const y = d3.scaleLinear([0, most * 1.05], [chart.height, 0]);
       chart.y(y, d3.format("~s"));
       const area = d3

@@ -1,86 +1,56 @@
 // The value that is followed: a picker, and beside the diagram why it was lost or stale, and who had it.
-import { h, prose } from "glomers/dom";
+import { facts, h, prose } from "glomers/dom";
 import { question } from "glomers/terms";
-import { journeyOf, neverGot, neverText, spreadText, tryText } from "glomers/journey";
+import { journeyOf, neverGot, neverText, spreadSentences, tryText } from "glomers/journey";
 import { heldText } from "glomers/words";
 
-/** How many lost values, and how many stale ones, can be picked from the list. Any other can be typed. */
-const MOST_LISTED = 100;
+/** Digits that are typed within this many milliseconds of each other form one number. */
+const TYPING_PAUSE = 1000;
 
 const EXPLAINED = ["lost", "missing", "stale"];
 
-/** Form controls that choose the value. */
-export function picker(run, selection) {
-  const { columns } = run.values;
-  const latency = (value) => columns.latency[columns.value.indexOf(value)];
-  const stale = run.values.withFate("stale").map((value) => [value, latency(value)]).sort((a, b) => b[1] - a[1]);
-  const groups = [
-    ["Lost", run.values.withFate("lost").map((value) => [value, `${value}`])],
-    ["Missing from some nodes at the end", run.values.withFate("missing").map((value) => [value, `${value}`])],
-    ["Stale (slowest first)", stale.map(([value, ms]) => [value, `${value}: stable latency ${ms} ms`])],
-  ].filter(([, values]) => values.length > 0);
-  const select = h(
-    "select",
-    { id: "pick-value", change: (event) => selection.follow(event.target.value === "" ? null : Number(event.target.value)) },
-    h("option", { value: "" }, "all values"),
-    groups.map(([name, values]) =>
-      h("optgroup", { label: `${name}: ${values.length}` }, values.slice(0, MOST_LISTED).map(([value, text]) => h("option", { value }, text))),
-    ),
-  );
-  const other = h("option", { value: "", hidden: true });
-  select.append(other);
-  const number = h("input", { id: "type-value", type: "number", step: 1, class: "short", placeholder: "type one", "aria-label": "or type a value" });
-  number.addEventListener("change", () => selection.follow(number.value === "" ? null : Number(number.value)));
-  const show = () => {
-    const { value } = selection;
-    number.value = value ?? "";
-    const listed = [...select.options].some((option) => option !== other && option.value === String(value ?? ""));
-    other.hidden = listed;
-    other.value = other.textContent = listed ? "" : String(value);
-    select.value = String(value ?? "");
-  };
+/** A list of every value: first the lost and missing ones, then the stale ones from the slowest, then the others. */
+export function picker({ values }, selection) {
+  const all = new Set([...EXPLAINED.flatMap((fate) => d3.sort(values.withFate(fate), (value) => fate === "stale" && -values.latency(value))), ...values.broadcast.keys(), ...values.columns.value]);
+  const text = (value, fate = "no details") => `${value}: ${fate}${fate === "stale" ? ` for ${values.latency(value)} ms` : ""}`;
+  const select = h("select", { id: "pick-value", change: () => selection.follow(select.value === "" ? null : Number(select.value)) }, new Option("all values", ""));
+  all.forEach((value) => select.append(new Option(text(value, values.fate(value)), value)));
+  // A browser's own search would stop at 82 when the reader types 8.
+  let [typed, typedAt] = ["", 0];
+  select.addEventListener("keypress", (event) => {
+    if (/^\d$/.test(event.key)) {
+      event.preventDefault();
+      [typed, typedAt] = [(event.timeStamp - typedAt < TYPING_PAUSE ? typed : "") + event.key, event.timeStamp];
+      if (all.has(Number(typed))) {
+        selection.follow(Number(typed));
+      }
+    }
+  });
+  const show = () => (select.value = selection.value ?? "");
   selection.onChange(show);
   show();
-  return [h("label", { for: "pick-value" }, "Value ", select), h("label", { for: "type-value" }, "or ", number)];
+  return h("label", {}, "Value ", select);
 }
 
-/** What is known about a value; empty for none. */
+/** A numbered explanation of a value, and the table of nodes. The steps of a counterexample explain every value. */
 export function valuePanel(run, value) {
   if (value === null) {
-    return [];
+    return run.steps ? [facts(run.steps)] : [];
   }
   const fate = run.values.fate(value);
   const title = EXPLAINED.includes(fate) ? question(value, fate) : `How value ${value} spread`;
-  return [h("h3", {}, title), ...explanation(run, value, fate)];
+  return [h("h3", {}, title), ...explanation(run, value)];
 }
 
-function explanation(run, value, fate) {
+function explanation(run, value) {
   const { results, values } = run;
-  const explained = results.explanations.find((each) => each.value === value);
-  const parts = [];
-  if (explained) {
-    parts.push(h("ol", { class: "facts" }, explained.text.map((sentence) => h("li", { class: "said" }, prose(sentence)))));
-  }
-  if (fate === "stale") {
-    parts.push(h("p", { class: "stable-latency" }, latencyText(run, value)));
-  }
-  if (!values.has(value)) {
-    const begun = values.broadcast.has(value);
-    parts.push(h("p", {}, begun ? `This page has details for only ${values.count} of the ${values.total} values, and value ${value} is not among them.` : `This page has no record of a client broadcasting value ${value}.`));
-    return parts;
-  }
-  if (!values.areTraced) {
-    parts.push(h("p", {}, "It is not known which messages carried this value."));
-    return parts;
+  const explained = run.steps ?? results.explanations.find((each) => each.value === value)?.text;
+  if (!values.has(value) || !values.areTraced) {
+    const why = values.has(value) ? "It is not known which messages carried this value." : `This page has details for only ${values.count} of the ${values.total} values, and value ${value} is not among them.`;
+    return [explained ? facts(explained) : h("p", {}, why)];
   }
   const nodes = journeyOf(run, value);
-  if (!explained) {
-    parts.push(h("p", { class: "spread" }, spreadText(run, value, nodes)));
-    if (!run.steps && EXPLAINED.includes(fate)) {
-      parts.push(h("p", { class: "note" }, "The table shows what happened on each node."));
-    }
-  }
-  parts.push(table(run, value, nodes));
+  const parts = [facts(explained ?? story(run, value, nodes)), table(run, value, nodes)];
   if (run.messages && !run.messages.hasAllOf(value)) {
     parts.push(h("p", { class: "note" }, run.messages.columns.unseen
       ? "The workbench can't always tell how a value reached a node, so other messages may have carried this value too."
@@ -89,22 +59,24 @@ function explanation(run, value, fate) {
   return parts;
 }
 
-/** What the number in the list of values means. */
-function latencyText(run, value) {
-  const { columns } = run.values;
-  const i = columns.value.indexOf(value);
-  return `The value's stable latency is ${columns.latency[i]} ms. A node first acknowledged or showed the value at ${run.clock(columns.known[i])}, but a read ${columns.latency[i]} ms later still lacked it.`;
+/** Groups the nodes for which a function returns equal data. */
+function alike(nodes, key) {
+  return [...d3.group(nodes, (each) => JSON.stringify(key(each))).values()];
 }
 
-/** The frontier: who had it, and what stopped it on the way to the others. Nodes that are alike share a row or a paragraph. */
+/** Explains a value that the results don't explain: how it spread, and what stopped it. Nodes that are alike share a sentence. */
+function story(run, value, nodes) {
+  const sendersAndCauses = ({ tries }) => d3.sort(new Set(tries.map((i) => `${run.messages.src(i)} ${run.messages.lostBy(i)}`)));
+  const groups = alike(nodes, (each) => [sendersAndCauses(each), each.had === Infinity, neverGot(run, each.node, value)]);
+  const [origin, ...spread] = spreadSentences(run, value, nodes);
+  const stale = run.values.fate(value) === "stale" && `A read still lacked the value ${run.values.latency(value)} ms after a node first acknowledged or showed it.`;
+  return [origin, ...groups.flatMap((group) => [tryText(run, group), neverText(run, value, group)]), stale, ...spread].filter(Boolean);
+}
+
+/** Which nodes had the value, and since when. Nodes that are alike share a row. */
 function table(run, value, nodes) {
-  const alike = (key) => [...d3.group(nodes, (each) => JSON.stringify(key(each))).values()];
   const state = ({ node }) => (run.values.since(node, value) === Infinity ? "lacked" : "held");
   const cells = (each) => [hadText(run, value, each), each.lastRead === null ? "" : `${each.lastRead.shows ? "shows it" : "lacks it"} at ${run.clock(each.lastRead.time)}`];
-  const sendersAndCauses = ({ tries }) => d3.sort(new Set(tries.map((i) => `${run.messages.src(i)} ${run.messages.lostBy(i)}`)));
-  const undelivered = alike((each) => [sendersAndCauses(each), each.had === Infinity, neverGot(run, each.node, value)])
-    .map((group) => [tryText(run, group), neverText(run, value, group)].join(" ").trim())
-    .filter((text) => text !== "");
   return h(
     "table",
     { class: "frontier" },
@@ -113,7 +85,7 @@ function table(run, value, nodes) {
     h(
       "tbody",
       {},
-      alike((each) => [state(each), cells(each)]).map((group) =>
+      alike(nodes, (each) => [state(each), cells(each)]).map((group) =>
         h(
           "tr",
           { class: state(group[0]) },
@@ -122,7 +94,6 @@ function table(run, value, nodes) {
         ),
       ),
     ),
-    h("tfoot", {}, undelivered.map((text) => h("tr", {}, h("td", { colspan: 3 }, prose(text))))),
   );
 }
 

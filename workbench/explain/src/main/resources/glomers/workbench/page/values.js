@@ -28,6 +28,11 @@ export class Values {
     return FATES[this.columns.fate[this.#index.get(value)]];
   }
 
+  /** A value's stable latency, in milliseconds. */
+  latency(value) {
+    return this.columns.latency[this.#index.get(value)];
+  }
+
   /** When a value was first broadcast; 0 if that is not known. */
   begun(value) {
     return this.broadcast.get(value) ?? 0;

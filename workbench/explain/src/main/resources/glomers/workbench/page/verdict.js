@@ -1,7 +1,7 @@
 // The first section: is it right, what did it cost, and how to repeat it; and a later one: why values were lost or stale.
-import { commandLine, h, prose, section } from "glomers/dom";
+import { commandLine, facts, h, prose, section } from "glomers/dom";
 import { count } from "glomers/format";
-import { question, terms } from "glomers/terms";
+import { question } from "glomers/terms";
 
 const VERDICTS = { true: ["valid", "Valid"], false: ["invalid", "Invalid"], unknown: ["unknown", "Unknown"] };
 
@@ -82,40 +82,10 @@ function findings(results) {
   );
 }
 
-/**
- * The explanations, and what words mean.
- *
- * @param onValue called with a value that the reader wants to follow; null if the page has no diagram of its messages
- * @param {number | null} followed the value that the diagram itself explains
- */
-export function reasons(run, onValue, followed) {
-  return h("div", {}, run.isSmall ? null : explanations(run, onValue, followed), terms());
-}
-
-function explanations(run, onValue, followed) {
-  const { results } = run;
-  const others = results.explanations.filter(({ value }) => onValue === null || value !== followed);
-  if (others.length === 0) {
-    return null;
-  }
-  const explained = others.map((explanation, i) => {
-    return h(
-      "details",
-      { open: onValue === null && i === 0 && explanation.outcome !== "stale" },
-      h("summary", {}, question(explanation.value, explanation.outcome)),
-      h("ol", { class: "facts" }, explanation.text.map((sentence) => h("li", { class: "said" }, prose(sentence)))),
-      onValue && h("button", { type: "button", click: () => onValue(explanation.value) }, `Follow value ${explanation.value}`),
-    );
-  });
-  const [{ outcome: worst }] = others;
-  return worst !== "stale"
-    ? section("why", onValue === null ? "Why" : "What happened to other values", explained, further(results, onValue !== null))
-    : h("details", { id: "why" }, h("summary", {}, "Why were values stale?"), explained);
-}
-
-/** Says that not all lost values are explained. */
-function further({ explanations: explained, workload }, canFollow) {
-  const more = (workload["lost-count"] ?? 0) - explained.filter(({ outcome }) => outcome === "lost").length;
-  const what = `${count(more, "more value")} ${more === 1 ? "was" : "were"} lost.${canFollow ? " Choose a value in the bar to see what happened to it." : ""}`;
-  return more > 0 ? h("p", { class: "note" }, what) : null;
+/** The explanations, for a page that has no diagram to show them beside; null if there are none. */
+export function reasons({ results: { explanations, workload } }) {
+  const explained = explanations.map(({ value, outcome, text }, i) => h("details", { open: i === 0 && outcome !== "stale" }, h("summary", {}, question(value, outcome)), facts(text)));
+  const more = (workload["lost-count"] ?? 0) - explanations.filter(({ outcome }) => outcome === "lost").length;
+  const note = more > 0 ? h("p", { class: "note" }, `${count(more, "more value")} ${more === 1 ? "was" : "were"} lost.`) : null;
+  return explained.length === 0 ? null : section("why", "Why", explained, note);
 }

@@ -46,7 +46,7 @@ export function whyEmpty(run, { value, window: [from, to], isWholeRun }, node = 
     value === null ? "" : ` for value ${value}`,
     isWholeRun ? "" : ` from ${run.clock(from)} to ${run.clock(to)}`,
   ];
-  const buttons = [value === null ? [] : '"All values"', isWholeRun ? [] : '"Whole run"'].flat();
+  const buttons = [value === null ? [] : '"all values"', isWholeRun ? [] : '"Whole run"'].flat();
   return `This page has no messages${choices.join("")}.${buttons.length > 0 ? ` To see more, choose ${buttons.join(" or ")}.` : ""}`;
 }
 

@@ -53,14 +53,13 @@ export function windowControls(run, selection, chosenIn) {
   };
   const button = (text, title, click) => h("button", { type: "button", title, "aria-label": text.length === 1 ? title : null, click }, text);
   return h(
-    "form",
-    { class: "controls times", submit: (event) => event.preventDefault(), "aria-label": "The period that the diagram shows" },
+    "span",
+    { role: "group", "aria-label": "The period that the diagram shows" },
     button("+", "Zoom in", () => scaled(0.5)),
     button("−", "Zoom out", () => scaled(2)),
     button("↑", "Earlier", () => moved(-0.5)),
     button("↓", "Later", () => moved(0.5)),
     button("Fit", "Zoom to fit the messages", fit),
-    h("span", { class: "hint" }, "When the diagram is to scale, drag to pan and Ctrl+scroll to zoom."),
   );
 }
 
