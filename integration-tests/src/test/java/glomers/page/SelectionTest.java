@@ -110,6 +110,16 @@ class SelectionTest {
   }
 
   @Test
+  void a_value_beyond_the_end_of_a_long_list_can_be_typed() {
+    try (Browser page = open("simulate 3a --rate 1000 --time-limit 5 --seed 1")) {
+      assertThat(page.count("#pick-value [value='2211']")).isZero();
+      page.one("#pick-value").sendKeys("2211");
+      assertThat(page.texts("#pick-value :checked, .panel h3"))
+          .containsExactly("2211: stable", "How value 2211 spread");
+    }
+  }
+
+  @Test
   void typing_a_period_does_not_scroll_the_page() {
     try (Browser page = open("simulate 3c --seed 1")) {
       page.see("replay");

@@ -4,17 +4,25 @@ import { question } from "glomers/terms";
 import { journeyOf, neverGot, neverText, spreadSentences, tryText } from "glomers/journey";
 import { heldText } from "glomers/words";
 
+/** A longer list would make the page slow. Any other value can be typed. */
+const MAX_LISTED = 2000;
+
 /** Digits that are typed within this many milliseconds of each other form one number. */
 const TYPING_PAUSE = 1000;
 
 const EXPLAINED = ["lost", "missing", "stale"];
 
-/** A list of every value: first the lost and missing ones, then the stale ones from the slowest, then the others. */
+/** The control that chooses a value. It lists first the lost and missing ones, then the stale ones from the slowest, then the others. */
 export function picker({ values }, selection) {
   const all = new Set([...EXPLAINED.flatMap((fate) => d3.sort(values.withFate(fate), (value) => fate === "stale" && -values.latency(value))), ...values.broadcast.keys(), ...values.columns.value]);
-  const text = (value, fate = "no details") => `${value}: ${fate}${fate === "stale" ? ` for ${values.latency(value)} ms` : ""}`;
-  const select = h("select", { id: "pick-value", change: () => selection.follow(select.value === "" ? null : Number(select.value)) }, new Option("all values", ""));
-  all.forEach((value) => select.append(new Option(text(value, values.fate(value)), value)));
+  const option = (value, fate = values.fate(value) ?? "no details") => new Option(`${value}: ${fate}${fate === "stale" ? ` for ${values.latency(value)} ms` : ""}`, value);
+  const select = h(
+    "select",
+    { id: "pick-value", change: () => selection.follow(select.value === "" ? null : Number(select.value)) },
+    new Option("all values", ""),
+    [...all].slice(0, MAX_LISTED).map((value) => option(value)),
+    all.size > MAX_LISTED ? h("option", { disabled: true }, "for more, close this list and type a number") : null,
+  );
   // A browser's own search would stop at 82 when the reader types 8.
   let [typed, typedAt] = ["", 0];
   select.addEventListener("keypress", (event) => {
@@ -26,7 +34,10 @@ export function picker({ values }, selection) {
       }
     }
   });
-  const show = () => (select.value = selection.value ?? "");
+  const show = () => {
+    const chosen = select.querySelector(`[value="${selection.value ?? ""}"]`) ?? select.appendChild(option(selection.value));
+    chosen.selected = true;
+  };
   selection.onChange(show);
   show();
   return h("label", {}, "Value ", select);
