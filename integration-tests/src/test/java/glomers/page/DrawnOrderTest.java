@@ -89,6 +89,40 @@ class DrawnOrderTest {
         .containsPattern("\\. But n\\d was paused until ");
   }
 
+  @Tag("slow")
+  @Test
+  void a_crash_stands_between_the_requests_that_its_node_handled_and_those_that_it_stopped(
+      @TempDir Path directory) throws Exception {
+    Files.writeString(
+        directory.resolve("crash.json"),
+        """
+        {"node-count": 3, "concurrency": "2n",
+         "operations": [{"at": "1 s", "node": "n0", "broadcast": 7},
+                        {"at": "1 s", "node": "n1", "read": true},
+                        {"at": "1 s", "node": "n1", "read": true},
+                        {"at": "1 s", "node": "n1", "read": true},
+                        {"at": "1 s", "node": "n1", "read": true},
+                        {"at": "1 s", "node": "n1", "broadcast": 8},
+                        {"at": "1 s", "node": "n1", "broadcast": 9}],
+         "faults": [{"fault": "crash", "from": "0 s", "to": "2 s", "nodes": ["n1"], "at-output": 2}]}
+        """);
+    try (Browser page =
+        Browser.open(Report.pageOf(directory, "simulate 3b --scenario crash.json"))) {
+      String crash = "n1 crashed (crash 1)";
+      page.select("pick-value", 7);
+      assertThat(page.texts(".what"))
+          .containsSubsequence(
+              "n0 → n1 broadcast arrives", "client to n1: read shows value 7", crash);
+      page.select("pick-value", "");
+      assertThat(page.texts(".what"))
+          .containsSubsequence("n0 → n1 broadcast 7 arrives", "client to n1: read", crash)
+          .containsSubsequence(
+              "client to n1: broadcast 8, acknowledged",
+              crash,
+              "client to n1: broadcast 9, but n1 crashed when the request arrived");
+    }
+  }
+
   /** Finds the class and the first point of shapes. */
   private static List<MatchResult> shapes(String svg, String classes) {
     return Pattern.compile("class=\"(" + classes + ")\" \\w+=\"(\\d+)\" \\w+=\"(\\d+)\"")

@@ -39,6 +39,14 @@ class NodeTableTest {
     }
   }
 
+  @Test
+  void an_explanation_names_the_crash_that_took_the_value() {
+    try (Browser page =
+        Browser.open(Report.of("simulate 3a --nemesis crash --seed 1".split(" ")).page())) {
+      assertThat(story(page)).contains("n0 had the value, but crashed at ");
+    }
+  }
+
   /** Returns what the page says about its first value if the results have no explanation. */
   private static String story(Browser page) {
     page.runAsync(

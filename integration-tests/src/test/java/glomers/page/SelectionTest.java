@@ -62,7 +62,7 @@ class SelectionTest {
     try (Browser page = open("simulate 3c --seed 1")) {
       assertThat(page.count(MESSAGES + ".reply")).isZero();
       assertThat(page.one("#diagram .note").getText())
-          .contains("hide the replies that were not lost");
+          .contains("choose \"All replies\" in Filters");
       assertThat(page.one("#all-replies").isDisplayed()).isFalse();
       page.one("#show-filters").click();
       page.select("pick-type", "broadcast_ok");
@@ -103,8 +103,8 @@ class SelectionTest {
     try (Browser page = open("simulate 3c --seed 1")) {
       assertThat(page.texts("#pick-value option"))
           .hasSize(1 + 97)
-          .startsWith("all values", "72: stale for 2628 ms");
-      page.one("#pick-value").sendKeys("7");
+          .startsWith("all values", "72: stable latency 2628 ms");
+      page.one("#pick-value").sendKeys("8:7");
       assertThat(page.one(".panel h3").getText()).contains("value 7 ");
     }
   }

@@ -22,20 +22,17 @@ class TimelineTest {
   }
 
   @Test
-  void a_sentence_replaces_a_chart_for_as_long_as_it_has_nothing_to_show() {
+  void a_sentence_replaces_a_chart_that_is_empty_for_the_whole_run() {
     try (Browser page = Browser.open(Report.of("simulate", "3b", "--seed", "1").page())) {
       assertThat(page.all(".chart:not(#traffic)"))
           .extracting(WebElement::getText)
           .containsExactly(
-              "No value reached one node later than another.",
+              "No node lagged behind the others for long enough to show in a chart.",
               "No value was stale: every stable latency was under 1 ms.",
               "No client waited for a reply: every operation took 0 ms.");
     }
     try (Browser page = Browser.open(Report.of("simulate", "3c", "--seed", "1").page())) {
       page.select("time-from", 25);
-      assertThat(page.all("#knowledge svg, #stable-latency svg"))
-          .noneMatch(WebElement::isDisplayed);
-      page.one("#whole-run").click();
       assertThat(page.all("#knowledge svg, #stable-latency svg"))
           .hasSize(2)
           .allMatch(WebElement::isDisplayed);

@@ -123,7 +123,7 @@ public final class ComparisonTable {
         figures.completed() ? figures.missing() : "-",
         ResultRows.messagesPerOperation(outcome),
         RunFigures.text(figures.messagesPerValue(), 1),
-        figures.missing() > 0 ? "-" : RunFigures.text(figures.medianDelay(), 0),
+        Double.isInfinite(figures.medianDelay()) ? "" : RunFigures.text(figures.medianDelay(), 0),
         RunFigures.text(figures.longestDelay(), 0),
         row.retries.retries() + (row.retries.complete() ? "" : "+"),
         outcome.quiescence().map(quiescence -> quiet(quiescence)).orElse("-"),

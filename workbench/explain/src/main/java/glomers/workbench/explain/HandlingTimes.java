@@ -34,6 +34,11 @@ final class HandlingTimes implements MessageColumns.BroadcastListener {
     }
   }
 
+  /** Whether a broadcast reached its node at the instant of its invocation. */
+  boolean arrivedAtOnce(ClientCall call) {
+    return arrivals.getOrDefault(call.begin().index(), Possession.NEVER) == call.begin().time();
+  }
+
   /** Returns the time for a broadcast. Without a recorded arrival, its invocation stands in. */
   long of(ClientCall call) {
     long time = of(call.node(), arrivals.getOrDefault(call.begin().index(), call.begin().time()));

@@ -96,6 +96,21 @@ public record TracedRun(
     return held;
   }
 
+  /** Returns the broadcasts that began at the instant of their node's crash, but came too late. */
+  public List<ClientCall> broadcastsBehindCrashes() {
+    return calls.all().stream()
+        .filter(
+            call ->
+                call.begin().isBroadcast()
+                    && !call.worked()
+                    && !possession.handling.arrivedAtOnce(call))
+        .filter(
+            call ->
+                crashes.of(call.node()).stream()
+                    .anyMatch(crash -> crash.begin() == call.begin().time()))
+        .toList();
+  }
+
   /** When the last of the messages that were read was delivered or lost; 0 if none was. */
   public long lastArrival() throws IOException {
     long last = 0;

@@ -106,6 +106,15 @@ public final class ValueColumns {
               .filter(node -> run.get().finalReads().shown(node).isEmpty())
               .map(nodes::indexOf)
               .toList());
+      map.put(
+          "tooLate",
+          run.get().broadcastsBehindCrashes().stream()
+              .map(
+                  call ->
+                      new long[] {
+                        call.begin().broadcastValue(), RunData.micros(call.begin().time())
+                      })
+              .toList());
       if (!held.isEmpty()) {
         map.put("held", held);
       }

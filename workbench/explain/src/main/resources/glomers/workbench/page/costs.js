@@ -1,5 +1,6 @@
 // What each program costs in each scenario: a row a kind of cost, a bar a program. All bars of a row have one scale.
 import { h, section } from "glomers/dom";
+import { list } from "glomers/format";
 import { blockId } from "glomers/scoreboard";
 import { legendOf } from "glomers/chart";
 
@@ -110,7 +111,7 @@ export function costliest({ runs, nodes }) {
   }
   const tied = sorted.filter((run) => one(perValue(run)) === one(perValue(most)));
   if (tied.length > 1) {
-    const names = new Intl.ListFormat("en-GB").format(tied.map(({ node }) => `"${node}"`));
+    const names = list(tied.map(({ node }) => `"${node}"`));
     return `The programs ${names} each send ${one(perValue(most))} messages per value${tied.length < runs.length ? ", more than any other" : ""}.`;
   }
   const each = (kind) => most.messages[kind] / most.results.workload["attempt-count"];
@@ -121,7 +122,7 @@ export function costliest({ runs, nodes }) {
     each("reply") > 0 ? `${one(each("reply"))} are replies` : null,
   ].filter((text) => text !== null);
   const times = next === undefined || one(perValue(most) / perValue(next)) === "1.0" ? "" : `, ${one(perValue(most) / perValue(next))} times as many as "${next.node}"`;
-  return `The program "${most.node}" sends the most messages: ${one(perValue(most))} per value${times}. Of these, ${new Intl.ListFormat("en-GB").format(made)}.`;
+  return `The program "${most.node}" sends the most messages: ${one(perValue(most))} per value${times}. Of these, ${list(made)}.`;
 }
 
 function rows(cost, { runs, targets }) {
@@ -159,13 +160,9 @@ function filling(cost, run, number, most) {
 }
 
 function fill(type, share) {
-  const element = h("span", { class: `fill ${type}` });
-  element.style.width = `${share * 100}%`;
-  return element;
+  return h("span", { class: `fill ${type}`, style: `width: ${share * 100}%` });
 }
 
 function mark(share) {
-  const element = h("span", { class: "goal" });
-  element.style.left = `${share * 100}%`;
-  return element;
+  return h("span", { class: "goal", style: `left: ${share * 100}%` });
 }

@@ -23,30 +23,38 @@ class Event {
 export function eventsOf(run, { messages, operations, faults, repeats = [], value = null }) {
   const m = run.messages;
   const marks = d3.sort(operations).map((i) => new Event(run.operations.isRead(i) ? "read" : "broadcast", run.timeOf(i, value), run.operations.node(i), i));
-  // A read follows the messages of its instant, unless it missed the value that one of them brought, or its node then crashed.
-  const isLast = ({ kind, time, node, i }) => kind === "read" && !run.crashInHandler(node, time) && !(run.values.held(node, value).some(([from]) => from === time) && run.operations.shows(i, value) === false);
+  // A read follows the messages of its instant, unless it missed the value that one of them brought. So does a broadcast that a crash stopped.
+  const isLast = ({ kind, time, node, i }) =>
+    kind === "read"
+      ? !(value !== null && run.operations.shows(i, value) === false && (run.crashInHandler(node, time) || run.values.held(node, value).some(([from]) => from === time)))
+      : kind === "broadcast" && run.values.columns.tooLate?.some(([late, at]) => at === time && late === run.operations.value(i));
+  // The crash inside a handler that an event is, or that a read directly precedes.
+  const crashOf = (event) => {
+    const { kind, time, node, i } = event;
+    return kind === "fault" ? run.faults[i].inHandler && run.faults[i] : kind === "read" && isLast(event) && run.crashInHandler(node, time);
+  };
   const heals = faults.filter((f) => !run.faults[f].open).map((f) => new Event("heal", run.faults[f].end, null, f));
   const isInstant = ({ i }) => run.faults[i].begin === run.faults[i].end;
   const begins = faults.map((f) => new Event("fault", run.faults[f].begin, null, f));
-  const isInHandler = ({ kind, i }) => kind === "fault" && run.faults[i].inHandler;
   const others = [
     ...heals.filter((heal) => !isInstant(heal)),
-    ...begins.filter((begin) => !isInHandler(begin)),
+    ...begins.filter((begin) => !crashOf(begin)),
     ...heals.filter(isInstant),
     ...marks.filter((mark) => !isLast(mark)),
-    ...begins.filter(isInHandler),
+    ...[...marks, ...begins].filter(crashOf),
     ...repeats.map((repeated) => new Event("repeats", repeated.first, null, repeated)),
-    ...marks.filter(isLast),
+    ...marks.filter((mark) => isLast(mark) && !crashOf(mark)),
   ].sort((a, b) => a.time - b.time);
   const events = [];
   const flow = m && new Flow(run, messages, value);
   const add = (kind, i, time) => events.push(kind === KIND.SEND ? new Event("send", time, m.src(i), i) : new Event(m.isDelivered(i) ? "arrival" : "loss", time, m.dest(i), i));
   for (const event of others) {
-    flow?.until(event.time, isLast(event), add);
+    const crash = crashOf(event);
+    flow?.until(event.time, isLast(event) && !crash, add);
     if (event.kind === "broadcast") {
       flow?.broadcast(event.i, event.time, add);
-    } else if (isInHandler(event)) {
-      flow?.untilCrash(run.faults[event.i], add);
+    } else if (crash) {
+      flow?.untilCrash(crash, add);
     }
     events.push(event);
   }
@@ -135,11 +143,6 @@ export function byNumber(run, { steps }, { value, room }) {
   };
 }
 
-/** The intervals in which a node had a value, without those that lie outside a period. */
-function heldDuring(run, node, value, [begin, end]) {
-  return run.values.held(node, value).filter(([from, until]) => from <= end && until >= begin);
-}
-
 /** Places by a scale of time. */
 export function byTime(run, window, value) {
   const scale = d3.scaleLinear(window, [TOP, HEIGHT - TOP]);
@@ -152,7 +155,7 @@ export function byTime(run, window, value) {
     arrived: (i) => scale(Math.min(m.arrived(i), run.end)),
     operation: (i) => scale(run.timeOf(i, value)),
     fault: (f) => [Math.max(0, scale(run.faults[f].begin)), Math.min(HEIGHT, scale(run.faults[f].end))],
-    held: (n, value) => heldDuring(run, n, value, window).map((times) => times.map((time) => (time === Infinity ? time : scale(time)))),
+    held: (n, value) => run.values.heldDuring(n, value, window).map((times) => times.map((time) => (time === Infinity ? time : scale(time)))),
     ticks: scale.ticks(10).map((time) => ({ y: scale(time), time })),
   };
 }
@@ -176,7 +179,7 @@ export function byStep(run, steps, { value, rows, room, stretch }) {
     return kind === "read" ? operations.shows(i, value) : kind === "broadcast" ? operations.value(i) === value : messages.values(i).includes(value);
   };
   // If the event that brought or took the value is not drawn, the bar begins or ends between two rows.
-  const between = (time) => (first((events) => events.at(-1).time > time) ?? height) - STEP / 2;
+  const between = (time) => (time < drawn[0] ? TOP : (first((events) => events.at(-1).time > time) ?? height) - STEP / 2);
   const since = (n, [from]) => first((events) => events.some((event) => event.time === from && shows(n, event))) ?? between(from);
   const until = (n, [, time]) => (time === Infinity ? time : (first(([{ kind, i }]) => kind === "fault" && faults[i].begin === time && faults[i].down.includes(n)) ?? between(time)));
   return {
@@ -186,7 +189,7 @@ export function byStep(run, steps, { value, rows, room, stretch }) {
     arrived: (i) => (steps.ofEnd.has(i) ? place(steps.ofEnd.get(i)) : place(steps.ofSend.get(i)) + STEP),
     operation: (i) => place(steps.ofOperation.get(i)),
     fault: (f) => [place(steps.ofFault.get(f)), steps.ofHeal.has(f) ? place(steps.ofHeal.get(f)) : height],
-    held: (n) => heldDuring(run, n, value, drawn).map((held) => [since(n, held), until(n, held)]),
+    held: (n) => run.values.heldDuring(n, value, drawn).map((held) => [since(n, held), until(n, held)]),
     ticks: steps.steps.map((events, s) => ({ y: place(s), time: steps.time(s), events })).map((tick, s, all) => ({ ...tick, same: s > 0 && run.clock(all[s - 1].time) === run.clock(tick.time) })),
   };
 }

@@ -24,7 +24,7 @@ function source(run, node, value) {
     return { from: null, message: null };
   }
   const { operations, messages } = run;
-  const message = messages?.of(value).find((i) => messages.dest(i) === node && run.isHandledAt(i, had));
+  const message = messages.of(value).find((i) => messages.dest(i) === node && run.isHandledAt(i, had));
   // A request that repeats the value may still be waiting when a peer's message arrives.
   const isOvertaken = (i) => message !== undefined && operations.begin(i) > run.values.begun(value) && operations.begin(i) < had;
   for (let i = 0; i < operations.count; i++) {
@@ -49,7 +49,7 @@ function lastRead(run, node, value) {
 /** Of a message that the network duplicated, the copies count as one, and only if none of them arrived. */
 function tries(run, value, { node, had }) {
   const m = run.messages;
-  const own = (m?.of(value) ?? []).filter((i) => m.dest(i) === node && m.sent(i) <= had);
+  const own = m.of(value).filter((i) => m.dest(i) === node && m.sent(i) <= had);
   const delivered = new Set(own.filter((i) => m.isDelivered(i)).map((i) => m.id(i)));
   return d3.groups(own.filter((i) => !delivered.has(m.id(i))), (i) => m.id(i)).map(([, [first]]) => first);
 }
@@ -102,7 +102,7 @@ export function neverText(run, value, nodes) {
   return `Nobody sent the value to ${those(nodes)} after ${run.clock(last)}${ended ? `, even though ${ended}` : ""}.`;
 }
 
-/** How the value spread, in sentences. The first names its origin. */
+/** How the value spread, in sentences. The first names its origin, and the second says how far it got. */
 export function spreadSentences(run, value, nodes) {
   const asked = d3.sort(nodes.filter((each) => each.from === "a client"), (each) => each.had);
   const holders = nodes.filter((each) => each.had < Infinity);
@@ -111,7 +111,7 @@ export function spreadSentences(run, value, nodes) {
   const last = Math.max(...holders.map((each) => each.had));
   const within = `within ${millis(Math.max(0, last - begun))}`;
   const m = run.messages;
-  if (holders.length > 1 && m) {
+  if (holders.length > 1) {
     const all = m.of(value);
     const brought = nodes.filter((each) => each.message !== null).length;
     const lost = all.filter((i) => m.lostBy(i) !== null).length;

@@ -16,6 +16,8 @@ export function knowledge(run, selection) {
   const lacks = (n, time) => (isUnknown(time) ? 0 : anywhere(time) - has[n](time));
   // The page opens with a value, but this chart shows all values until the reader chooses one.
   let isChosen = false;
+  // Once drawn, the chart stays for every period, so that the page does not jump.
+  let hasLag = false;
   selection.onChange((names) => (isChosen ||= names.includes("value")));
   return new Chart(run, selection, {
     id: "knowledge",
@@ -38,10 +40,9 @@ export function knowledge(run, selection) {
       const data = nodes.map((node, n) => d3.range(cells).map((c) => lacks(n, from + (c + 1) * step)));
       const most = d3.max(data.flat()) ?? 0;
       const limits = (values.count < values.total ? ` This covers only ${values.count} of the ${values.total} values.` : "") + unknownText(run);
-      if (most === 0) {
-        // A lag that is shorter than a cell may fall between two samples.
-        const isLevel = values.columns.value.every((value) => new Set(nodes.map((node, n) => String(values.held(n, value)))).size === 1);
-        return (isLevel ? "No value reached one node later than another." : `In this period, the page has no record of a node lagging behind the others for more than ${Math.ceil(step / 1000)} ms.`) + limits;
+      hasLag ||= most > 0;
+      if (!hasLag) {
+        return nodes.length < 2 ? "" : `No node lagged behind the others for long enough to show in a chart.${limits}`;
       }
       shades(data, most).forEach((stretches, shade) => {
         const path = stretches.map(({ n, first, last }) => `M${(first * chart.width) / cells} ${y(nodes[n])}H${(last * chart.width) / cells}v${y.bandwidth()}H${(first * chart.width) / cells}Z`);

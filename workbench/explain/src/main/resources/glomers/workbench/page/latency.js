@@ -25,12 +25,9 @@ export function operationLatency(run, selection) {
     label: () => `Latency of ${count(operations.count, "operation")} over time. The maximum is ${millis(most)}.`,
     draw(chart) {
       const shown = d3.range(operations.count).filter((i) => isIn(operations.begin(i), selection.window));
-      chart.note.textContent = operations.count < operations.total ? `This page includes only the first ${operations.count} of ${operations.total} operations.` : "";
-      if (shown.length === 0) {
-        return `There are no client operations to show in this period. ${chart.note.textContent}`;
-      }
+      chart.note.textContent = operations.count < operations.total ? `Only the first ${operations.count} of ${operations.total} operations are shown.` : "";
       if (most === 0 && [...present].every((kind) => kind.endsWith(", ok"))) {
-        return operations.count < operations.total ? `Each of the first ${count(operations.count, "operation")} took 0 ms.` : "No client waited for a reply: every operation took 0 ms.";
+        return operations.count === 0 ? "There were no client operations." : operations.count < operations.total ? `Each of the first ${count(operations.count, "operation")} took 0 ms.` : "No client waited for a reply: every operation took 0 ms.";
       }
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
@@ -63,9 +60,6 @@ export function stableLatency(run, selection) {
         return rows.length > 0 ? "No value was stale: every stable latency was under 1 ms." : "No value has a stable latency.";
       }
       const shown = rows.filter((i) => isIn(columns.known[i], selection.window));
-      if (shown.length === 0) {
-        return "There are no stable latencies to show in this period.";
-      }
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
       const known = [["0.5", "median"], ["0.99", "99%"], ["1", "max"]].filter(([quantile]) => quantiles[quantile] !== undefined);

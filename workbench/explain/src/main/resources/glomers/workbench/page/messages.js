@@ -83,7 +83,7 @@ export class Messages {
 
   /** Sorts indices into the order in which the messages were sent. */
   bySending(indices) {
-    return indices.sort((a, b) => this.sent(a) - this.sent(b) || this.id(a) - this.id(b) || a - b);
+    return sorted(indices, (a, b) => this.sent(a) - this.sent(b) || this.id(a) - this.id(b) || a - b);
   }
 
   /** When it was delivered or lost, or else sent. */
@@ -117,9 +117,7 @@ export class Messages {
 
   /** The indices of all messages, in the order in which they were sent. */
   get inOrder() {
-    const { sent, id } = this.columns;
-    this.#inOrder ??= sorted(new Uint32Array(this.count).map((_, i) => i), (a, b) => sent[a] - sent[b] || id[a] - id[b]);
-    return this.#inOrder;
+    return (this.#inOrder ??= this.bySending(new Uint32Array(this.count).map((_, i) => i)));
   }
 
   /** The indices of the messages that carry a value. */

@@ -30,6 +30,9 @@ export function sends(run, value) {
 /** A message that was sent so much later than its match, in microseconds, was not sent at the same point. */
 const LATER = 50_000;
 
+/** Identifies a message across runs. */
+const key = ({ src, dest, nth }) => `${src} ${dest} ${nth}`;
+
 /**
  * Compares what two runs did with a value. Messages are matched by link and by their number on the link; small differences of time count for
  * nothing.
@@ -38,7 +41,6 @@ const LATER = 50_000;
  *     same fate, before the first that is not; and that one, with its match in the other run
  */
 export function part(one, other) {
-  const key = ({ src, dest, nth }) => `${src} ${dest} ${nth}`;
   const maps = [one, other].map((messages) => new Map(messages.map((message) => [key(message), message])));
   const both = [one.map((message) => ({ in: 0, message })), other.map((message) => ({ in: 1, message }))].flat();
   both.sort((a, b) => a.message.sent - b.message.sent || a.in - b.in);
@@ -122,11 +124,10 @@ function alikeText(alike, nodes) {
 
 function partText({ in: which, message, other }, names, runs, all) {
   const { nodes } = runs[which];
+  const matches = new Map(all[1 - which].map((one) => [key(one), one]));
   const differs = (group) =>
     `in ${names[which]}, ${nodes[message.src]} ${message.nth > 1 ? "resends" : "sends"} the value to ${list(group.map(({ dest }) => nodes[dest]))}. In ${names[1 - which]}, ${nodes[message.src]} does not`;
   if (other !== undefined && isLater(other, message)) {
-    const key = ({ src, dest, nth }) => `${src} ${dest} ${nth}`;
-    const matches = new Map(all[1 - which].map((one) => [key(one), one]));
     const group = all[which].filter((one) => one.src === message.src && one.sent === message.sent && matches.has(key(one)) && isLater(matches.get(key(one)), one));
     return `${differs(group)} ${runs[1 - which].messages.columns.unseen ? "appear to " : ""}do so until ${seconds(other.sent)}`;
   }
@@ -134,10 +135,9 @@ function partText({ in: which, message, other }, names, runs, all) {
     const texts = [message, other].map((one) => (one.lostBy !== null ? `is stopped by ${one.lostBy}` : one.arrived === Infinity ? "is still in flight at the end" : `arrives at ${seconds(one.arrived)}`));
     return `in ${names[which]}, ${message.nth === 1 ? "the message" : "a retry"} from ${nodes[message.src]} to ${nodes[message.dest]} ${texts[0]}, but in ${names[1 - which]} it ${texts[1]}`;
   }
-  const has = new Set(all[1 - which].map(({ src, dest, nth }) => `${src} ${dest} ${nth}`));
   const again = message.nth > 1;
   const group = all[which].filter(
-    (one) => one.src === message.src && one.sent === message.sent && one.nth > 1 === again && !has.has(`${one.src} ${one.dest} ${one.nth}`),
+    (one) => one.src === message.src && one.sent === message.sent && one.nth > 1 === again && !matches.has(key(one)),
   );
   const until = runs[1 - which].followed ? ` in the messages shown (up to ${seconds(runs[1 - which].followed)})` : "";
   return `${differs(group)}${all[1 - which].length === 0 || runs[1 - which].messages.columns.unseen ? " appear to send it" : until && " do so"}${until}`;

@@ -20,7 +20,7 @@ export class Clock {
     /** When each event is shown, in milliseconds of playing at normal speed. */
     this.shown = new Float64Array(events.count);
     /** When each message is sent and when it arrives. */
-    const messages = events.run.messages?.count ?? 0;
+    const messages = events.run.messages.count;
     this.sent = new Float64Array(messages).fill(NaN);
     this.arrives = new Float64Array(messages).fill(NaN);
     let now = 0;

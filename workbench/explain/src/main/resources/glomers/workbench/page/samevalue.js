@@ -28,14 +28,14 @@ export function sameValue({ programs, scenarios }) {
   const note = h("p", { class: "note" });
   const faults = h("p", { class: "note", id: "other-faults" });
   // The names are outside the columns, because nothing inside a box that scrolls sideways can stick to the window.
-  const heads = h("div", { class: "columns heads" });
+  const heads = h("div", { class: "columns heads", wheel: ({ deltaX, deltaY, shiftKey }) => columns.scrollBy(deltaX || (shiftKey ? deltaY : 0), 0) });
   const columns = h("div", { class: "columns", tabindex: 0, role: "region", "aria-label": "How the value spreads in each program", scroll: () => (heads.scrollLeft = columns.scrollLeft) });
   const pickValue = h("select", { id: "pick-value", class: "long", change: () => show({ value: Number(pickValue.value) }) });
   const options = all.map((scenario) => [scenario.name, `${scenario.name}: ${scenario.settings}`, scenario === chosen.scenario]);
   const pickScenario = choice("Scenario", { id: "pick-scenario", class: "long" }, options, () => show({ scenario: all[pickScenario.control.selectedIndex], value: null }));
   const scale = h("button", { type: "button", "aria-pressed": "false", click: () => show({ toScale: !chosen.toScale }) }, "To scale");
   const replies = replySwitch((allReplies) => show({ allReplies }));
-  const runsOf = cached((scenario) => scenario.journeys.runs.map((data) => new Run(data)));
+  const runsOf = ({ journeys }) => (journeys.parsed ??= journeys.runs.map((data) => new Run(data)));
 
   function show(changes) {
     Object.assign(chosen, changes);
@@ -78,10 +78,10 @@ export function sameValue({ programs, scenarios }) {
     "How one value spreads",
     h("p", { class: "controls" }, pickScenario, h("label", {}, "Value ", pickValue), scale, replies),
     note,
-    legendOf(LEGEND),
-    h("div", { class: "side-by-side" }, heads, columns),
     faults,
     parts,
+    legendOf(LEGEND),
+    h("div", { class: "side-by-side" }, heads, columns),
   );
   return { element, draw: () => show({}) };
 }
@@ -99,11 +99,6 @@ function whyFaultsDiffer(runs) {
   const hasCrashes = runs.some((run) => run.faults.some((fault) => fault.down.length > 0));
   const crashes = hasCrashes ? " In a simulation, the nemesis may also delay a crash until the node is running a handler." : "";
   return `The faults differ between columns. The nemesis may prolong a fault that has not yet affected any message.${crashes}`;
-}
-
-function cached(make) {
-  const made = new Map();
-  return (key) => made.get(key) ?? made.set(key, make(key)).get(key);
 }
 
 /** What became of a value in each program: such as "lost by 3a, 3b; kept by 3c". */

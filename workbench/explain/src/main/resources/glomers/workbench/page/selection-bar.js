@@ -11,7 +11,9 @@ export function selectionBar(run, selection) {
   const toggle = h("button", { type: "button", id: "show-filters", "aria-controls": "filters", "aria-expanded": "false" }, "Filters");
   toggle.addEventListener("click", () => {
     const filters = /** @type {HTMLElement} */ (document.getElementById("filters"));
-    toggle.setAttribute("aria-expanded", !filters.toggleAttribute("hidden"));
+    // Filters that have scrolled out of view come back instead of closing.
+    filters.hidden = filters.getBoundingClientRect().top > 0;
+    toggle.setAttribute("aria-expanded", !filters.hidden);
     filters.scrollIntoView({ block: "nearest" });
   });
   return h(

@@ -84,7 +84,10 @@ function drawStrip(strip, run, selection) {
     .extent([[0, 0], [width, height]])
     .on("end", (event) => {
       if (event.sourceEvent) {
+        const { top } = strip.getBoundingClientRect();
         selection.set({ window: event.selection ? event.selection.map((place) => Math.round(x.invert(place))) : [0, run.end] });
+        // Keeps the strip under the pointer, although the diagram above it changes its height.
+        scrollBy(0, strip.getBoundingClientRect().top - top);
       }
     });
   const group = frame.append("g").attr("class", "brush").call(brush);

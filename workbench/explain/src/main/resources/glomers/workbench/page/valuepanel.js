@@ -1,5 +1,6 @@
 // The value that is followed: a picker, and beside the diagram why it was lost or stale, and who had it.
 import { facts, h, prose } from "glomers/dom";
+import { list } from "glomers/format";
 import { question } from "glomers/terms";
 import { journeyOf, neverGot, neverText, spreadSentences, tryText } from "glomers/journey";
 import { heldText } from "glomers/words";
@@ -15,7 +16,7 @@ const EXPLAINED = ["lost", "missing", "stale"];
 /** The control that chooses a value. It lists first the lost and missing ones, then the stale ones from the slowest, then the others. */
 export function picker({ values }, selection) {
   const all = new Set([...EXPLAINED.flatMap((fate) => d3.sort(values.withFate(fate), (value) => fate === "stale" && -values.latency(value))), ...values.broadcast.keys(), ...values.columns.value]);
-  const option = (value, fate = values.fate(value) ?? "no details") => new Option(`${value}: ${fate}${fate === "stale" ? ` for ${values.latency(value)} ms` : ""}`, value);
+  const option = (value, fate = values.fate(value) ?? "no details") => new Option(`${value}: ${fate === "stale" ? `stable latency ${values.latency(value)} ms` : fate}`, value);
   const select = h(
     "select",
     { id: "pick-value", change: () => selection.follow(select.value === "" ? null : Number(select.value)) },
@@ -29,9 +30,9 @@ export function picker({ values }, selection) {
     if (/^\d$/.test(event.key)) {
       event.preventDefault();
       [typed, typedAt] = [(event.timeStamp - typedAt < TYPING_PAUSE ? typed : "") + event.key, event.timeStamp];
-      if (all.has(Number(typed))) {
-        selection.follow(Number(typed));
-      }
+      selection.follow(Number(typed));
+    } else {
+      typed = "";
     }
   });
   const show = () => {
@@ -57,12 +58,12 @@ function explanation(run, value) {
   const { results, values } = run;
   const explained = run.steps ?? results.explanations.find((each) => each.value === value)?.text;
   if (!values.has(value) || !values.areTraced) {
-    const why = values.has(value) ? "It is not known which messages carried this value." : `This page has details for only ${values.count} of the ${values.total} values, and value ${value} is not among them.`;
+    const why = values.has(value) ? "It is not known which messages carried this value." : `This page has no details for value ${value}.`;
     return [explained ? facts(explained) : h("p", {}, why)];
   }
   const nodes = journeyOf(run, value);
   const parts = [facts(explained ?? story(run, value, nodes)), table(run, value, nodes)];
-  if (run.messages && !run.messages.hasAllOf(value)) {
+  if (!run.messages.hasAllOf(value)) {
     parts.push(h("p", { class: "note" }, run.messages.columns.unseen
       ? "The workbench can't always tell how a value reached a node, so other messages may have carried this value too."
       : `This page includes only ${run.messages.count} of the run's ${run.messages.total} messages, so other messages may have carried this value too.`));
@@ -79,9 +80,13 @@ function alike(nodes, key) {
 function story(run, value, nodes) {
   const sendersAndCauses = ({ tries }) => d3.sort(new Set(tries.map((i) => `${run.messages.src(i)} ${run.messages.lostBy(i)}`)));
   const groups = alike(nodes, (each) => [sendersAndCauses(each), each.had === Infinity, neverGot(run, each.node, value)]);
-  const [origin, ...spread] = spreadSentences(run, value, nodes);
+  const [origin, reach, ...totals] = spreadSentences(run, value, nodes);
+  const crashes = d3.sort(run.faults, ({ begin }) => begin).map(({ down, begin }) => {
+    const holders = down.filter((n) => run.values.held(n, value).some(([, until]) => until === begin));
+    return holders.length > 0 && `${list(holders.map((n) => run.nodes[n]))} had the value, but crashed at ${run.clock(begin)}.`;
+  });
   const stale = run.values.fate(value) === "stale" && `A read still lacked the value ${run.values.latency(value)} ms after a node first acknowledged or showed it.`;
-  return [origin, ...groups.flatMap((group) => [tryText(run, group), neverText(run, value, group)]), stale, ...spread].filter(Boolean);
+  return [origin, reach, ...groups.flatMap((group) => [tryText(run, group), neverText(run, value, group)]), ...crashes, stale, ...totals].filter(Boolean);
 }
 
 /** Which nodes had the value, and since when. Nodes that are alike share a row. */

@@ -69,11 +69,13 @@ export class Values {
     return had === Infinity ? [] : [[had, Infinity]];
   }
 
+  /** The intervals in which a node had a value, without those that lie outside a period. */
+  heldDuring(node, value, [begin, end]) {
+    return this.held(node, value).filter(([from, until]) => from <= end && until >= begin);
+  }
+
   /** Since when a node has a value at the end; Infinity if it lacks the value then. */
   since(node, value) {
-    if (this.columns.held?.[node] === undefined) {
-      return this.had(node, value);
-    }
     const [from, until] = this.held(node, value).at(-1) ?? [];
     return until === Infinity ? from : Infinity;
   }
