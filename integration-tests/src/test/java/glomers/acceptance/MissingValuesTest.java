@@ -50,8 +50,9 @@ class MissingValuesTest {
     LearnerProgram.STORMS_LATER.writeTo(directory);
     String compare = "compare mine 3b --challenge 3b --no-report";
 
-    assertThat(run(compare).output()).containsPattern("mine +invalid +- +- +- ");
-    assertThat(run(compare + " --seeds 1").output()).containsPattern("mine +0 of 1 +- +- ");
+    assertThat(run(compare).output()).containsPattern("mine +invalid +- +[0-9.]+ +[0-9.]+ +- +- ");
+    assertThat(run(compare + " --seeds 1").output())
+        .containsPattern("mine +0 of 1 +[0-9.]+ +- +-\n");
     assertThat(run(compare + " --seeds 1 --json").output())
         .contains("\"node\":\"mine\",\"missing-count\":0,\"half-ms\":0,\"all-ms\":0");
   }
@@ -85,8 +86,8 @@ class MissingValuesTest {
   @Test
   void a_comparison_counts_missing_values_and_gives_them_no_latency() throws Exception {
     assertThat(run("compare 3a 3b --challenge 3c --no-report").output())
-        .containsPattern("3a +invalid +97 +- +never ")
-        .containsPattern("3b +invalid +35 +- +never ")
+        .containsPattern("3a +invalid +97 +0.0 +0.0 +for ever ")
+        .containsPattern("3b +invalid +35 +1.8 +4.0 +for ever ")
         .contains("35 values are missing: 53 messages were dropped");
   }
 
