@@ -65,9 +65,27 @@ class FullHeapTest {
     assertThat(run.status()).isEqualTo(1);
   }
 
-  /** The leak begins after the test, in the run that tells late values from lost ones. */
   @Test
   void the_static_fields_of_a_dropped_run_are_freed() throws Exception {
+    assertVerdictSurvives("for (int j = 0; j < 1_000; j++) LEAK.add(new long[20]);");
+  }
+
+  @Test
+  void a_run_that_takes_the_last_byte_can_still_be_dropped() throws Exception {
+    assertVerdictSurvives(
+        """
+        for (int size = 1 << 20; ; size /= 8) {
+          try {
+            while (true) LEAK.add(new long[size]);
+          } catch (OutOfMemoryError e) {
+            if (size == 0) throw e;
+          }
+        }
+        """);
+  }
+
+  /** The leak begins after the test, in the run that tells late values from lost ones. */
+  private void assertVerdictSurvives(String leak) throws Exception {
     String start =
         """
         record Gossip(long value) implements glomers.common.protocol.Body {}
@@ -75,9 +93,10 @@ class FullHeapTest {
         public void start(Node node, List<String> args) {
           node.on(Gossip.class, request -> {});
           for (int i = 0; i < 2_000; i++) node.runLater(java.time.Duration.ofSeconds(45), () -> {
-            for (int j = 0; j < 1_000; j++) LEAK.add(new long[20]);
+            %s
           });
-        """;
+        """
+            .formatted(leak);
     String source = PROGRAM.formatted(0).replaceFirst("public void start.*", start);
     CommandLineRun run = run(source, "simulate mine --challenge 3b --seed 1");
     assertThat(run.status()).as(run.err()).isEqualTo(1);

@@ -156,11 +156,30 @@ public final class ProgramGuard {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
+    } catch (OutOfMemoryError e) {
+      abandonAndWait(end);
+      throw e;
     } finally {
       if (!end.isDone()) {
         setAbandoned();
         end.cancel(true);
       }
+    }
+  }
+
+  /**
+   * Gives the simulation's thread a limited time to end, because it holds the memory that the
+   * caller needs to go on. This polls, since waiting for a future would allocate.
+   */
+  private void abandonAndWait(Future<?> end) {
+    try {
+      for (int looks = 0; looks < MOST_LOOKS && !end.isDone(); looks++) {
+        setAbandoned();
+        Thread.sleep(LOOK_MILLIS);
+      }
+      Thread.sleep(LOOK_MILLIS); // a future is done a moment before it lets go of its task
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -174,6 +193,7 @@ public final class ProgramGuard {
       }
       return result;
     } catch (Error e) {
+      HeapWatch.releaseReserve();
       statics.discard();
       RecordMapper.forgetTypes();
       throw e;

@@ -20,7 +20,10 @@ public final class HeapWatch {
   private static final long POLL_MILLIS = 100;
   private static final int COLLECTIONS_PER_ALARM = 3;
   private static final int MAX_IGNORED_ALARMS = 3;
+  private static final int RESERVE_BYTES = 1 << 20;
   private static final AtomicInteger ALARMS = new AtomicInteger();
+
+  private static volatile byte[] reserve; // null from its release until the heap has room again
 
   private long lastCollection;
   private int fullInARow;
@@ -58,6 +61,11 @@ public final class HeapWatch {
     }
   }
 
+  /** Frees a little memory, so that a run that has filled the heap can clean up and report it. */
+  public static void releaseReserve() {
+    reserve = null;
+  }
+
   /** Whether an exception is an {@link OutOfMemoryError}, or was caused by one. */
   public static boolean isCauseOf(Throwable thrown) {
     return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
@@ -76,6 +84,9 @@ public final class HeapWatch {
     // The management beans take time and memory to load, so they wait until half the heap is used.
     if (runtime.totalMemory() - runtime.freeMemory() < capacity / 2) {
       fullInARow = 0;
+      if (reserve == null) {
+        reserve = new byte[RESERVE_BYTES];
+      }
     } else if (isAlarming(collections(), survivingShare(poolsAfterCollection(), capacity))) {
       ALARMS.incrementAndGet();
     }

@@ -2,10 +2,14 @@ package glomers.workbench.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProgramGuardTest {
@@ -41,6 +45,33 @@ class ProgramGuardTest {
     earlier.run(() -> true, overrun -> false);
     assertThat(simulate(() -> assertThatIllegalStateException().isThrownBy(earlier::checkUse)))
         .hasValueSatisfying(problem -> assertThat(problem).contains("from another run", "--real"));
+  }
+
+  @Test
+  @Tag("slow")
+  void a_caller_that_runs_out_of_memory_waits_for_the_simulation_to_end() {
+    Thread caller = Thread.currentThread();
+    AtomicBoolean isFull = new AtomicBoolean();
+    Runnable endsOnceAwaited =
+        () -> {
+          while (!Thread.interrupted()) {
+            if (isFull.get() && caller.getState() == Thread.State.TIMED_WAITING) {
+              log.add("ended");
+              return;
+            }
+          }
+        };
+    Function<Overrun, Object> findsHeapFull =
+        overrun -> {
+          isFull.set(true);
+          throw new OutOfMemoryError();
+        };
+
+    assertThatThrownBy(
+            () ->
+                guard.run(() -> guard.call(node, () -> "handling", endsOnceAwaited), findsHeapFull))
+        .isInstanceOf(OutOfMemoryError.class);
+    assertThat(log).containsExactly("ended");
   }
 
   private Optional<String> simulate(Runnable code) {
