@@ -16,6 +16,7 @@ import org.openqa.selenium.ScriptTimeoutException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
@@ -111,6 +112,11 @@ final class Browser implements AutoCloseable {
   }
 
   /** The page draws what is not on the screen a little later. */
+  /** Drags the mouse to the right from the centre of an element. */
+  void drag(String selector, int pixels) {
+    new Actions(driver).dragAndDropBy(one(selector), pixels, 0).perform();
+  }
+
   private void waitUntilDrawn() {
     waitUntil("return document.documentElement.dataset.ready === 'true'");
   }

@@ -26,7 +26,7 @@ class EvidenceTest {
       assertThat(page.count("#diagram line.had")).isEqualTo(1);
       assertThat(page.texts(".frontier .lacked th").get(0).split(", ", -1)).hasSize(4);
       assertThat(page.texts(".frontier .lacked td")).startsWith("unknown (not in any read)");
-      assertThat(page.texts(".frontier").get(0)).doesNotContain("Nobody sent");
+      assertThat(NodeTableTest.story(page)).doesNotContain("Nobody sent");
       assertThat(page.complaints()).isEmpty();
     }
     try (Browser page = open("compare mine 3b --challenge 3b")) {

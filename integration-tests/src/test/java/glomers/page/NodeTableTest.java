@@ -34,7 +34,8 @@ class NodeTableTest {
           .doesNotHaveDuplicates();
       assertThat(story(page))
           .containsOnlyOnce("stopped by")
-          .containsOnlyOnce("Nobody sent the value to those nodes after 0.836 s");
+          .containsOnlyOnce(
+              "Nobody sent the value to those nodes after 0.836 s, even though partition 1 ended at ");
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -48,7 +49,7 @@ class NodeTableTest {
   }
 
   /** Returns what the page says about its first value if the results have no explanation. */
-  private static String story(Browser page) {
+  static String story(Browser page) {
     page.runAsync(
         """
         const run = (await import("glomers/run")).Run.ofPage();

@@ -106,6 +106,8 @@ class SelectionTest {
           .startsWith("all values", "72: stable latency 2628 ms");
       page.one("#pick-value").sendKeys("8:7");
       assertThat(page.one(".panel h3").getText()).contains("value 7 ");
+      page.one("#pick-value").sendKeys(":999");
+      assertThat(page.texts(".panel p")).containsExactly("This page has no details for value 999.");
     }
   }
 
@@ -127,6 +129,24 @@ class SelectionTest {
       page.run("document.getElementById('time-from').focus()");
       page.one("#time-from").sendKeys("1.25");
       assertThat(page.run("return scrollY")).isEqualTo(top);
+    }
+  }
+
+  @Test
+  void the_strip_stays_under_the_pointer_that_chooses_a_period() {
+    try (Browser page = open("simulate 3c --seed 1")) {
+      page.see("timeline");
+      // With the diagram in view, the browser anchors the page there, and not at the strip.
+      page.run("document.querySelector('.strip').scrollIntoView({ block: 'end' })");
+      String top =
+          "return Math.round(document.querySelector('.strip').getBoundingClientRect().top)";
+      long inWindow = (long) page.run(top);
+      int height = page.one("#diagram").getRect().height;
+
+      page.drag(".strip .overlay", 5);
+
+      assertThat(page.one("#diagram").getRect().height).isNotEqualTo(height);
+      assertThat((long) page.run(top)).isBetween(inWindow - 1, inWindow + 1);
     }
   }
 

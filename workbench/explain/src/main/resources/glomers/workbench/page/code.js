@@ -1,7 +1,7 @@
 // The source of two programs that the reader chooses, in two panes. comparison.js describes the data.
 // @ts-check
 import { h, section } from "glomers/dom";
-import { count } from "glomers/format";
+import { count, list } from "glomers/format";
 import { split } from "glomers/split";
 
 /**
@@ -86,7 +86,7 @@ function pane(programs, chosen, side, onChange) {
   const listing = h("div", { class: "listing" });
   const show = (/** @type {Program} */ program, /** @type {string} */ sentence, /** @type {HTMLElement[]|undefined} */ lines) => {
     about.replaceChildren(program.isOurs ? "ours " : "yours ", program.file ? h("code", {}, program.file) : "");
-    const stale = program.newer?.length ? `The binary is older than ${new Intl.ListFormat("en-GB").format(program.newer)}, so this may not be the code that ran. ` : "";
+    const stale = program.newer?.length ? `The binary is older than ${list(program.newer, Infinity)}, so this may not be the code that ran. ` : "";
     said.textContent = lines ? (stale + sentence).trim() : "This program's source could not be found, or is too long to show.";
     listing.replaceChildren(...(lines ?? []));
   };
