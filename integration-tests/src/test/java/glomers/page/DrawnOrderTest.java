@@ -123,6 +123,26 @@ class DrawnOrderTest {
     }
   }
 
+  @Tag("slow")
+  @Test
+  void a_crash_does_not_move_the_same_broadcast_to_another_node(@TempDir Path directory)
+      throws Exception {
+    Files.writeString(
+        directory.resolve("crash.json"),
+        """
+        {"node-count": 3,
+         "operations": [{"at": "1 s", "node": "n1", "broadcast": 7},
+                        {"at": "1 s", "node": "n0", "broadcast": 7}],
+         "faults": [{"fault": "crash", "from": "1 s", "to": "2 s", "nodes": ["n1"]}]}
+        """);
+    try (Browser page =
+        Browser.open(Report.pageOf(directory, "simulate 3b --scenario crash.json"))) {
+      assertThat(page.texts(".what"))
+          .containsSubsequence(
+              "client to n0: broadcast 7, acknowledged", "n0 → n2 broadcast arrives");
+    }
+  }
+
   /** Finds the class and the first point of shapes. */
   private static List<MatchResult> shapes(String svg, String classes) {
     return Pattern.compile("class=\"(" + classes + ")\" \\w+=\"(\\d+)\" \\w+=\"(\\d+)\"")

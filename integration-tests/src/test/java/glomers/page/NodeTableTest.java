@@ -48,6 +48,16 @@ class NodeTableTest {
     }
   }
 
+  @Test
+  void an_explanation_omits_the_crashes_that_the_value_survived() {
+    Report report = Report.of("simulate crash-disk --seed 4 --nemesis-interval 2".split(" "));
+    try (Browser page = Browser.open(report.page())) {
+      page.select("pick-value", 29);
+      assertThat(page.texts(".frontier").get(0)).contains("crashed at");
+      assertThat(page.texts(".panel .facts").get(0)).doesNotContain("but crashed");
+    }
+  }
+
   /** Returns what the page says about its first value if the results have no explanation. */
   static String story(Browser page) {
     page.runAsync(

@@ -108,6 +108,8 @@ class SelectionTest {
       assertThat(page.one(".panel h3").getText()).contains("value 7 ");
       page.one("#pick-value").sendKeys(":999");
       assertThat(page.texts(".panel p")).containsExactly("This page has no details for value 999.");
+      page.one("#pick-value").sendKeys(":7");
+      assertThat(page.count("#pick-value option")).isEqualTo(1 + 97);
     }
   }
 

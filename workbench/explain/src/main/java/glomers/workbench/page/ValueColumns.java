@@ -112,7 +112,9 @@ public final class ValueColumns {
               .map(
                   call ->
                       new long[] {
-                        call.begin().broadcastValue(), RunData.micros(call.begin().time())
+                        nodes.indexOf(call.node()),
+                        call.begin().broadcastValue(),
+                        RunData.micros(call.begin().time())
                       })
               .toList());
       if (!held.isEmpty()) {

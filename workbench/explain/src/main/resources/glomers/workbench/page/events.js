@@ -23,11 +23,11 @@ class Event {
 export function eventsOf(run, { messages, operations, faults, repeats = [], value = null }) {
   const m = run.messages;
   const marks = d3.sort(operations).map((i) => new Event(run.operations.isRead(i) ? "read" : "broadcast", run.timeOf(i, value), run.operations.node(i), i));
-  // A read follows the messages of its instant, unless it missed the value that one of them brought. So does a broadcast that a crash stopped.
-  const isLast = ({ kind, time, node, i }) =>
-    kind === "read"
-      ? !(value !== null && run.operations.shows(i, value) === false && (run.crashInHandler(node, time) || run.values.held(node, value).some(([from]) => from === time)))
-      : kind === "broadcast" && run.values.columns.tooLate?.some(([late, at]) => at === time && late === run.operations.value(i));
+  // A read follows the messages of its instant, unless it missed the value that one of them may have brought.
+  const missed = ({ time, node, i }) => value !== null && run.operations.shows(i, value) === false && (run.crashInHandler(node, time) || run.values.held(node, value).some(([from]) => from === time));
+  // A broadcast precedes them, unless a crash stopped it.
+  const isStopped = ({ time, node, i }) => run.values.columns.tooLate?.some(([n, late, at]) => n === node && at === time && late === run.operations.value(i));
+  const isLast = (event) => (event.kind === "read" ? !missed(event) : event.kind === "broadcast" && isStopped(event));
   // The crash inside a handler that an event is, or that a read directly precedes.
   const crashOf = (event) => {
     const { kind, time, node, i } = event;

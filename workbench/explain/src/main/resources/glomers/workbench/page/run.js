@@ -18,7 +18,7 @@
 //                "total" is how many there were in the run
 //   values       as columns: value, fate (an index in FATES), known, latency (in ms); and "had": for each node, when it first had each
 //                value; "held": for each node that lost values, by its index, the stretches of time [from, until] for which it had each value;
-//                "tooLate": the broadcasts, as [value, time], that followed their node's crash within the same instant;
+//                "tooLate": the broadcasts, as [node, value, time], that followed their node's crash within the same instant;
 //                "unread": the nodes without a successful final read; "total" is how many there were in the run
 //   traffic      messages sent in each interval of time, by kind
 //   messages     between nodes, as columns, in the order in which they were delivered or lost: id, src, dest, sent, took, lostBy (an index

@@ -35,7 +35,9 @@ export function picker({ values }, selection) {
       typed = "";
     }
   });
+  const listed = select.length;
   const show = () => {
+    select.length = listed; // a typed value is in the list only while it is chosen
     const chosen = select.querySelector(`[value="${selection.value ?? ""}"]`) ?? select.appendChild(option(selection.value));
     chosen.selected = true;
   };
@@ -56,7 +58,7 @@ export function valuePanel(run, value) {
 
 function explanation(run, value) {
   const { results, values } = run;
-  const explained = run.steps ?? results.explanations.find((each) => each.value === value)?.text;
+  const explained = (values.has(value) && run.steps) || results.explanations.find((each) => each.value === value)?.text;
   if (!values.has(value) || !values.areTraced) {
     const why = values.has(value) ? "It is not known which messages carried this value." : `This page has no details for value ${value}.`;
     return [explained ? facts(explained) : h("p", {}, why)];
@@ -81,8 +83,9 @@ function story(run, value, nodes) {
   const sendersAndCauses = ({ tries }) => d3.sort(new Set(tries.map((i) => `${run.messages.src(i)} ${run.messages.lostBy(i)}`)));
   const groups = alike(nodes, (each) => [sendersAndCauses(each), each.had === Infinity, neverGot(run, each.node, value)]);
   const [origin, reach, ...totals] = spreadSentences(run, value, nodes);
+  // If a node has the value again after a crash, only the table mentions that crash.
   const crashes = d3.sort(run.faults, ({ begin }) => begin).map(({ down, begin }) => {
-    const holders = down.filter((n) => run.values.held(n, value).some(([, until]) => until === begin));
+    const holders = down.filter((n) => run.values.held(n, value).at(-1)?.[1] === begin);
     return holders.length > 0 && `${list(holders.map((n) => run.nodes[n]))} had the value, but crashed at ${run.clock(begin)}.`;
   });
   const stale = run.values.fate(value) === "stale" && `A read still lacked the value ${run.values.latency(value)} ms after a node first acknowledged or showed it.`;
