@@ -43,7 +43,7 @@ class CounterexamplePageTest {
       assertThat(page.count("#diagram .mark.with")).isEqualTo(2);
       assertThat(page.count("#diagram .mark.without")).isEqualTo(1);
       page.one("#pick-value").sendKeys("8:");
-      assertThat(page.texts(".panel p")).containsExactly("This page has no details for value 8.");
+      assertThat(page.texts(".panel h3, .panel li")).startsWith("Value 8").containsAll(steps);
       page.select("pick-value", 0);
       assertThat(page.complaints()).isEmpty();
     }

@@ -58,6 +58,15 @@ class NodeTableTest {
     }
   }
 
+  @Test
+  void an_explanation_names_a_crash_that_made_a_read_miss_the_value() {
+    String command = "simulate 3c-antientropy --seed 4 --nemesis crash --nemesis-interval 2";
+    try (Browser page = Browser.open(Report.of(command.split(" ")).page())) {
+      page.select("pick-value", 29);
+      assertThat(page.texts(".panel .facts").get(0)).contains("but crashed", "A read still lacked");
+    }
+  }
+
   /** Returns what the page says about its first value if the results have no explanation. */
   static String story(Browser page) {
     page.runAsync(

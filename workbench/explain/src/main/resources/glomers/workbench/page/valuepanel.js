@@ -52,23 +52,22 @@ export function valuePanel(run, value) {
     return run.steps ? [facts(run.steps)] : [];
   }
   const fate = run.values.fate(value);
-  const title = EXPLAINED.includes(fate) ? question(value, fate) : `How value ${value} spread`;
+  const title = EXPLAINED.includes(fate) ? question(value, fate) : run.values.has(value) ? `How value ${value} spread` : `Value ${value}`;
   return [h("h3", {}, title), ...explanation(run, value)];
 }
 
 function explanation(run, value) {
-  const { results, values } = run;
-  const explained = (values.has(value) && run.steps) || results.explanations.find((each) => each.value === value)?.text;
+  const { results, values, messages } = run;
+  const explained = run.steps ?? results.explanations.find((each) => each.value === value)?.text;
   if (!values.has(value) || !values.areTraced) {
     const why = values.has(value) ? "It is not known which messages carried this value." : `This page has no details for value ${value}.`;
     return [explained ? facts(explained) : h("p", {}, why)];
   }
   const nodes = journeyOf(run, value);
   const parts = [facts(explained ?? story(run, value, nodes)), table(run, value, nodes)];
-  if (!run.messages.hasAllOf(value)) {
-    parts.push(h("p", { class: "note" }, run.messages.columns.unseen
-      ? "The workbench can't always tell how a value reached a node, so other messages may have carried this value too."
-      : `This page includes only ${run.messages.count} of the run's ${run.messages.total} messages, so other messages may have carried this value too.`));
+  if (!messages.hasAllOf(value)) {
+    const why = messages.columns.unseen ? "The workbench can't always tell how a value reached a node" : `This page includes only ${messages.count} of the run's ${messages.total} messages`;
+    parts.push(h("p", { class: "note" }, `${why}, so other messages may have carried this value too.`));
   }
   return parts;
 }
@@ -83,13 +82,18 @@ function story(run, value, nodes) {
   const sendersAndCauses = ({ tries }) => d3.sort(new Set(tries.map((i) => `${run.messages.src(i)} ${run.messages.lostBy(i)}`)));
   const groups = alike(nodes, (each) => [sendersAndCauses(each), each.had === Infinity, neverGot(run, each.node, value)]);
   const [origin, reach, ...totals] = spreadSentences(run, value, nodes);
-  // If a node has the value again after a crash, only the table mentions that crash.
   const crashes = d3.sort(run.faults, ({ begin }) => begin).map(({ down, begin }) => {
-    const holders = down.filter((n) => run.values.held(n, value).at(-1)?.[1] === begin);
+    const holders = down.filter((n) => tookValue(run, n, value, begin));
     return holders.length > 0 && `${list(holders.map((n) => run.nodes[n]))} had the value, but crashed at ${run.clock(begin)}.`;
   });
   const stale = run.values.fate(value) === "stale" && `A read still lacked the value ${run.values.latency(value)} ms after a node first acknowledged or showed it.`;
   return [origin, reach, ...groups.flatMap((group) => [tryText(run, group), neverText(run, value, group)]), ...crashes, stale, ...totals].filter(Boolean);
+}
+
+/** Whether the crash at a time took the value from a node for good, or for long enough that a read missed it. */
+function tookValue({ values, operations }, node, value, time) {
+  const missed = ([back]) => operations.columns.begin.some((at, i) => time <= at && at <= back && operations.node(i) === node && operations.shows(i, value) === false);
+  return values.held(node, value).some(([, until], k, all) => until === time && (!all[k + 1] || missed(all[k + 1])));
 }
 
 /** Which nodes had the value, and since when. Nodes that are alike share a row. */
