@@ -62,7 +62,11 @@ public record JavaTrace(List<String> lines) {
 
   /** Describes the root cause, if any, such as {@code NullPointerException at Node.java:12}. */
   public Optional<String> cause() {
-    if (lines.stream().noneMatch(line -> line.startsWith("Caused by:"))) {
+    // Only the exception's message and its indented frames can precede its cause.
+    if (lines.stream()
+        .filter(line -> line.isEmpty() || !Character.isWhitespace(line.charAt(0)))
+        .limit(MAX_MESSAGE_LINES + 1)
+        .noneMatch(line -> line.startsWith("Caused by:"))) {
       return Optional.empty(); // much quicker than the patterns below
     }
     Optional<String> name = Optional.empty();

@@ -14,6 +14,7 @@ public final class SentMessage {
   private final SentMessages.Link link;
   private final long body;
   private final long first;
+  private long firstInterval;
   private long previous;
   private long last;
   private int count;
@@ -42,6 +43,9 @@ public final class SentMessage {
     previous = last;
     last = now;
     count++;
+    if (count == 2) {
+      firstInterval = now - first;
+    }
     if (!isReply() && link.recordRequest(body)) {
       turns++;
     }
@@ -74,6 +78,11 @@ public final class SentMessage {
   /** Returns the time between the last two sends, or 0 if the message was sent only once. */
   public long interval() {
     return last - previous;
+  }
+
+  /** Returns the time between the first two sends, or 0 if the message was sent only once. */
+  public long firstInterval() {
+    return firstInterval;
   }
 
   /** Returns the number of times the message was sent. */

@@ -120,10 +120,16 @@ final class Initialization implements Watcher {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(timeoutNanos);
     boolean isExplained = silence.isCertain() || silence.heldBack().isPresent();
     boolean mayStart = type.equals("init") && silent.size() == all && !isExplained;
+    // The cause is about one node, which it may just call "it".
+    boolean needsSubject =
+        silent.size() > 1
+            && !silence.cause().isEmpty()
+            && !silence.cause().contains(silent.get(0) + " ");
     String text =
         Phrases.sentences(
             "%s%s did not answer %s within %d s."
                 .formatted(Phrases.some(silent, NAMED), which, type, seconds),
+            needsSubject ? "The workbench examined " + silent.get(0) + "." : "",
             silence.cause(),
             silence.guess(),
             mayStart ? "The program may simply need longer to start." : "",

@@ -3,7 +3,9 @@ package glomers.workbench.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.LogEntry;
+import glomers.workbench.cluster.JavaTrace;
 import glomers.workbench.cluster.LoggedException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +30,14 @@ class JavaCausesTest {
   private static final String WORDS =
       "n0's thread threw RuntimeException at Node.java:10, caused by NullPointerException at"
           + " Node.java:30, and never ran again";
+
+  @Test
+  void the_search_for_a_cause_does_not_read_the_rest_of_the_log() {
+    List<String> log = new ArrayList<>(WRAPPER.repeat(50).lines().skip(1).toList());
+    log.add(null); // reading this far throws
+
+    assertThat(new JavaTrace(log).cause()).isEmpty();
+  }
 
   @Test
   void the_last_cause_is_named_with_its_line() {

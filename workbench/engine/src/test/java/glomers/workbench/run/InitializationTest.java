@@ -40,7 +40,7 @@ class InitializationTest {
     assertThat(reason.what()).isEqualTo(FindingKind.NO_INIT_OK);
     assertThat(reason.message())
         .isEqualTo(
-            "n0, n1, n2, n3, n4 and 2 more (7 of 7 nodes) did not answer init within 10 s. It is"
+            "n0, n1, n2, n3, n4 and 2 more (7 of 7 nodes) did not answer init within 10 s. The workbench examined n0. It is"
                 + " slow. It may wait. The program may simply need longer to"
                 + " start. Its log.");
     assertThat(outcome.isInDoubt(reason)).as("nobody sees what delays a start").isTrue();
@@ -67,7 +67,7 @@ class InitializationTest {
                 Optional.<Body>of(new Body.InitOk()).filter(ok -> request.dest().equals("n1")));
     assertThat(message(outcome))
         .isEqualTo(
-            "n0, n2 (2 of 3 nodes) did not answer init within 10 s. It is slow. It may wait. Its"
+            "n0, n2 (2 of 3 nodes) did not answer init within 10 s. The workbench examined n0. It is slow. It may wait. Its"
                 + " log.");
   }
 

@@ -12,6 +12,10 @@ record Advice(Kind kind, String text) {
     UNLOCKED
   }
 
+  static final Advice TIMED_OUT =
+      new Advice(
+          Kind.HANDLER,
+          "Had the request timed out by then? If not, check how the reply was handled.");
   static final Advice STARTED_OVER =
       new Advice(
           Kind.FORGOTTEN,

@@ -5,6 +5,7 @@ import static glomers.workbench.explain.TransmissionText.seconds;
 import static glomers.workbench.explain.TransmissionText.times;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.run.Outcome;
@@ -36,7 +37,7 @@ final class Diagnosis {
 
   private final Question question;
   private final Calls calls;
-  private final Map<String, Long> lastSent; // by node
+  private final MessageColumns journal;
   private final Dissemination dissemination;
   private final StoredValues stored;
   private final boolean unseen;
@@ -47,6 +48,7 @@ final class Diagnosis {
   private final Set<String> suspects = new LinkedHashSet<>(); // had it, and did not pass it on
   private final List<Fact> facts = new ArrayList<>();
   private final Set<Advice> advice = new LinkedHashSet<>();
+  private boolean isStale;
   private List<String> showingAtTheEnd = List.of(); // known only for a value that is missing
 
   /**
@@ -62,7 +64,7 @@ final class Diagnosis {
       Outcome outcome) {
     this.question = question;
     calls = run.calls();
-    lastSent = run.messages().lastSent;
+    journal = run.messages();
     this.dissemination = dissemination;
     this.stored = stored;
     unread =
@@ -142,6 +144,7 @@ final class Diagnosis {
 
   /** Why a node showed the value late, and how the value reached it. */
   List<Fact> whyStale(String node) {
+    isStale = true;
     reportEarlierDelays(node);
     whyMissing(List.of(node));
     if (!dissemination.had(node)) {
@@ -164,7 +167,7 @@ final class Diagnosis {
     suspects.add(node);
     Optional<Transmission> first =
         dissemination.pathTo(node).stream().filter(hop -> hop.dest().equals(node)).findFirst();
-    Holder holder = new Holder(node, question, calls, first);
+    Holder holder = new Holder(node, question, calls, first, journal);
     facts.addAll(holder.facts());
     advice.addAll(holder.advice());
   }
@@ -206,7 +209,8 @@ final class Diagnosis {
                       .formatted(more, until, messages.of(last)));
     }
     if (all.stream().allMatch(Attempts::allStopped) && !unseen) {
-      if (all.stream().allMatch(attempts -> isHeard(attempts.last().src()))) {
+      boolean continued = isStale && all.stream().anyMatch(dissemination::continued);
+      if (!continued && all.stream().allMatch(attempts -> isHeard(attempts.last().src()))) {
         facts.add(Fact.notSentAgain(nodes, question));
       }
       all.stream()
@@ -299,7 +303,7 @@ final class Diagnosis {
 
   /** Whether a node had sent its last message by a time, although clients asked it afterwards. */
   private boolean hasStopped(String node, long by) {
-    long last = lastSent.getOrDefault(node, by);
+    long last = journal.lastSent.getOrDefault(node, by);
     return last < by
         && !outcome.net().unread().containsKey(node)
         && calls.all().stream()
@@ -313,7 +317,7 @@ final class Diagnosis {
             .anyMatch(hop -> hop.dest().equals(node) && hasStopped(node, hop.arrived()));
     String stopped =
         cameTooLate ? " had stopped replying before the value arrived" : " stopped replying";
-    String last = seconds(Math.max(0, lastSent.get(node)));
+    String last = seconds(Math.max(0, journal.lastSent.get(node)));
     say(node + stopped + ": it sent nothing after " + last + ", despite requests from clients.");
   }
 

@@ -37,6 +37,7 @@ final class Dissemination {
   private final Map<String, Map<String, Transmission>> lastLost =
       new LinkedHashMap<>(); // by sender and receiver
 
+  private final Set<String> usedLater = new LinkedHashSet<>(); // links, after the deadline
   private final OmittedZero omittedZero = new OmittedZero();
 
   private Dissemination(Question question, Possession possession, boolean mayHaveCopies) {
@@ -127,6 +128,11 @@ final class Dissemination {
     return List.copyOf(attempts.getOrDefault(node, Map.of()).values());
   }
 
+  /** Whether the sender of these attempts made another one after the deadline. */
+  boolean continued(Attempts earlier) {
+    return usedLater.contains(earlier.last().link());
+  }
+
   /** The last of the {@link #attemptsTo} a node, if faults stopped all of them. */
   Optional<Transmission> givenUp(String node) {
     List<Attempts> all = attemptsTo(node);
@@ -213,6 +219,8 @@ final class Dissemination {
           transmission.dest(),
           transmission,
           (last, next) -> next.sent() < last.sent() ? last : next);
+    } else {
+      usedLater.add(transmission.link());
     }
     if (transmission.isDelivered()) {
       firstTo.putIfAbsent(transmission.dest(), transmission);

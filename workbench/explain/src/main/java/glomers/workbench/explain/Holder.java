@@ -1,5 +1,6 @@
 package glomers.workbench.explain;
 
+import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ final class Holder {
   private final Question question;
   private final Calls calls;
   private final Optional<Transmission> firstDelivery;
+  private final MessageColumns messages;
   private final List<ClientCall> reads;
   private final List<Fact> facts = new ArrayList<>();
   private final List<Advice> advice = new ArrayList<>();
@@ -27,11 +29,17 @@ final class Holder {
    *
    * @param firstDelivery the message that first brought the value to the node, if a peer sent it
    */
-  Holder(String node, Question question, Calls calls, Optional<Transmission> firstDelivery) {
+  Holder(
+      String node,
+      Question question,
+      Calls calls,
+      Optional<Transmission> firstDelivery,
+      MessageColumns messages) {
     this.node = node;
     this.question = question;
     this.calls = calls;
     this.firstDelivery = firstDelivery;
+    this.messages = messages;
     reads = calls.readsOf(node);
     List<ClientCall> shown =
         reads.stream()
@@ -106,7 +114,7 @@ final class Holder {
     if (odd.isPresent()) {
       facts.add(Fact.of(Seen.instead(odd.get())));
     } else if (!acknowledged) {
-      firstDelivery.ifPresent(message -> advice.add(Advice.lookAt(message)));
+      firstDelivery.ifPresent(this::reportIgnored);
     } else if (reads.stream().filter(ClientCall::worked).allMatch(read -> read.shown().isEmpty())) {
       addFact(node + " never showed any value.");
     } else if (calls.isConcurrent(question.value())) {
@@ -131,7 +139,21 @@ final class Holder {
       advice.add(Advice.OLD_COPY);
     } else if (firstDelivery.isPresent()
         && question.before() - firstDelivery.get().arrived() > HANDLING_NANOS) {
-      advice.add(Advice.lookAt(firstDelivery.get()));
+      reportIgnored(firstDelivery.get());
     }
+  }
+
+  /** Advises on a message that had no effect. A reply that took time may have missed a timeout. */
+  private void reportIgnored(Transmission message) {
+    long millis =
+        Requests.find(message, messages)
+            .map(request -> TimeUnit.NANOSECONDS.toMillis(message.arrived() - request.sent()))
+            .orElse(0L);
+    if (millis > 0) {
+      addFact(
+          "Message %d was a reply, and arrived %d ms after %s sent its request."
+              .formatted(message.id(), millis, node));
+    }
+    advice.add(millis > 0 ? Advice.TIMED_OUT : Advice.lookAt(message));
   }
 }

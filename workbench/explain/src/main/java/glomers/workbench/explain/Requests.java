@@ -3,6 +3,7 @@ package glomers.workbench.explain;
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -60,5 +61,30 @@ public final class Requests {
     int last =
         -Collections.binarySearch(all, new Delivery(reply.id(), reply.sent(), false), order) - 2;
     return last >= 0 && all.get(last).isWanted ? Optional.of(all.get(last).id) : Optional.empty();
+  }
+
+  /** Returns the request that one delivered message answers; empty if it is not a reply. */
+  static Optional<Transmission> find(Transmission reply, MessageColumns messages) {
+    Map<Long, Transmission> byMsgId = new LinkedHashMap<>();
+    try {
+      messages.rewind();
+      while (messages.next()) {
+        Transmission message = messages.message();
+        if (message.equals(reply)) {
+          return Optional.ofNullable(byMsgId.get(messages.inReplyTo()));
+        }
+        boolean isOpposite =
+            message.src().equals(reply.dest()) && message.dest().equals(reply.src());
+        if (isOpposite
+            && message.isDelivered()
+            && message.arrived() <= reply.sent()
+            && messages.msgId() != MessageColumns.ABSENT) {
+          byMsgId.put(messages.msgId(), message);
+        }
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -1,6 +1,7 @@
 package glomers.workbench.run.storm;
 
 import glomers.workbench.message.Packet;
+import glomers.workbench.message.SentMessage;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -11,6 +12,12 @@ import java.util.concurrent.TimeUnit;
  *     uncertain which incoming message caused an outgoing one
  */
 record StormText(boolean realTime) {
+  /** Retries that keep this interval are too rare for a storm. */
+  private static final long MIN_PAUSE_MILLIS = 20;
+
+  /** A shorter gap between a process's messages may be due to a busy machine. */
+  private static final long MIN_REAL_PAUSE_MILLIS = 200;
+
   private static final String REPEATED_VALUE_CAUSE =
       ". The usual cause is that a node passes on a value that it already had";
   private static final String REPEATED_LIST_CAUSES =
@@ -29,14 +36,23 @@ record StormText(boolean realTime) {
     String times = received == 1 ? "once" : received + " times";
     return String.format(
         Locale.ROOT,
-        "%s sent %s the same message at least %d times in %.1f s%s: %s. Wait between retries (500"
-            + " ms, for example)",
+        "%s sent %s the same message at least %d times in %.1f s%s: %s. %s",
         busiest.src,
         busiest.dest,
         busiest.sent,
         seconds,
         received == 0 ? "" : ", and received that message itself at least " + times,
-        body.text);
+        body.text,
+        retryAdvice(busiest.message));
+  }
+
+  /** A node that paused before its first retry needs no advice to wait. */
+  private String retryAdvice(SentMessage message) {
+    long millis = TimeUnit.NANOSECONDS.toMillis(message.firstInterval());
+    return millis < (realTime ? MIN_REAL_PAUSE_MILLIS : MIN_PAUSE_MILLIS)
+        ? "Wait between retries (500 ms, for example)"
+        : "The first two attempts were %d ms apart, so the retries sped up. Perhaps the node's timers multiply"
+            .formatted(millis);
   }
 
   /** Whether a node appears to resend the body whenever it receives a reply. */

@@ -8,6 +8,7 @@ import glomers.workbench.history.Operation;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.scenario.NodeNames;
+import glomers.workbench.text.Printable;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,8 @@ import java.util.concurrent.TimeUnit;
  * handler is missing or has failed. Confined to the event-loop thread.
  */
 public final class Refusals implements Watcher {
+  private static final int MAX_QUOTED_CHARS = 500;
+
   /** The errors that indicate a missing or failed handler, as they are named in histories. */
   public static final Set<String> FATAL = Set.of("crash", "not-supported", "malformed-request");
 
@@ -37,7 +40,8 @@ public final class Refusals implements Watcher {
 
   /** Describes an error reply for the user. */
   public static String text(String node, String operation, Object name, Object text) {
-    return "%s answered a %s with the error \"%s\": %s".formatted(node, operation, name, text);
+    return "%s answered a %s with the error \"%s\": %s"
+        .formatted(node, operation, name, Printable.text(String.valueOf(text), MAX_QUOTED_CHARS));
   }
 
   @Override
