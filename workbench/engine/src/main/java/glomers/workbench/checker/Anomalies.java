@@ -190,13 +190,11 @@ public final class Anomalies {
           List<Long> missing =
               all.stream().filter(value -> !read.completion().reading().contains(value)).toList();
           if (!missing.isEmpty()) {
-            List<Long> some = missing.stream().limit(5).toList();
-            int more = missing.size() - some.size();
+
             report(
                 node,
                 FindingKind.NOT_EVERYWHERE,
-                "lacked values that other nodes had at the end: %s%s"
-                    .formatted(some, more > 0 ? " and " + more + " more" : ""),
+                "lacked values that other nodes had at the end: " + Phrases.list(missing, 5),
                 read);
           }
         });

@@ -36,13 +36,23 @@ public final class Phrases {
     return (values.size() == 1 ? "value " : "values ") + some(values, most);
   }
 
+  /** The first values of a list, and how many follow, such as {@code [0, 1] and 7 more}. */
+  public static String list(Collection<?> values, int most) {
+    return shortened(values, most, "[", "]");
+  }
+
   /**
    * The first of some things, and how many there are besides, such as {@code n0, n1 and 7 more}.
    *
    * @param most how many are named
    */
   public static String some(Collection<?> things, int most) {
-    String named = things.stream().limit(most).map(String::valueOf).collect(joining(", "));
+    return shortened(things, most, "", "");
+  }
+
+  private static String shortened(Collection<?> things, int most, String open, String close) {
+    String named =
+        things.stream().limit(most).map(String::valueOf).collect(joining(", ", open, close));
     int more = things.size() - most;
     return more > 0 ? named + " and " + more + " more" : named;
   }

@@ -1,5 +1,6 @@
 package glomers.workbench.history;
 
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.message.LongList;
 import glomers.workbench.text.DeepJson;
 import glomers.workbench.text.Printable;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -17,6 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ReadSnapshot {
   /** How much of a value that is no {@code long} is quoted, in characters. */
   private static final int MAX_TEXT = 80;
+
+  private static final int MAX_LISTED = 12;
 
   private static final JsonMapper JSON = new JsonMapper(DeepJson.ofRecords().build());
 
@@ -143,9 +145,10 @@ public final class ReadSnapshot {
     return all().hashCode();
   }
 
+  /** Lists the first values for people, and counts the others. */
   @Override
   public String toString() {
-    return all().stream().map(ReadSnapshot::text).collect(Collectors.joining(", ", "[", "]"));
+    return Phrases.list(all().stream().map(ReadSnapshot::text).toList(), MAX_LISTED);
   }
 
   private static String text(Object value) {

@@ -15,6 +15,7 @@ import glomers.workbench.network.Lateness;
 import glomers.workbench.network.NetworkStats;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Schedule;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,6 +161,25 @@ public record Outcome(
         exceptions,
         false,
         Optional.of(stop),
+        schedule);
+  }
+
+  /** The same run, judged without {@code --strict}. */
+  public Outcome lenient() {
+    return new Outcome(
+        ScenarioBuilder.of(scenario).strict(false).build(),
+        history,
+        workload,
+        stats,
+        availability,
+        net,
+        lateness,
+        injectedFaults,
+        quiescence,
+        findings,
+        exceptions,
+        completed,
+        abortedBy,
         schedule);
   }
 

@@ -204,7 +204,7 @@ public final class ScenarioBuilder {
     return strict(true);
   }
 
-  ScenarioBuilder strict(boolean judged) {
+  public ScenarioBuilder strict(boolean judged) {
     strict = judged;
     return this;
   }

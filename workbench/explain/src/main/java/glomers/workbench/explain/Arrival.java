@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /** Says how a stale value finally reached a node that did not have it in time. */
 final class Arrival {
-  /** Maximum number of hops of a route that are listed. */
-  private static final int MAX_HOPS = 6;
+  /** Maximum number of hops of a route that are listed: enough for a line of 25 nodes. */
+  private static final int MAX_HOPS = 24;
 
   private Arrival() {}
 

@@ -1,5 +1,6 @@
 package glomers.workbench.explain;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,6 +13,9 @@ import java.util.stream.Stream;
  * @param why the causes: which messages brought it to which nodes, and what happened to the others
  */
 public record Explanation(long value, String outcome, List<String> seen, List<String> why) {
+  private static final int FIRST_CAUSES = 6;
+  private static final int LAST_CAUSES = 3;
+
   public Explanation {
     seen = List.copyOf(seen);
     why = List.copyOf(why);
@@ -20,6 +24,18 @@ public record Explanation(long value, String outcome, List<String> seen, List<St
   /** Whether a node lacked it at the end. */
   public boolean isLost() {
     return !outcome.equals("stale");
+  }
+
+  /** The causes. Of many, only the first ones, and the last ones, which have the advice. */
+  public List<String> briefly() {
+    int omitted = why.size() - FIRST_CAUSES - LAST_CAUSES;
+    if (omitted < LAST_CAUSES) {
+      return why;
+    }
+    List<String> some = new ArrayList<>(why.subList(0, FIRST_CAUSES));
+    some.add("… " + omitted + " lines omitted …");
+    some.addAll(why.subList(FIRST_CAUSES + omitted, why.size()));
+    return some;
   }
 
   /** All sentences: first what clients saw, then the causes. */

@@ -12,8 +12,9 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +23,14 @@ import java.util.function.Supplier;
 public record CostTable(String title, List<ProgramSweep> programs) {
   /** Many seeds, because one seed's faults may hide how designs differ. */
   public static final SeedRange SEEDS = SeedRange.count(30);
+
+  /** What the table keeps of a run. */
+  public record Run(SeedResult result, RunFigures figures) {
+    public static Run of(SystemUnderTest program, Outcome outcome) {
+      String command = RepeatCommand.of("simulate", program, outcome.scenario());
+      return new Run(SeedResult.of(outcome, command), RunFigures.of(outcome));
+    }
+  }
 
   /**
    * Simulates a program with each of the {@link #SEEDS}, until a run is aborted or fills the heap.
@@ -32,21 +41,31 @@ public record CostTable(String title, List<ProgramSweep> programs) {
       Scenario scenario,
       BooleanSupplier isStopped)
       throws InterruptedException {
-    ProgramSweep sweep = new ProgramSweep(program.label());
+    return collect(
+        program.label(),
+        seed -> Run.of(program, Simulation.run(scenario.withSeed(seed), nodes, program.args())),
+        run -> isStopped.getAsBoolean());
+  }
+
+  /**
+   * Collects a run for each of the {@link #SEEDS}, until one is aborted, fills the heap, or is the
+   * last that the caller wants.
+   *
+   * @param runs several threads call it at the same time
+   */
+  public static ProgramSweep collect(String label, LongFunction<Run> runs, Predicate<Run> isLast)
+      throws InterruptedException {
+    ProgramSweep sweep = new ProgramSweep(label);
     try {
       Sweep.runWhile(
           SEEDS,
-          seed -> {
-            Outcome outcome = Simulation.run(scenario.withSeed(seed), nodes, program.args());
-            String command = RepeatCommand.of("simulate", program, outcome.scenario());
-            return Map.entry(SeedResult.of(outcome, command), RunFigures.of(outcome));
-          },
+          runs,
           run -> {
-            sweep.add(run.getKey(), run.getValue());
-            if (!run.getValue().completed()) {
-              sweep.cutShort("the run with seed " + run.getKey().seed() + " was aborted");
+            sweep.add(run.result, run.figures);
+            if (!run.figures.completed()) {
+              sweep.cutShort("the run with seed " + run.result.seed() + " was aborted");
             }
-            return run.getValue().completed() && !isStopped.getAsBoolean();
+            return run.figures.completed() && !isLast.test(run);
           });
     } catch (IllegalStateException | OutOfMemoryError e) {
       if (!HeapWatch.isCauseOf(e)) {

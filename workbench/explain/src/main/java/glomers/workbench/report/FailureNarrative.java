@@ -4,6 +4,7 @@ import static glomers.workbench.finding.Phrases.count;
 
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.FinalReads;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import glomers.workbench.network.InjectedFault;
@@ -14,6 +15,7 @@ import glomers.workbench.shrink.Shrinker.Shrunk;
 import glomers.workbench.text.Line;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,6 +25,11 @@ public final class FailureNarrative {
   /** Maximum number of events that are shown. */
   private static final int MOST_EVENTS = 12;
 
+  private static final int MAX_EXPLAINED_VALUES = 2;
+
+  /** In a larger cluster, nodes with the same final read are named together. */
+  private static final int MAX_NAMED_NODES = 5;
+
   private final Outcome outcome;
   private final List<Line> lines = new ArrayList<>();
 
@@ -31,17 +38,44 @@ public final class FailureNarrative {
   }
 
   /**
-   * The lines about the smallest failing scenario.
+   * The lines about the smallest failing scenario. If it has too many events to show, they only
+   * give its size, and explain its first missing values.
    *
    * @param explanations those of the smallest scenario
    */
   public static List<Line> of(Shrunk shrunk, List<Explanation> explanations) {
     FailureNarrative narrative = new FailureNarrative(shrunk.outcome());
-    narrative.title(shrunk);
-    narrative.show(narrative.events());
-    narrative.end();
-    explanations.stream().filter(Explanation::isLost).forEach(narrative::why);
+    List<Event> events = narrative.events();
+    if (events.size() > MOST_EVENTS) {
+      narrative.title(
+          "The same failure (%s) occurs in a run that is too long to show"
+              .formatted(shrunk.failure()),
+          shrunk);
+      narrative.lines.addAll(whyLost(explanations));
+    } else {
+      narrative.title(
+          "Smallest case with the same failure (%s), after %s"
+              .formatted(shrunk.failure(), count(shrunk.runs(), "run")),
+          shrunk);
+      events.forEach(narrative::event);
+      narrative.end();
+      firstLost(explanations).forEach(narrative::why);
+    }
     return narrative.lines;
+  }
+
+  /** Explains the first missing values of a run whose events are not shown. */
+  public static List<Line> whyLost(List<Explanation> explanations) {
+    List<Line> lines = new ArrayList<>();
+    for (Explanation lost : firstLost(explanations)) {
+      lines.add(Line.of("why was value %d %s?".formatted(lost.value(), lost.outcome())));
+      lost.briefly().forEach(sentence -> lines.add(new Line("  ", sentence)));
+    }
+    return lines;
+  }
+
+  private static List<Explanation> firstLost(List<Explanation> explanations) {
+    return explanations.stream().filter(Explanation::isLost).limit(MAX_EXPLAINED_VALUES).toList();
   }
 
   /**
@@ -54,14 +88,14 @@ public final class FailureNarrative {
     if (written.operations().isPresent() && written.invocations().size() <= MOST_EVENTS) {
       List<Event> events = narrative.events();
       if (events.size() <= MOST_EVENTS) {
-        narrative.show(events);
+        events.forEach(narrative::event);
         narrative.end();
       }
     }
     return narrative.lines;
   }
 
-  private void title(Shrunk shrunk) {
+  private void title(String lead, Shrunk shrunk) {
     Scenario scenario = outcome.scenario();
     long broadcasts =
         scenario.schedule().invocations().stream()
@@ -69,10 +103,9 @@ public final class FailureNarrative {
             .count();
     long reads = scenario.schedule().invocations().size() - broadcasts;
     String title =
-        "Smallest case with the same failure (%s), after %s: %s, %s, %s%s%s"
+        "%s: %s, %s, %s%s%s"
             .formatted(
-                shrunk.failure(),
-                count(shrunk.runs(), "run"),
+                lead,
                 count(scenario.nodeCount(), "node"),
                 count(broadcasts, "broadcast"),
                 reads == 0 ? "" : count(reads, "read") + ", ",
@@ -100,13 +133,6 @@ public final class FailureNarrative {
     events.addAll(inHandlers);
     events.sort(Comparator.comparingLong(Event::time)); // stable, so equal times keep this order
     return events;
-  }
-
-  private void show(List<Event> events) {
-    events.stream().limit(MOST_EVENTS).forEach(this::event);
-    if (events.size() > MOST_EVENTS) {
-      sentence("and " + count(events.size() - MOST_EVENTS, "more event"));
-    }
   }
 
   private static String begin(InjectedFault fault) {
@@ -165,19 +191,24 @@ public final class FailureNarrative {
   /** What each node showed in its final read. */
   private void end() {
     FinalReads end = FinalReads.of(outcome);
-    List<String> last =
-        end.nodes().stream()
-            .map(
-                node ->
-                    node
-                        + " "
-                        + end.shown(node)
-                            .map(shown -> "shows " + shown)
-                            .orElseGet(() -> end.failure(node)))
-            .toList();
-    if (outcome.completed()) {
-      lines.add(line("at the end", String.join(", ", last)));
+    boolean isLarge = end.nodes().size() > MAX_NAMED_NODES;
+    Map<Object, List<String>> alike = new LinkedHashMap<>();
+    for (String node : end.nodes()) {
+      Object key = isLarge && end.shown(node).isPresent() ? end.shown(node).get() : node;
+      alike.computeIfAbsent(key, first -> new ArrayList<>()).add(node);
     }
+    List<String> last = alike.values().stream().map(nodes -> finalRead(nodes, end)).toList();
+    if (outcome.completed()) {
+      lines.add(line("at the end", String.join(isLarge ? "; " : ", ", last)));
+    }
+  }
+
+  private static String finalRead(List<String> alike, FinalReads end) {
+    String verb = alike.size() == 1 ? " shows " : " show ";
+    return Phrases.some(alike, MAX_NAMED_NODES)
+        + end.shown(alike.get(0))
+            .map(shown -> verb + shown)
+            .orElseGet(() -> " " + end.failure(alike.get(0)));
   }
 
   private String nodeOf(Operation operation) {
@@ -191,7 +222,7 @@ public final class FailureNarrative {
   /** The sentences call the value "it", so the first one has the value beside it. */
   private void why(Explanation explanation) {
     String name = "value " + explanation.value();
-    for (String sentence : explanation.why()) {
+    for (String sentence : explanation.briefly()) {
       lines.add(line(name, sentence));
       name = "";
     }

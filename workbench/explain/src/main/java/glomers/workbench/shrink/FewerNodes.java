@@ -18,12 +18,21 @@ import java.util.stream.Stream;
  * fails, tries to move the operations to another node instead.
  */
 final class FewerNodes implements Reduction {
+  /** The sizes to which a large cluster is cut first, to save a costly run for each node. */
+  private static final List<Integer> SHORTCUTS = List.of(4, 8, 12);
+
   @Override
   public Scenario reduce(Scenario scenario, Predicate<Scenario> fails) {
-    Scenario best = scenario;
+    Scenario best =
+        SHORTCUTS.stream()
+            .filter(size -> 2 * size <= scenario.nodeCount())
+            .map(size -> firstNodes(scenario, size))
+            .filter(fails)
+            .findFirst()
+            .orElse(scenario);
     // A node that is alone can get nothing back from others: another failure, which looks the same.
     int least = scenario.hasCrashes() ? 2 : 1;
-    for (int node = scenario.nodeCount() - 1; node >= 0 && best.nodeCount() > least; node--) {
+    for (int node = best.nodeCount() - 1; node >= 0 && best.nodeCount() > least; node--) {
       Scenario all = best;
       int gone = node;
       int next = (node + 1) % all.nodeCount();
@@ -36,6 +45,14 @@ final class FewerNodes implements Reduction {
               .orElse(all);
     }
     return best;
+  }
+
+  private static Scenario firstNodes(Scenario scenario, int count) {
+    Scenario rest = scenario;
+    for (int node = scenario.nodeCount() - 1; node >= count; node--) {
+      rest = without(rest, node, node);
+    }
+    return rest;
   }
 
   /**

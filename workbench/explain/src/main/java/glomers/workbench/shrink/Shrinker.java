@@ -30,6 +30,7 @@ public final class Shrinker {
   private final Progress progress;
   private final Map<Scenario, Boolean> tried = new LinkedHashMap<>();
   private int runs;
+  private Scenario best; // the smallest scenario so far that fails
 
   private Shrinker(Failure failure, Budget budget, Progress progress) {
     this.failure = failure;
@@ -97,23 +98,33 @@ public final class Shrinker {
   }
 
   private Optional<Shrunk> shrink(Scenario begin) {
-    if (!fails(begin, begin)) {
+    best = begin;
+    if (!fails(begin)) {
       return Optional.empty();
     }
+    try {
+      reduce();
+    } catch (BudgetSpent expected) {
+      // The smallest scenario so far is the result.
+    }
+    Outcome plainer = budget.run(withPlainValues(best));
+    Outcome outcome = Failure.of(plainer).equals(failure) ? plainer : budget.run(best);
+    return Optional.of(new Shrunk(outcome, failure, begin.faults(), runs));
+  }
+
+  /** Applies the reductions until none of them helps. */
+  private void reduce() {
     // Usually fewer events cost the fewest runs, but fewer nodes make each run much shorter.
-    Scenario best =
-        budget.isTight() ? new FewerNodes().reduce(begin, fewer -> fails(fewer, begin)) : begin;
+    if (budget.isTight()) {
+      best = new FewerNodes().reduce(best, this::fails);
+    }
     Scenario before;
     do {
       before = best;
       for (Reduction reduction : REDUCTIONS) {
-        Scenario smallest = best;
-        best = reduction.reduce(best, candidate -> fails(candidate, smallest));
+        best = reduction.reduce(best, this::fails);
       }
-    } while (!best.equals(before) && !budget.isSpent(runs));
-    Outcome plainer = budget.run(withPlainValues(best));
-    Outcome outcome = Failure.of(plainer).equals(failure) ? plainer : budget.run(best);
-    return Optional.of(new Shrunk(outcome, failure, begin.faults(), runs));
+    } while (!best.equals(before));
   }
 
   /** Raises small values, which look like indexes and counts beside a program's state. */
@@ -148,15 +159,22 @@ public final class Shrinker {
     return best;
   }
 
-  private boolean fails(Scenario candidate, Scenario smallest) {
-    if (budget.isSpent(runs) && !tried.containsKey(candidate)) {
-      return false;
+  /** Tries a candidate, and keeps it if it fails, as every reduction does. */
+  private boolean fails(Scenario candidate) {
+    if (!tried.containsKey(candidate)) {
+      if (budget.isSpent(runs)) {
+        throw new BudgetSpent();
+      }
+      progress.tried(++runs, best);
+      tried.put(candidate, Failure.of(budget.run(candidate)).equals(failure));
     }
-    return tried.computeIfAbsent(
-        candidate,
-        variant -> {
-          progress.tried(++runs, smallest);
-          return Failure.of(budget.run(variant)).equals(failure);
-        });
+    boolean fails = tried.get(candidate);
+    best = fails ? candidate : best;
+    return fails;
+  }
+
+  /** Ends the current reduction, which could otherwise build thousands of unused candidates. */
+  private static final class BudgetSpent extends RuntimeException {
+    private static final long serialVersionUID = 1;
   }
 }

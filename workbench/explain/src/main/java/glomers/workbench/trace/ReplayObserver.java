@@ -11,17 +11,19 @@ import glomers.workbench.trace.FlowProbes.ProbePoint;
  * neither record nor alter anything. Confined to the simulation's thread.
  */
 interface ReplayObserver extends Observer {
-  void onEventStart(Event event);
+  default void onEventStart(Event event) {}
 
   /**
    * Lets the observer record or undo the program's last write, if one is pending. Called after the
    * write has taken effect: before the program's next action, or at the end of the event.
    */
-  void flushPendingWrite();
+  default void flushPendingWrite() {}
 
   /** Called at a conditional jump. Returns whether the program should take the jump. */
-  boolean shouldJump(
-      ProbePoint point, boolean wouldJump, int comparison, Object left, Object right);
+  default boolean shouldJump(
+      ProbePoint point, boolean wouldJump, int comparison, Object left, Object right) {
+    return wouldJump;
+  }
 
   /** Called when the program cancels a timer. */
   default void onCancel(int timer) {}
@@ -89,4 +91,15 @@ interface ReplayObserver extends Observer {
   default Views views() {
     return new Views();
   }
+
+  @Override
+  default boolean before(Object[] arguments, int site) {
+    return false;
+  }
+
+  @Override
+  default void write(Object owner, Object old, int site) {}
+
+  @Override
+  default void element(Object array, int index, int site) {}
 }

@@ -29,6 +29,10 @@ public final class Tracer {
   /** The limit for all experiments combined, in executed probes. */
   private static final long MAX_EXPERIMENT_WORK = 1_000_000;
 
+  /** A run with more events is measured first, because a recording can take seconds to give up. */
+  private static final long LONG_RUN_EVENTS = 5_000;
+
+  private static final String TOO_LONG = "the run is too long to record";
   private static final String REPLAY_DIFFERS = "the replay differed from the original run";
 
   private final ProbedProgram program;
@@ -68,6 +72,7 @@ public final class Tracer {
   private static Optional<Trace> of(SystemUnderTest system, Compiled compiled, Outcome failure) {
     MessageHash messages = new MessageHash();
     List<String> loggingNodes = new ArrayList<>();
+    EventLoop loop = EventLoop.virtual();
     Outcome rerun =
         Simulation.run(
             failure.scenario(),
@@ -76,15 +81,18 @@ public final class Tracer {
             call -> {},
             messages,
             (node, now, text) -> loggingNodes.add(node),
-            EventLoop.virtual());
+            loop);
     boolean hasTrace =
         !loggingNodes.isEmpty() || !rerun.completed() || LostValue.in(failure).isPresent();
     if (!hasTrace || !isSame(rerun, failure)) {
       return Optional.of(Trace.missing(REPLAY_DIFFERS)).filter(any -> hasTrace);
     }
     try {
-      Trace trace =
-          new Tracer(ProbedProgram.of(compiled, system.args()), failure).trace(messages, compiled);
+      Tracer tracer = new Tracer(ProbedProgram.of(compiled, system.args()), failure);
+      if (loop.events() > LONG_RUN_EVENTS && tracer.isTooLong()) {
+        return Optional.of(Trace.missing(TOO_LONG));
+      }
+      Trace trace = tracer.trace(messages, compiled);
       // Render the trace once here, where a formatting error is caught and cannot hide the verdict.
       trace.lines(Lines.TABLE_WIDTH);
       return Optional.of(trace)
@@ -96,6 +104,12 @@ public final class Tracer {
     }
   }
 
+  private boolean isTooLong() {
+    Replay replay = new Replay(program, new ReplayObserver() {}, MAX_RECORDING_WORK);
+    replay.run(failure.scenario(), Journal.NONE);
+    return replay.work() > MAX_RECORDING_WORK;
+  }
+
   private Trace trace(MessageHash expected, Compiled compiled) {
     List<SourceFile> sources = compiled.sources();
     EffectRecorder run = new EffectRecorder(program.sites());
@@ -104,7 +118,7 @@ public final class Tracer {
     Outcome outcome = replay.run(failure.scenario(), Tee.of(run, messages));
     recordingWork = replay.work();
     if (recordingWork > MAX_RECORDING_WORK || !run.isComplete()) {
-      return Trace.missing("the run is too long to record");
+      return Trace.missing(TOO_LONG);
     } else if (!isSame(outcome, failure) || messages.hash != expected.hash) {
       return Trace.missing(REPLAY_DIFFERS);
     }

@@ -12,7 +12,7 @@
 //   source     lines of the program that the failure names: {file, lines}; a line is {number, text, isNamed}
 //   run        the smallest failure, in the format of run.js
 //   trace      in the format of trace.js, for a failure of one node that has no run
-//   costs      what the program costs beside the workbook's: {settings, rows, notes, remarks}; the first row is the head
+//   costs      what the program costs beside the workbook's: {settings, rows, notes}; the first row is the head
 //   next       commands to go on with, when all steps pass
 // @ts-check
 import { commandLine, h, prose, section } from "glomers/dom";
@@ -26,7 +26,7 @@ import { inside } from "glomers/trace";
  *     came?: string, counterexample?: string[], command?: string, page?: string, hints?: string[]}} Step
  * @typedef {{file: string, lines: {number: number, text: string, isNamed: boolean}[]}} Excerpt
  * @typedef {{message: string, command: string}} Remark
- * @typedef {{settings: string, rows: string[][], notes: string[], remarks: Remark[]}} Costs
+ * @typedef {{settings: string, rows: string[][], notes: string[]}} Costs
  * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, steps: Step[], broken?: string[], task?: string, edit?: string, optional?: string, source?: Excerpt[],
  *     run?: object, trace?: import("glomers/trace").Trace, costs?: Costs, next?: string[], remark?: Remark}} Climb
  * @typedef {(HTMLElement|null)[]} Elements
@@ -148,7 +148,6 @@ function costTable(costs) {
         h("tbody", {}, rows.map(([whose, ...cells]) => h("tr", {}, h("th", { scope: "row" }, whose), cells.map((cell) => h("td", {}, cell))))),
       ),
       costs.notes.map((note) => h("p", { class: "hint" }, note)),
-      costs.remarks.map(({ message, command }) => [h("p", { class: "said" }, prose(message)), commandLine(command)]),
     ),
   ];
 }

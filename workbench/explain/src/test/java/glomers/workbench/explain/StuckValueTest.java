@@ -61,6 +61,51 @@ class StuckValueTest {
         .endsWith("Nobody sent it to n1 again.");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"n0", "n2"})
+  void only_a_sender_that_stopped_is_said_not_to_have_sent_it_again(String sender)
+      throws Exception {
+    HandMade test =
+        HandMade.nodes(3)
+            .broadcast(7, "n0", 1000, 1001)
+            .fault(FaultKind.PARTITION, "n0 n2 | n1", 500, 5000)
+            .delivered("n0", "n2", 1001, 1001, PASS)
+            .lost("n0", "n1", 1001, "partition 1", PASS)
+            .delivered(sender, "n1", 5001, 5001, PASS)
+            .read("n1", 3500)
+            .end()
+            .read("n1", 9000, 7L);
+
+    assertThat(test.why(7, directory).contains("Nobody sent it to n1 again before 3.500 s."))
+        .isEqualTo(sender.equals("n2"));
+  }
+
+  @Test
+  void an_ignored_reply_is_timed_from_its_own_request() throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .broadcast(7, "n0", 1000, 1001)
+            .delivered("n1", "n0", 2000, 2100, "{'type':'pull','msg_id':1}")
+            .delivered("n1", "n0", 2010, 2110, "{'type':'pull','msg_id':2}")
+            .delivered("n0", "n1", 2120, 2220, "{'type':'pull_ok','in_reply_to':1,'all':[7]}")
+            .end()
+            .read("n0", 9000, 7L)
+            .read("n1", 9000);
+
+    assertThat(test.why(7, directory))
+        .endsWith(
+            "Message 2 was a reply, and arrived 220 ms after n1 sent its request.",
+            Advice.TIMED_OUT.text());
+  }
+
+  @Test
+  void many_causes_are_shortened_in_the_middle() {
+    List<String> why = List.of("abcdefghijklmn".split("", 0));
+
+    assertThat(new Explanation(7, "lost", List.of(), why).briefly())
+        .containsExactly("a", "b", "c", "d", "e", "f", "… 5 lines omitted …", "l", "m", "n");
+  }
+
   @Test
   void a_message_without_a_value_may_stand_for_0_and_for_no_other_value() throws Exception {
     for (long value : new long[] {0, 7}) {
@@ -266,15 +311,15 @@ class StuckValueTest {
 
   @Test
   void of_a_long_route_the_last_hops_are_listed() throws Exception {
-    HandMade test = HandMade.nodes(9).broadcast(7, "n0", 1000, 1001).read("n8", 1500);
-    for (int hop = 1; hop <= 8; hop++) {
+    HandMade test = HandMade.nodes(27).broadcast(7, "n0", 1000, 1001).read("n26", 1500);
+    for (int hop = 1; hop <= 26; hop++) {
       test.delivered("n" + (hop - 1), "n" + hop, 2000 + hop, 2000 + hop, PASS);
     }
-    assertThat(test.end().read("n8", 9000, 7L).why(7, directory))
-        .endsWith(
-            "It finally reached n8 by this route: n2 -> n3 at 2.003 s, n3 -> n4 at 2.004 s, n4 ->"
-                + " n5 at 2.005 s, n5 -> n6 at 2.006 s, n6 -> n7 at 2.007 s, n7 -> n8 at 2.008 s"
-                + " (the last 6 of 8 hops).");
+    assertThat(test.end().read("n26", 9000, 7L).why(7, directory))
+        .last()
+        .asString()
+        .startsWith("It finally reached n26 by this route: n2 -> n3 at 2.003 s, n3 -> n4 at")
+        .endsWith(", n25 -> n26 at 2.026 s (the last 24 of 26 hops).");
   }
 
   @Test

@@ -10,6 +10,7 @@ import glomers.workbench.explain.Explainer;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.message.Packet;
 import glomers.workbench.report.FailureNarrative;
 import glomers.workbench.run.AnswersOneRead;
 import glomers.workbench.run.Outcome;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,7 +125,7 @@ class ShrinkerTest {
     Outcome outcome = run(partitioned(2).build());
     Budget.Runner busy =
         (scenario, journal, loop) -> {
-          tick(loop, 10_000);
+          tick(loop, 40_000);
           return run(scenario, journal, loop);
         };
     Shrunk shrunk = Shrinker.shrink(outcome, Budget.afterSave(busy), Progress.NONE).orElseThrow();
@@ -132,6 +134,33 @@ class ShrinkerTest {
     assertThat(Failure.of(run(shrunk.scenario()))).isEqualTo(Failure.of(outcome));
     assertThat(Shrinker.shrink(outcome, Budget.ample(busy), Progress.NONE).orElseThrow().runs())
         .isGreaterThan(20);
+  }
+
+  @Test
+  void huge_messages_spend_the_budget_of_a_save() {
+    Packet huge = Packet.of("n0", "n1", Map.of("padding", "x".repeat(4_000_000)));
+    Budget.Runner wordy =
+        (scenario, journal, loop) -> {
+          journal.sent(0, huge, 0);
+          return run(scenario, journal, loop);
+        };
+
+    Optional<Shrunk> shrunk =
+        Shrinker.shrink(run(partitioned(2).build()), Budget.afterSave(wordy), Progress.NONE);
+
+    assertThat(shrunk.orElseThrow().runs()).isEqualTo(5);
+  }
+
+  @Test
+  void a_large_cluster_loses_most_nodes_in_one_run() {
+    List<Integer> tried = new ArrayList<>();
+    Scenario large = settings(0).nodes(25).schedule(Schedule.of(List.of(), List.of())).build();
+
+    Scenario small =
+        new FewerNodes().reduce(large, it -> tried.add(it.nodeCount()) && it.nodeCount() >= 6);
+
+    assertThat(small.nodeCount()).isEqualTo(6);
+    assertThat(tried).startsWith(4, 8, 7, 6);
   }
 
   @Test

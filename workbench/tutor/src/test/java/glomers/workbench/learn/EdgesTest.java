@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.learn.steps.Check;
+import glomers.workbench.learn.steps.CostSeeds;
 import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
@@ -144,9 +145,11 @@ class EdgesTest {
     Ladder ladder = Ladder.to(Challenge.of(id.replace("targets-", "")).orElse(Challenge.CRASH));
     Step step =
         ladder.steps().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
-    List<Check> checks = ((Check.All) step.check()).checks();
-    return new Check.All(checks.subList(1, checks.size()))
-        .run(subject(mistake), ladder.judge(step), new CounterexampleFiles(directory));
+    Check edges =
+        step.check() instanceof CostSeeds last
+            ? last.edges()
+            : ((Check.All) step.check()).checks().get(1);
+    return edges.run(subject(mistake), ladder.judge(step), new CounterexampleFiles(directory));
   }
 
   private Optional<Remark> beyond(Challenge challenge, String mistake) throws Exception {

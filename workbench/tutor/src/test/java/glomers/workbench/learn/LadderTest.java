@@ -172,6 +172,7 @@ class LadderTest {
                 false,
                 false,
                 false,
+                false,
                 "",
                 "",
                 List.of(),
@@ -291,6 +292,7 @@ class LadderTest {
         new StepFailure(
             kind,
             kind,
+            false,
             false,
             false,
             false,

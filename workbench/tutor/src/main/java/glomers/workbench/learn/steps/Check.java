@@ -41,13 +41,9 @@ public interface Check {
     @Override
     public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
         throws IOException, InterruptedException {
-      StepResult.Passed all = new StepResult.Passed();
+      StepResult all = new StepResult.Passed();
       for (Check check : checks) {
-        StepResult result = check.run(subject, judge, files);
-        if (!(result instanceof StepResult.Passed passed)) {
-          return result;
-        }
-        all = all.and(passed);
+        all = all.then(() -> check.run(subject, judge, files));
       }
       return all;
     }

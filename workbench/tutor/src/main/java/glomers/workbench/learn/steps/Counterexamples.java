@@ -8,6 +8,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.CounterexampleFiles.Ran;
 import glomers.workbench.learn.steps.RealRun.Trait;
+import glomers.workbench.report.FailureNarrative;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.report.SmallestFailure;
 import glomers.workbench.run.Outcome;
@@ -28,7 +29,6 @@ import java.util.Optional;
  * counterexample's files.
  */
 public record Counterexamples(Subject subject, CounterexampleFiles files) {
-  private static final int MAX_EXPLANATIONS = 2;
 
   private static final String LONG_LINES =
       "this test pads input lines with spaces to a length of 40,000 bytes. One read of STDIN may"
@@ -45,13 +45,16 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
               failure, subject, outcome, List.of(settings(outcome.scenario())))
           .in(outcome.scenario(), Optional.empty(), List.of(), subject);
     }
+    // Targets apply only to the full run.
     Optional<SmallestFailure> shrunk =
-        SmallestFailure.of(
-            subject.program(),
-            outcome,
-            Budget.afterSave(subject::run),
-            Shrinker.Progress.NONE,
-            files.messages());
+        failure.is(FindingKind.TARGETS_MISSED)
+            ? Optional.empty()
+            : SmallestFailure.of(
+                subject.program(),
+                outcome,
+                Budget.afterSave(subject::run),
+                Shrinker.Progress.NONE,
+                files.messages());
     Scenario smallest = shrunk.map(SmallestFailure::scenario).orElseGet(outcome::scenario);
     boolean isSingleNode =
         smallest.nodeCount() == 1 && smallest.schedule().operations().isPresent();
@@ -70,7 +73,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
       lines.addAll(shrunk.get().story());
     } else {
       lines.add(Line.of(settings(smallest)));
-      lines.addAll(whyLost(small));
+      lines.addAll(explain(small, failure));
     }
     Finding found = judge.against(small.outcome()).orElse(failure);
     String expected = StepFailure.expected(found.what(), subject);
@@ -154,9 +157,9 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     List<Line> lines = new ArrayList<>();
     lines.add(Line.of(settings(outcome.scenario())));
     notes.forEach(note -> lines.add(Line.of(note)));
-    List<Line> lost = failure.is(FindingKind.DATA_RACE) ? List.of() : whyLost(ran);
-    lines.addAll(lost);
-    if (lost.isEmpty() && !failure.is(FindingKind.DATA_RACE)) {
+    List<Line> why = failure.is(FindingKind.DATA_RACE) ? List.of() : explain(ran, failure);
+    lines.addAll(why);
+    if (why.isEmpty() && !failure.is(FindingKind.DATA_RACE)) {
       lines.addAll(Line.exact(ran.transcript()));
     }
     String expected = StepFailure.expected(failure.what(), subject);
@@ -172,20 +175,21 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
         page(ran, Optional.empty(), command, expected, got));
   }
 
-  /** Explains the first few values that a run lost. */
-  private static List<Line> whyLost(Ran ran) throws IOException {
+  /**
+   * Explains the first values that a run lost, or its slowest value if it missed a target for
+   * delays.
+   */
+  private static List<Line> explain(Ran ran, Finding failure) throws IOException {
+    List<Explanation> all = ran.recording().explanations();
+    if (all.isEmpty()
+        || all.get(0).isLost()
+        || !failure.is(FindingKind.TARGETS_MISSED)
+        || !Figures.missesDelay(ran.outcome())) {
+      return FailureNarrative.whyLost(all);
+    }
     List<Line> lines = new ArrayList<>();
-    ran.recording().explanations().stream()
-        .filter(Explanation::isLost)
-        .limit(MAX_EXPLANATIONS)
-        .forEach(
-            explanation -> {
-              lines.add(
-                  Line.of(
-                      "why was value %d %s?"
-                          .formatted(explanation.value(), explanation.outcome())));
-              explanation.why().forEach(line -> lines.add(new Line("  ", line)));
-            });
+    lines.add(Line.of("Value " + all.get(0).value() + " had the longest delay:"));
+    all.get(0).sentences().forEach(sentence -> lines.add(new Line("  ", sentence)));
     return lines;
   }
 

@@ -1,7 +1,6 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.scenario.Challenge;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -51,11 +50,10 @@ final class Edges {
 
   private Edges() {}
 
-  /** Returns the step, extended to also check its edge cases. */
-  static Step addedTo(Step step) {
-    List<Check> checks = new ArrayList<>(List.of(step.check()));
-    rows(step.id(), step.challenge()).forEach(edge -> checks.add(edge.asCheckAfter(step.check())));
-    return checks.size() == 1 ? step : step.with(new Check.All(checks));
+  /** Returns the check of a step's edge cases. */
+  static Check.All of(Step step) {
+    return new Check.All(
+        rows(step.id(), step.challenge()).map(edge -> edge.asCheckAfter(step.check())).toList());
   }
 
   /**

@@ -39,6 +39,14 @@ public final class Figures {
     return met.isEmpty() ? "" : "\nThe run had " + String.join(" and ", met) + ".";
   }
 
+  /** Whether a run's median or longest delay misses its target. */
+  static boolean missesDelay(Outcome outcome) {
+    Targets targets = outcome.scenario().targets().orElseThrow();
+    Map<String, Long> latencies = outcome.workload().stableLatencies();
+    return latencies.getOrDefault("0.5", 0L) >= targets.medianMillis()
+        || latencies.getOrDefault("1", 0L) >= targets.maxMillis();
+  }
+
   private static String text(Outcome outcome) {
     Map<String, Long> latencies = outcome.workload().stableLatencies();
     return String.format(

@@ -53,7 +53,17 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
             .filter(step -> step.challenge().compareTo(challenge) <= 0)
             .filter(step -> step.challenge() == challenge || step.challenge().targets().isEmpty())
             .toList();
-    return new Ladder(challenge, atTop(steps).stream().map(Edges::addedTo).toList());
+    return new Ladder(
+        challenge, atTop(steps).stream().map(step -> extended(step, challenge)).toList());
+  }
+
+  /** Adds a step's edge cases. The goal's own step also gets the seeds of the table of costs. */
+  private static Step extended(Step step, Challenge goal) {
+    Check.All edges = Edges.of(step);
+    if (step.solves(goal) && CostSeeds.appliesTo(goal)) {
+      return step.with(new CostSeeds(goal, (ScenarioCheck) step.check(), edges));
+    }
+    return edges.checks().isEmpty() ? step : step.with(Check.All.of(step.check(), edges));
   }
 
   /**

@@ -7,6 +7,7 @@ import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.shrink.WorkBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,10 @@ import java.util.Optional;
  * @param command the command that repeats the run
  */
 public record Remark(String message, String command) {
+  // Each limit is about ten times what the most expensive of our solutions needs.
+  private static final long MAX_EVENTS = 500_000;
+  private static final long MAX_BYTES = 5_000_000;
+
   /**
    * A lenient judge, because an edge case's heavy load can cause harmless findings. It reports only
    * lost values, values that nobody broadcast, and errors raised by the program.
@@ -74,7 +79,7 @@ public record Remark(String message, String command) {
       throws IOException, InterruptedException {
     try {
       EventLoop loop = subject.loop();
-      WorkBudget budget = new WorkBudget(loop);
+      WorkBudget budget = new WorkBudget(loop, MAX_EVENTS, MAX_BYTES);
       Outcome outcome = subject.run(edge.scenario(), budget, loop);
       if (budget.isExceeded()) {
         return Optional.empty();

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -47,12 +48,19 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
   @Override
   public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
       throws IOException, InterruptedException {
+    return run(subject, judge, files, outcome -> {});
+  }
+
+  /** Runs the check, and passes each outcome to an observer, from several threads. */
+  StepResult run(
+      Subject subject, StepJudge judge, CounterexampleFiles files, Consumer<Outcome> observer)
+      throws IOException, InterruptedException {
     AtomicReference<StepResult.Passed> passed = new AtomicReference<>(new StepResult.Passed());
     AtomicReference<Optional<Suspect>> first = new AtomicReference<>(Optional.empty());
     if (runs > 0) {
       Sweep.runWhile(
           SeedRange.count(runs),
-          seed -> run(subject, judge, simulated.apply(seed)),
+          seed -> run(subject, judge, simulated.apply(seed), observer),
           run -> {
             passed.set(passed.get().and(run.shows));
             first.set(run.suspect);
@@ -67,9 +75,11 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
                 .ofSimulation(suspect.get().outcome, suspect.get().against, judge));
   }
 
-  private static Judged run(Subject subject, StepJudge judge, Scenario scenario) {
+  private static Judged run(
+      Subject subject, StepJudge judge, Scenario scenario, Consumer<Outcome> observer) {
     try {
       Outcome outcome = subject.run(scenario, Journal.NONE);
+      observer.accept(outcome);
       return new Judged(
           judge.against(outcome).map(against -> new Suspect(outcome, against)),
           new StepResult.Passed(judge.remarks(outcome), Figures.of(outcome)));

@@ -83,6 +83,11 @@ public final class Scenarios {
     return strict(Challenge.C3A).concurrency(20).seconds(1).rate(1000).build();
   }
 
+  /** Whether replies take over a second, which is far longer than in any challenge. */
+  static boolean hasSlowLinks(Scenario scenario) {
+    return scenario.latency().meanNanos() >= Scenario.millis(SLOW_MILLIS);
+  }
+
   /** A challenge: small at first, later with its own settings. */
   public static Scenario challenge(Challenge challenge, long seed) {
     ScenarioBuilder builder = strict(challenge).seed(seed);
@@ -99,9 +104,20 @@ public final class Scenarios {
     return strict(challenge).seconds(1.5).build();
   }
 
-  /** A challenge with targets: they are judged only with the challenge's own settings. */
-  static Scenario targets(Challenge challenge, long seed) {
+  /** A challenge with its own settings, which its targets and its table of costs need. */
+  static Scenario full(Challenge challenge, long seed) {
     return strict(challenge).seed(seed).build();
+  }
+
+  /** A challenge's network without faults, in which each node gets one value from a client. */
+  static Scenario oneValueEach(Challenge challenge) {
+    Scenario full = full(challenge, 0);
+    List<ScheduledOperation> operations = new ArrayList<>();
+    for (int i = 0; i < full.nodeCount(); i++) {
+      operations.add(
+          ScheduledOperation.broadcast(Scenario.millis(50L * i), full.nodeIds().get(i), i));
+    }
+    return written(full.nodeCount(), operations, List.of()).latency(full.latency()).build();
   }
 
   /** A whole network; the first has two nodes and one value. */

@@ -55,6 +55,11 @@ public record Step(
         new ScenarioCheck(20, seed -> Scenarios.challenge(challenge, seed), List.of(real)));
   }
 
+  /** Whether this is the step that {@link #solving} makes for a challenge. */
+  boolean solves(Challenge goal) {
+    return id.equals("challenge-" + goal.id());
+  }
+
   /** The same step, which is about some kinds of findings. */
   Step about(FindingKind... own) {
     return new Step(id, challenge, sentence, guide, check, Set.of(own), extra);
@@ -121,6 +126,7 @@ public record Step(
     // Missing replies are excused only if the node answered everything except the repeats.
     boolean isUnproven = failure.haltsAfterCopy() && failure.kind() != FindingKind.NO_ANSWER;
     return whyMaelstromPasses(failure)
+        .filter(any -> goal.targets().isEmpty()) // the mistake may cost too many messages
         .filter(any -> !isUnproven && (goal == challenge || extra.get().holdsLater));
   }
 }

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param cause the kind of mistake that probably explains it: an exception, if there was one
  * @param followsCopy whether a message or a value that arrived twice may have caused it
  * @param haltsAfterCopy whether a node died or stopped answering after such a message or value
+ * @param hadSlowLinks whether its run broadcast values over slower links than any challenge has
  * @param abortedRun whether the finding aborted its run
  * @param expected what was expected
  * @param got what happened instead
@@ -33,6 +34,7 @@ public record StepFailure(
     FindingKind cause,
     boolean followsCopy,
     boolean haltsAfterCopy,
+    boolean hadSlowLinks,
     boolean abortedRun,
     String expected,
     String got,
@@ -93,6 +95,7 @@ public record StepFailure(
         Got.cause(kind, run),
         Repeats.mayExplain(kind, run),
         Repeats.precedeHalt(kind, run),
+        Scenarios.hasSlowLinks(run.scenario()) && run.workload().attempts() > 0,
         run.abortedBy().filter(finding -> finding.is(kind)).isPresent(),
         expected,
         got,
@@ -111,6 +114,7 @@ public record StepFailure(
         cause,
         followsCopy,
         haltsAfterCopy,
+        hadSlowLinks,
         abortedRun,
         expected,
         got,
@@ -136,6 +140,7 @@ public record StepFailure(
         why,
         followsCopy,
         haltsAfterCopy,
+        hadSlowLinks,
         abortedRun,
         expected,
         late,
@@ -155,6 +160,7 @@ public record StepFailure(
         cause,
         followsCopy,
         haltsAfterCopy,
+        hadSlowLinks,
         abortedRun,
         expected,
         got,
@@ -225,6 +231,7 @@ public record StepFailure(
         false,
         false,
         false,
+        false,
         expected,
         got,
         lines,
@@ -254,6 +261,7 @@ public record StepFailure(
     return new StepFailure(
         kind,
         kind,
+        false,
         false,
         false,
         false,

@@ -14,6 +14,7 @@ import glomers.workbench.run.watch.Refusals;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,15 @@ public record StepJudge(
 
   StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> later) {
     this(others, later, Set.of());
+  }
+
+  /** Returns a judge that counts only the kinds of findings that make this run invalid. */
+  static StepJudge ofVerdict(Outcome outcome) {
+    Set<FindingKind> others = EnumSet.allOf(FindingKind.class);
+    Stream.concat(
+            outcome.reason().stream(), outcome.findings().stream().filter(outcome::makesInvalid))
+        .forEach(finding -> others.remove(finding.what()));
+    return new StepJudge(others, Map.of());
   }
 
   /** What speaks against the program in a run; empty if nothing does. */

@@ -2,6 +2,7 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.report.ProgramSweep;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -38,7 +39,7 @@ public record StepReport(Step step, StepResult result, long millis) {
       return own;
     }
     StepFailure failure = failed.failure();
-    boolean mayHelp = !step.isBeside(failure) || failure.haltsAfterCopy();
+    boolean mayHelp = !step.isBeside(failure) || failure.haltsAfterCopy() || failure.hadSlowLinks();
     return stepThatExcuses(failure).or(() -> own.filter(any -> mayHelp));
   }
 
@@ -86,13 +87,19 @@ public record StepReport(Step step, StepResult result, long millis) {
     return result instanceof StepResult.Passed passed ? passed.figures() : Optional.empty();
   }
 
+  /** The runs for the table of costs, if the step passed and made them. */
+  public Optional<ProgramSweep> costs() {
+    return result instanceof StepResult.Passed passed ? passed.costs() : Optional.empty();
+  }
+
   /** The same report without some remarks. */
   public StepReport withoutRemarks(Predicate<Finding> which) {
     return remarks().isEmpty()
         ? this
         : new StepReport(
             step,
-            new StepResult.Passed(remarks().stream().filter(which.negate()).toList(), figures()),
+            new StepResult.Passed(
+                remarks().stream().filter(which.negate()).toList(), figures(), costs()),
             millis);
   }
 }

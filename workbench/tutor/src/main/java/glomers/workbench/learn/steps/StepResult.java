@@ -1,21 +1,44 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.report.ProgramSweep;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The result of one step of the ladder. Immutable. */
 public sealed interface StepResult {
+  /** A further check of the same step. */
+  interface Next {
+    StepResult run() throws IOException, InterruptedException;
+  }
+
+  /** If this result is a pass, runs the next check, and combines the two results. */
+  default StepResult then(Next next) throws IOException, InterruptedException {
+    if (!(this instanceof Passed first)) {
+      return this;
+    }
+    StepResult result = next.run();
+    return result instanceof Passed second ? first.and(second) : result;
+  }
+
   /**
    * The program does what the step asks for.
    *
    * @param remarks habits that only cost messages
    * @param figures what the targets of its challenge are about; empty if it has none
+   * @param costs the runs for the table of costs, if the step made them
    */
-  public record Passed(List<Finding> remarks, Optional<String> figures) implements StepResult {
+  public record Passed(
+      List<Finding> remarks, Optional<String> figures, Optional<ProgramSweep> costs)
+      implements StepResult {
     public Passed {
       remarks = List.copyOf(remarks);
+    }
+
+    public Passed(List<Finding> remarks, Optional<String> figures) {
+      this(remarks, figures, Optional.empty());
     }
 
     public Passed() {
@@ -26,7 +49,8 @@ public sealed interface StepResult {
     public Passed and(Passed other) {
       return new Passed(
           Stream.concat(remarks.stream(), other.remarks.stream()).toList(),
-          figures.or(() -> other.figures));
+          figures.or(() -> other.figures),
+          costs.or(() -> other.costs));
     }
   }
 

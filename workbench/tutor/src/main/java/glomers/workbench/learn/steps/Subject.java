@@ -4,6 +4,7 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.races.Race;
@@ -18,6 +19,17 @@ import java.util.function.Supplier;
 /** The program that climbs the ladder, and how to run it. Thread-safe. */
 public interface Subject {
   SystemUnderTest program();
+
+  /** The label of the program's row in a table of costs. */
+  default String label() {
+    return isExercise() ? program().name() : "yours";
+  }
+
+  /** Whether the program is our solution to an exercise. */
+  default boolean isExercise() {
+    return program().isPart()
+        && OurProgram.named(program().name()).filter(OurProgram::isExercise).isPresent();
+  }
 
   /** A loop for {@link #run}, with a virtual or a real clock. */
   EventLoop loop();

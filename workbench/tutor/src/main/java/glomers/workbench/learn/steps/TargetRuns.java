@@ -3,9 +3,13 @@ package glomers.workbench.learn.steps;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.scenario.Schedule;
+import glomers.workbench.scenario.ScheduledOperation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +18,8 @@ import java.util.Optional;
 
 /**
  * Judges a program by the targets of a challenge. These runs are large, so the seeds take turns, a
- * run ends once it has certainly sent too many messages, and such a run is not repeated. Immutable.
+ * run ends once it has certainly sent too many messages, and such a run is not repeated. A small
+ * run comes first, because its failures can be shrunk and traced. Immutable.
  */
 record TargetRuns(Challenge challenge) implements Check {
   /** Clients never start twice as many operations as the rate asks for. */
@@ -22,7 +27,7 @@ record TargetRuns(Challenge challenge) implements Check {
 
   @Override
   public List<RealRun> real() {
-    return List.of(RealRun.of(Scenarios.targets(challenge, 0)).with(RealRun.Trait.ALONE));
+    return List.of(RealRun.of(Scenarios.full(challenge, 0)).with(RealRun.Trait.ALONE));
   }
 
   @Override
@@ -33,12 +38,18 @@ record TargetRuns(Challenge challenge) implements Check {
   @Override
   public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
       throws IOException, InterruptedException {
+    Optional<Outcome> small = smallFailure(subject);
+    Optional<Finding> found = small.flatMap(judge::against);
+    if (found.isPresent()) {
+      return new StepResult.Failed(
+          new Counterexamples(subject, files).ofSimulation(small.get(), found.get(), judge));
+    }
     StepResult.Passed all = new StepResult.Passed();
     for (int seed = 0; seed < seeds(); seed++) {
-      Scenario scenario = Scenarios.targets(challenge, seed);
-      double operations = scenario.rate() * scenario.timeLimitNanos() / Scenario.seconds(1);
+      Scenario scenario = Scenarios.full(challenge, seed);
+
       EventLoop loop = subject.loop();
-      MessageTally tally = new MessageTally(loop, Math.round(MARGIN * target() * operations));
+      MessageTally tally = new MessageTally(loop, messageLimit());
       Outcome outcome = subject.run(scenario, tally, loop);
       Optional<Finding> failure = judge.against(outcome);
       boolean missesTargets = failure.filter(it -> it.is(FindingKind.TARGETS_MISSED)).isPresent();
@@ -53,6 +64,44 @@ record TargetRuns(Challenge challenge) implements Check {
       all = all.and(new StepResult.Passed(judge.remarks(outcome), Figures.of(outcome)));
     }
     return all;
+  }
+
+  /**
+   * Runs one value for each node. If that fails, looks for a value that also fails alone, which
+   * leaves the shrinker's budget for removing nodes.
+   */
+  private Optional<Outcome> smallFailure(Subject subject) throws InterruptedException {
+    Scenario scenario = Scenarios.oneValueEach(challenge);
+    Optional<Outcome> together = lossOrException(subject, scenario);
+    if (together.isPresent()) {
+      for (ScheduledOperation broadcast : scenario.schedule().invocations()) {
+        Schedule one = Schedule.of(List.of(broadcast), List.of());
+        Optional<Outcome> alone =
+            lossOrException(subject, ScenarioBuilder.of(scenario).schedule(one).build());
+        if (alone.isPresent()) {
+          return alone;
+        }
+      }
+    }
+    return together;
+  }
+
+  /** Runs a scenario, and returns its outcome if a value is missing or the program threw. */
+  private Optional<Outcome> lossOrException(Subject subject, Scenario scenario)
+      throws InterruptedException {
+    EventLoop loop = subject.loop();
+    MessageTally tally = new MessageTally(loop, messageLimit());
+    Outcome outcome = subject.run(scenario, tally, loop);
+    boolean fails =
+        !outcome.exceptions().isEmpty()
+            || (outcome.completed() && !MissingValues.of(outcome).isEmpty());
+    return fails && !tally.hasReachedLimit() ? Optional.of(outcome) : Optional.empty();
+  }
+
+  private long messageLimit() {
+    Scenario full = Scenarios.full(challenge, 0);
+    double operations = full.rate() * full.timeLimitNanos() / Scenario.seconds(1);
+    return Math.round(MARGIN * target() * operations);
   }
 
   private double target() {

@@ -1,5 +1,6 @@
 package glomers.workbench.learn.watch;
 
+import glomers.workbench.learn.steps.CostSeeds;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.report.CostTable;
@@ -68,7 +69,7 @@ public record Afterwards(
     boolean isOurs = project.isEmpty() && OurProgram.NAMES.contains(learnArgs.get(0));
     if (learnArgs.contains("--real")) {
       arguments.add("--real");
-    } else if (CostsUnderFaults.appliesTo(solved) && (isOurs || project.isPresent())) {
+    } else if (CostSeeds.appliesTo(solved) && (isOurs || project.isPresent())) {
       arguments.addAll(List.of("--seeds", Long.toString(CostTable.SEEDS.size())));
     }
     return RepeatCommand.of(arguments, isOurs ? List.of() : args);

@@ -2,7 +2,6 @@ package glomers.workbench.learn.watch;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.Finding;
-import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
@@ -75,10 +74,9 @@ record Costs(List<Program> programs, Optional<String> problem, boolean showsMedi
    *
    * @param rows the header, followed by one row per program with its label in the first cell
    * @param notes the lines below the table
-   * @param remarks a remark on the first seed that the learner's program failed, if any
    */
-  record Table(String settings, List<List<String>> rows, List<String> notes, List<Remark> remarks) {
-    /** Returns the table as lines of text, without the remarks. */
+  record Table(String settings, List<List<String>> rows, List<String> notes) {
+    /** Returns the table as lines of text. */
     List<String> lines() {
       List<String> lines = new ArrayList<>(List.of(Lines.wrapped(settings)));
       Columns.ofFigures(rows).forEach(row -> lines.add("  " + row));
@@ -106,26 +104,16 @@ record Costs(List<Program> programs, Optional<String> problem, boolean showsMedi
     if (problem.isPresent()) {
       return Optional.of(new Costs(List.of(), problem, false));
     }
-    List<Program> programs = new ArrayList<>(List.of(program(label(subject), outcome)));
+    List<Program> programs = new ArrayList<>(List.of(program(subject.label(), outcome)));
     Challenge part = challenge.solved();
     List<OurProgram> variants = OurProgram.solving(part).variants();
     boolean hasTargets = challenge.targets().isPresent();
     OurProgram other = hasTargets ? variants.get(variants.size() - 1) : OurProgram.solving(part);
-    String solutionLabel = isExercise(subject) || hasTargets ? other.name() : "ours";
+    String solutionLabel = subject.isExercise() || hasTargets ? other.name() : "ours";
     nodes(other, solution)
         .map(nodes -> program(solutionLabel, Simulation.run(scenario, nodes, other.args())))
         .ifPresent(programs::add);
     return Optional.of(new Costs(programs, Optional.empty(), hasTargets));
-  }
-
-  /** Returns the label of the tested program's row. */
-  static String label(Subject subject) {
-    return isExercise(subject) ? subject.program().name() : "yours";
-  }
-
-  private static boolean isExercise(Subject subject) {
-    return subject.program().isPart()
-        && OurProgram.named(subject.program().name()).filter(OurProgram::isExercise).isPresent();
   }
 
   /** Finds our program on the class path, or else compiles {@code solution}. */
@@ -154,7 +142,7 @@ record Costs(List<Program> programs, Optional<String> problem, boolean showsMedi
     rows.add(List.of("", "messages per value", "median delay", "longest delay"));
     programs.forEach(program -> rows.add(program.row()));
     rows.replaceAll(row -> showsMedian ? row : List.of(row.get(0), row.get(1), row.get(3)));
-    return new Table(SETTINGS, rows, List.of(), List.of());
+    return new Table(SETTINGS, rows, List.of());
   }
 
   /** Returns the table as lines of text, or an explanation if the costs are unknown. */

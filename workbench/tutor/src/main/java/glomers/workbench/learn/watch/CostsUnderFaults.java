@@ -1,14 +1,9 @@
 package glomers.workbench.learn.watch;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.checker.Verdict;
-import glomers.workbench.learn.steps.Remark;
-import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.OurProgram;
-import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.CostTable;
 import glomers.workbench.report.ProgramSweep;
-import glomers.workbench.run.SeedResult;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
@@ -36,16 +31,10 @@ final class CostsUnderFaults {
     scenario = ScenarioBuilder.of(challenge).build();
   }
 
-  static boolean appliesTo(Challenge challenge) {
-    return !ScenarioBuilder.of(challenge).build().faults().isEmpty();
-  }
-
-  /** Measures a program whose nodes can be simulated. */
-  Costs.Table measure(Subject subject) throws InterruptedException {
-    String label = Costs.label(subject);
-    // Ours come first, because the learner's program may fill the heap.
+  /** Returns the table for the runs that the last step made of the learner's program. */
+  Costs.Table beside(ProgramSweep own) throws InterruptedException {
     for (OurProgram program : OurProgram.solving(challenge).variants()) {
-      boolean isDue = !ours.containsKey(program) && !program.label().equals(label);
+      boolean isDue = !ours.containsKey(program) && !program.label().equals(own.name());
       Optional<Supplier<NodeProgram>> nodes =
           isDue ? Costs.nodes(program, solution) : Optional.empty();
       if (nodes.isPresent()) {
@@ -53,19 +42,11 @@ final class CostsUnderFaults {
             program, CostTable.measure(Costs.system(program), nodes.get(), scenario, () -> false));
       }
     }
-    SystemUnderTest system = subject.program().withLabel(label);
-    ProgramSweep own =
-        CostTable.measure(system, subject.inProcess().orElseThrow(), scenario, () -> false);
+
     List<ProgramSweep> all = Stream.concat(Stream.of(own), ours.values().stream()).toList();
     CostTable table = CostTable.of(challenge.id(), scenario, all);
     List<String> notes = new ArrayList<>(table.notes());
     ours.keySet().forEach(it -> notes.add(it.label() + " (our solution): " + it.idea()));
-    List<Remark> remarks = own.first(Verdict.INVALID).map(this::remark).stream().toList();
-    return new Costs.Table(table.title() + ":", table.rows(), notes, remarks);
-  }
-
-  private Remark remark(SeedResult run) {
-    String message = "The program passes the steps, but its run of challenge %s with seed %d is %s";
-    return new Remark(message.formatted(challenge.id(), run.seed(), run.summary()), run.command());
+    return new Costs.Table(table.title() + ":", table.rows(), notes);
   }
 }

@@ -9,6 +9,7 @@ import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Lines;
 import glomers.workbench.trace.Trace;
 import java.util.ArrayList;
@@ -91,13 +92,13 @@ public final class LadderJson {
     for (int i = 0; i < ladder.steps().size(); i++) {
       steps.add(
           i < reports.size()
-              ? step(reports.get(i), source)
+              ? step(reports.get(i), source, ladder.challenge())
               : step(ladder.steps().get(i), NOT_REACHED));
     }
     return steps;
   }
 
-  private static Map<String, Object> step(StepReport report, Source source) {
+  private static Map<String, Object> step(StepReport report, Source source, Challenge goal) {
     Map<String, Object> step = step(report.step(), word(report.result()));
     step.put("millis", report.millis());
     report.figures().ifPresent(figures -> step.put("figures", figures));
@@ -115,6 +116,7 @@ public final class LadderJson {
       report
           .step()
           .whyMaelstromPasses(failure)
+          .filter(any -> goal.targets().isEmpty())
           .ifPresent(sentence -> step.put("optional", sentence));
       step.put("counterexample", failure.counterexample());
       failure.trace().ifPresent(trace -> step.put("trace", trace.lines(Lines.TABLE_WIDTH)));

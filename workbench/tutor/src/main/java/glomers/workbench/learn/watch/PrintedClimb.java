@@ -12,6 +12,7 @@ import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Results;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
@@ -45,6 +46,7 @@ public final class PrintedClimb implements Climb.Listener {
   private final Path directory;
   // The most recently tested program; empty unless it passed all steps.
   private Optional<Subject> passed = Optional.empty();
+  private Optional<ProgramSweep> costRuns = Optional.empty(); // of that program
   private Map<String, Object> json = Map.of();
   private boolean hasNamedLimits; // whether the limitations of --real have been printed
   private long startMillis;
@@ -123,6 +125,7 @@ public final class PrintedClimb implements Climb.Listener {
       page.showSolved(reports, next);
       source.solved();
       passed = Optional.of(subject);
+      costRuns = reports.get(reports.size() - 1).costs();
     } else {
       if (passedSteps < best) {
         out.printf("An earlier attempt passed %s.%n", Phrases.count(best, "step"));
@@ -138,10 +141,9 @@ public final class PrintedClimb implements Climb.Listener {
     if (passed.isEmpty()) {
       return;
     }
-    if (CostsUnderFaults.appliesTo(ladder.challenge()) && passed.get().inProcess().isPresent()) {
-      Costs.Table table = costsUnderFaults.measure(passed.get());
+    if (costRuns.isPresent()) {
+      Costs.Table table = costsUnderFaults.beside(costRuns.get());
       table.lines().forEach(out::println);
-      table.remarks().forEach(remark -> text.remark(remark).forEach(out::println));
       page.showCosts(table);
     } else {
       Optional<Costs> costs = Costs.of(passed.get(), ladder.challenge(), solution);

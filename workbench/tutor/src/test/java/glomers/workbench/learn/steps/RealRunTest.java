@@ -64,8 +64,7 @@ class RealRunTest {
     Lateness late = new Lateness();
     late.add(0, Scenario.seconds(1));
     Subject slow = new Observed(() -> new MistakenNode("waits a second before it sends"), late);
-    RealRun.Completed ended =
-        RealRun.of(Scenarios.targets(Challenge.C3D, 0)).start(slow, own("3d"));
+    RealRun.Completed ended = RealRun.of(Scenarios.full(Challenge.C3D, 0)).start(slow, own("3d"));
     assertThat(ended.isInDoubt(JUDGE)).isTrue();
     Finding wrong = new Finding(FindingKind.UNEXPECTED_VALUE, "n0 showed 424242");
     assertThat(ended.ran().outcome().isInDoubt(wrong)).isFalse();

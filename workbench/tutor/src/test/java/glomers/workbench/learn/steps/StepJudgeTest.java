@@ -45,7 +45,7 @@ class StepJudgeTest {
 
   @Test
   void far_too_many_messages_are_the_reason_that_answers_are_missing() {
-    Outcome outcome = Simulation.run(Scenarios.targets(Challenge.C3D, 0), Wasteful::new, List.of());
+    Outcome outcome = Simulation.run(Scenarios.full(Challenge.C3D, 0), Wasteful::new, List.of());
     assertThat(JUDGE.against(outcome)).get().extracting(Finding::kind).isEqualTo("targets-missed");
   }
 

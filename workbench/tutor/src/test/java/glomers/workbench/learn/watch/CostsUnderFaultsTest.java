@@ -5,20 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.learn.MistakenNode;
 import glomers.workbench.learn.Subjects;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.CostTable;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class CostsUnderFaultsTest {
-  @Test
-  void a_failed_seed_gets_a_remark_with_its_command() throws Exception {
-    Costs.Table table = measure(() -> new MistakenNode("never stores"));
-    assertThat(table.rows().get(1)).startsWith("yours", "0 of 30");
-    assertThat(table.remarks()).hasSize(1);
-    assertThat(table.remarks().get(0).message()).contains("challenge 3c with seed 0 is invalid");
-    assertThat(table.remarks().get(0).command()).endsWith("--seed 0");
-  }
 
   @Test
   void an_aborted_run_is_the_last_and_leaves_no_figures() throws Exception {
@@ -37,11 +33,12 @@ class CostsUnderFaultsTest {
               throw error;
             });
     assertThat(table.notes()).anyMatch(it -> it.contains("ran out of memory before seed 0 ended"));
-    assertThat(table.remarks()).isEmpty();
   }
 
   private static Costs.Table measure(Supplier<NodeProgram> program) throws InterruptedException {
+    SystemUnderTest system = Subjects.simulated("mine", program).program().withLabel("yours");
+    Scenario scenario = ScenarioBuilder.of(Challenge.C3C).build();
     return new CostsUnderFaults(Challenge.C3C, Optional.empty())
-        .measure(Subjects.simulated("mine", program));
+        .beside(CostTable.measure(system, program, scenario, () -> false));
   }
 }

@@ -1,4 +1,4 @@
-package glomers.workbench.learn.steps;
+package glomers.workbench.shrink;
 
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
@@ -8,21 +8,25 @@ import glomers.workbench.message.Packet;
  * Stops a simulation that schedules too many events or sends too many bytes. It does not measure
  * time, so every machine stops the same runs. Confined to the event-loop thread until the run ends.
  */
-final class WorkBudget implements Journal {
-  // Each limit is about ten times what the most expensive of our solutions needs.
-  private static final long MAX_EVENTS = 500_000;
-  private static final long MAX_BYTES = 5_000_000;
-
+public final class WorkBudget implements Journal {
   private final EventLoop loop;
+  private final long maxEvents;
+  private final long maxBytes;
   private long bytes;
 
-  WorkBudget(EventLoop loop) {
+  public WorkBudget(EventLoop loop, long maxEvents, long maxBytes) {
     this.loop = loop;
-    loop.stopAfter(MAX_EVENTS);
+    this.maxEvents = maxEvents;
+    this.maxBytes = maxBytes;
+    loop.stopAfter(maxEvents);
   }
 
-  boolean isExceeded() {
-    return loop.events() > MAX_EVENTS || bytes > MAX_BYTES;
+  public boolean isExceeded() {
+    return loop.events() > maxEvents || bytes > maxBytes;
+  }
+
+  long bytes() {
+    return bytes;
   }
 
   @Override
