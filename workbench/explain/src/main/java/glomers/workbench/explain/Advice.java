@@ -15,7 +15,7 @@ record Advice(Kind kind, String text) {
   static final Advice TIMED_OUT =
       new Advice(
           Kind.HANDLER,
-          "Had the request timed out by then? If not, check how the reply was handled.");
+          "Had the request timed out when its reply arrived? If not, check how the reply was handled.");
   static final Advice STARTED_OVER =
       new Advice(
           Kind.FORGOTTEN,

@@ -151,8 +151,8 @@ final class Holder {
             .orElse(0L);
     if (millis > 0) {
       addFact(
-          "Message %d was a reply, and arrived %d ms after %s sent its request."
-              .formatted(message.id(), millis, node));
+          "The value reached %s in a reply, %d ms after %1$s had sent the request."
+              .formatted(node, millis));
     }
     advice.add(millis > 0 ? Advice.TIMED_OUT : Advice.lookAt(message));
   }

@@ -39,7 +39,7 @@ public final class FailureNarrative {
 
   /**
    * The lines about the smallest failing scenario. If it has too many events to show, they only
-   * give its size, and explain its first missing values.
+   * give its size and its faults, if those are few, and explain its first missing values.
    *
    * @param explanations those of the smallest scenario
    */
@@ -48,9 +48,14 @@ public final class FailureNarrative {
     List<Event> events = narrative.events();
     if (events.size() > MOST_EVENTS) {
       narrative.title(
-          "The same failure (%s) occurs in a run that is too long to show"
+          "After shrinking, the failure (%s) still has too many events to show"
               .formatted(shrunk.failure()),
           shrunk);
+      List<Event> faults = new ArrayList<>(events);
+      faults.removeAll(narrative.operations());
+      if (faults.size() <= MOST_EVENTS / 2) {
+        faults.forEach(narrative::event);
+      }
       narrative.lines.addAll(whyLost(explanations));
     } else {
       narrative.title(

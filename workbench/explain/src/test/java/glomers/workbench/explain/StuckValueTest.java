@@ -94,7 +94,7 @@ class StuckValueTest {
 
     assertThat(test.why(7, directory))
         .endsWith(
-            "Message 2 was a reply, and arrived 220 ms after n1 sent its request.",
+            "The value reached n1 in a reply, 220 ms after n1 had sent the request.",
             Advice.TIMED_OUT.text());
   }
 

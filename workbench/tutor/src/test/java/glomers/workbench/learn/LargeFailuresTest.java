@@ -92,7 +92,7 @@ class LargeFailuresTest {
     StepFailure failure = failure(run("targets-3e", "due.stream()", "due.stream().limit(6)"));
 
     assertThat(text(failure))
-        .contains("too long to show")
+        .contains("too many events to show")
         .doesNotContain("Smallest")
         .hasSizeLessThan(3000);
     assertThat(text(failure).lines()).filteredOn(it -> it.startsWith("why was")).hasSize(2);
@@ -143,6 +143,17 @@ class LargeFailuresTest {
 
     assertThat(report.step().whyMaelstromPasses(failure(report), Challenge.C3C)).isPresent();
     assertThat(report.step().whyMaelstromPasses(failure(report), Challenge.C3D)).isEmpty();
+  }
+
+  @Tag("slow")
+  @Test
+  void a_failure_with_many_values_still_shows_its_fault() throws Exception {
+    StepReport report =
+        run("challenge-3c", "it -> it.add(value)", "it -> { if (it.size() < 14) it.add(value); }");
+
+    assertThat(text(failure(report)))
+        .contains("too many events to show", ") begins")
+        .doesNotContain("is asked to");
   }
 
   @Test
