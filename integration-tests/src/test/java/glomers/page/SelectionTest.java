@@ -149,6 +149,11 @@ class SelectionTest {
 
       assertThat(page.one("#diagram").getRect().height).isNotEqualTo(height);
       assertThat((long) page.run(top)).isBetween(inWindow - 1, inWindow + 1);
+
+      page.run("document.getElementById('whole-run').click()");
+
+      assertThat(page.one("#diagram").getRect().height).isEqualTo(height);
+      assertThat((long) page.run(top)).isBetween(inWindow - 1, inWindow + 1);
     }
   }
 

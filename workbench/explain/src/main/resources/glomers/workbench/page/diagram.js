@@ -84,9 +84,9 @@ function noteOf(run, { messages, matching, repeats, stretch, allReplies, optiona
     : more > 0
       ? `Showing ${whole(matching)} of the ${whole(matching + more)} messages that match. Repeated losses on the same link are hidden${run.steps ? "" : ' unless Spacing is "to scale"'}.`
       : matching > 1 ? `Showing all ${whole(matching)} messages that match.` : matching === 1 ? "Showing the only message that matches." : whyEmpty(run, selection, node, type);
-  const { count, total } = run.messages;
+  const { included, total } = run.messages;
   const replies = allReplies || optionalReplies === 0 ? "" : ' To see the replies that were not lost, choose "All replies" in Filters.';
-  return drawn + replies + (count < total ? ` This page includes only ${whole(count)} of the run's ${whole(total)} messages between nodes.` : "");
+  return drawn + replies + (included < total ? ` This page includes only ${whole(included)} of the run's ${whole(total)} messages between nodes.` : "");
 }
 
 function pageButtons({ messages, matching }, wanted, turnTo) {

@@ -62,6 +62,16 @@ export class Flow {
   }
 
   /**
+   * Adds the messages that a node sends next, at this time, without waiting for another arrival.
+   *
+   * @type {(node: number, time: number, add: AddEvent) => void}
+   */
+  sendsOf(node, time, add) {
+    const isNext = (/** @type {number} */ i) => this.messages.src(i) === node && this.messages.sent(i) === time && this.#hasCause(i, time);
+    this.until(time, true, add, () => !isNext(this.sends[this.#nextSend]));
+  }
+
+  /**
    * Adds the events up to a crash inside a handler. Whatever its nodes sent or received at that instant precedes the crash.
    *
    * @type {(crash: {begin: number, down: number[]}, add: AddEvent) => void}

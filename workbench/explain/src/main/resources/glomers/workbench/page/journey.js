@@ -102,12 +102,24 @@ export function neverText(run, value, nodes) {
   return `Nobody sent the value to ${those(nodes)} after ${run.clock(last)}${ended ? `, even though ${ended}` : ""}.`;
 }
 
+/** Describes the broadcast of a value that no node is known to have got from a client. */
+function requestText(run, value) {
+  const { operations } = run;
+  const i = d3.range(operations.count).find((k) => !operations.isRead(k) && operations.value(k) === value);
+  if (i === undefined) {
+    return "This page does not show which node got the value from a client.";
+  }
+  const [node, time] = [operations.node(i), operations.begin(i)];
+  const wasDown = run.faults.some(({ down, begin, end }) => down.includes(node) && begin <= time && time < end);
+  return `A client sent the value to ${run.nodes[node]} at ${run.clock(time)}${wasDown ? `, but ${run.nodes[node]} was down` : ""}.`;
+}
+
 /** How the value spread, in sentences. The first names its origin, and the second says how far it got. */
 export function spreadSentences(run, value, nodes) {
   const asked = d3.sort(nodes.filter((each) => each.from === "a client"), (each) => each.had);
   const holders = nodes.filter((each) => each.had < Infinity);
   const begun = asked[0]?.had ?? run.values.begun(value);
-  const parts = [asked.length > 0 ? asked.map(({ name, had }) => `${name} got the value from a client at ${run.clock(had)}.`).join(" ") : "This page does not show which node got the value from a client."];
+  const parts = [asked.length > 0 ? asked.map(({ name, had }) => `${name} got the value from a client at ${run.clock(had)}.`).join(" ") : requestText(run, value)];
   const last = Math.max(...holders.map((each) => each.had));
   const within = `within ${millis(Math.max(0, last - begun))}`;
   const m = run.messages;

@@ -21,6 +21,8 @@ export class Messages {
     this.columns = columns;
     this.count = columns.id.length;
     this.total = columns.total;
+    /** How many of these are on the page. Unlike count, it leaves out the network's copies. */
+    this.included = new Set(columns.id).size;
     this.types = columns.templates.map((template) => /"type"\s*:\s*"([^"]*)"/.exec(template)?.[1] ?? "no type");
     this.replies = columns.templates.map((template) => /"in_reply_to"\s*:/.test(template));
     this.places = columns.templates.map((template) => template.split(PLACE).length - 1);
@@ -112,7 +114,7 @@ export class Messages {
 
   /** Whether the page has all messages that carry a value, and it is known that they do. */
   hasAllOf(value) {
-    return !this.columns.unseen && (this.count === this.total || this.columns.whole.includes(value));
+    return !this.columns.unseen && (this.included === this.total || this.columns.whole.includes(value));
   }
 
   /** The indices of all messages, in the order in which they were sent. */

@@ -66,7 +66,7 @@ export class Events {
     for (const i of operationsAbout(run, value)) {
       const end = operations.end(i);
       others.push([operations.isRead(i) ? operations.begin(i) : run.timeOf(i), KIND.INVOKE, i]);
-      if (end < Infinity) {
+      if (end < Infinity && !isAnsweredAtOnce(run, i)) {
         others.push([end, KIND.COMPLETE, i, operations.outcome(i) === "ok" && run.crashInHandler(operations.node(i), end)]);
       }
     }
@@ -83,6 +83,10 @@ export class Events {
         flow.broadcast(ref, time, add);
       }
       add(kind, ref, time);
+      if (kind === KIND.INVOKE && isAnsweredAtOnce(run, ref)) {
+        flow.sendsOf(operations.node(ref), time, add);
+        add(KIND.COMPLETE, ref, time);
+      }
       if (this.count >= next) {
         next = this.count + STEP;
         yield;
@@ -133,6 +137,14 @@ export class Events {
       messages.src(this.ref[k]) === messages.src(this.ref[k + 1])
     );
   }
+}
+
+/** Whether a broadcast waited behind a message in flight, and was answered on arrival. The answer then precedes the messages behind it. */
+function isAnsweredAtOnce(run, i) {
+  const { operations } = run;
+  const [node, begin, end] = [operations.node(i), operations.begin(i), operations.end(i)];
+  const hasWaited = !operations.isRead(i) && operations.outcome(i) === "ok" && begin < end && run.timeOf(i) === end;
+  return hasWaited && run.afterPauses(node, begin) === begin && !run.crashInHandler(node, end);
 }
 
 /** Orders the events of one instant. A crash inside a handler follows its node's replies to clients, and any other crash may be over at once. */

@@ -76,8 +76,8 @@ export class View {
     if (events.value !== null) {
       notes.push(`The replay follows value ${events.value}.`);
     }
-    if (messages.count < messages.total) {
-      notes.push(`This page includes only ${whole(messages.count)} of the run's ${count(messages.total, "message")}.`);
+    if (messages.included < messages.total) {
+      notes.push(`This page includes only ${whole(messages.included)} of the run's ${count(messages.total, "message")}.`);
     }
     if (values.count < values.total) {
       notes.push(`Only ${whole(values.count)} of the ${count(values.total, "value")} are counted.`);

@@ -2,11 +2,11 @@
 // The one row of controls, which stays in view: the chosen value and period, and a button that shows the diagram's filters.
 import { h } from "glomers/dom";
 import { picker } from "glomers/valuepanel";
-import { periodFields } from "glomers/zoom";
+import { choosePeriod, periodFields } from "glomers/zoom";
 
 /** @type {(run: any, selection: import("glomers/selection").Selection) => HTMLElement} */
 export function selectionBar(run, selection) {
-  const wholeRun = h("button", { type: "button", id: "whole-run", disabled: true, click: () => selection.set({ window: [0, run.end] }) }, "Whole run");
+  const wholeRun = h("button", { type: "button", id: "whole-run", disabled: true, click: () => choosePeriod(selection, [0, run.end]) }, "Whole run");
   selection.onChange(() => (wholeRun.disabled = selection.isWholeRun));
   const toggle = h("button", { type: "button", id: "show-filters", "aria-controls": "filters", "aria-expanded": "false" }, "Filters");
   toggle.addEventListener("click", () => {

@@ -7,6 +7,7 @@ import { operationLatency, stableLatency } from "glomers/latency";
 import { traffic } from "glomers/traffic";
 import { knowledge } from "glomers/knowledge";
 import { onWidth, Part } from "glomers/parts";
+import { choosePeriod } from "glomers/zoom";
 
 /** The height of the row of a kind of fault. */
 const TRACK = 13;
@@ -84,10 +85,7 @@ function drawStrip(strip, run, selection) {
     .extent([[0, 0], [width, height]])
     .on("end", (event) => {
       if (event.sourceEvent) {
-        const { top } = strip.getBoundingClientRect();
-        selection.set({ window: event.selection ? event.selection.map((place) => Math.round(x.invert(place))) : [0, run.end] });
-        // Keeps the strip under the pointer, although the diagram above it changes its height.
-        scrollBy(0, strip.getBoundingClientRect().top - top);
+        choosePeriod(selection, event.selection ? event.selection.map((place) => Math.round(x.invert(place))) : [0, run.end]);
       }
     });
   const group = frame.append("g").attr("class", "brush").call(brush);

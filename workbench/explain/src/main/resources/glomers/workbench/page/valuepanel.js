@@ -66,7 +66,7 @@ function explanation(run, value) {
   const nodes = journeyOf(run, value);
   const parts = [facts(explained ?? story(run, value, nodes)), table(run, value, nodes)];
   if (!messages.hasAllOf(value)) {
-    const why = messages.columns.unseen ? "The workbench can't always tell how a value reached a node" : `This page includes only ${messages.count} of the run's ${messages.total} messages`;
+    const why = messages.columns.unseen ? "The workbench can't always tell how a value reached a node" : `This page includes only ${messages.included} of the run's ${messages.total} messages`;
     parts.push(h("p", { class: "note" }, `${why}, so other messages may have carried this value too.`));
   }
   return parts;

@@ -11,13 +11,23 @@ export function within(run, [from, to]) {
   return [Math.round(begin), Math.round(begin + length)];
 }
 
+/** Sets the period. If the strip is in view, it stays in place, although the diagram above it changes its height. */
+export function choosePeriod(selection, window) {
+  const strip = document.querySelector(".strip");
+  const before = strip?.getBoundingClientRect();
+  selection.set({ window });
+  if (before && before.bottom > 0 && before.top < innerHeight) {
+    scrollBy(0, strip.getBoundingClientRect().top - before.top);
+  }
+}
+
 /** Fields that show and set the period. */
 export function periodFields(run, selection) {
   const [from, to] = ["from", "to"].map((name) => h("input", { id: `time-${name}`, type: "number", class: "short", min: 0, max: run.end / 1e6, step: "any" }));
   // If one end passes the other, that one moves to the edge of the run.
   const typed = ({ target }) => {
     const [begin, end] = [Number(from.value) * 1e6, Number(to.value) * 1e6 || run.end];
-    selection.set({ window: within(run, begin < end ? [begin, end] : target === from ? [begin, run.end] : [0, end]) });
+    choosePeriod(selection, within(run, begin < end ? [begin, end] : target === from ? [begin, run.end] : [0, end]));
   };
   [from, to].forEach((input) => input.addEventListener("change", typed));
   const show = () => {

@@ -1,0 +1,73 @@
+package glomers.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Notes, labels and steps that must agree with the rest of their page. */
+@Tag("slow")
+class PageDetailsTest {
+  @TempDir private Path directory;
+
+  @Test
+  void copies_of_messages_do_not_make_a_page_seem_incomplete() throws Exception {
+    try (Browser page = open("simulate 3c --nemesis duplicate --seed 1")) {
+      page.select("pick-value", 3);
+
+      assertThat(page.one(".panel").getText()).contains("value 3").doesNotContain("includes only");
+    }
+  }
+
+  @Test
+  void a_broadcast_to_a_crashed_node_is_described() throws Exception {
+    try (Browser page = open("simulate crash-disk --seed 1")) {
+      page.select("pick-value", 13);
+
+      assertThat(page.one(".panel").getText()).contains("but n3 was down");
+    }
+  }
+
+  @Test
+  void labels_of_close_lines_do_not_overlap() throws Exception {
+    try (Browser page = open("simulate 3c-batch --challenge 3e --seed 1")) {
+      String overlaps =
+          """
+          const boxes = [...document.querySelectorAll("#stable-latency .rule-text")].map((it) => it.getBBox());
+          const covers = (a, b) => a !== b && Math.abs(a.y - b.y) < 11 && a.x < b.x + b.width && b.x < a.x + a.width;
+          return boxes.map((a) => boxes.some((b) => covers(a, b)));
+          """;
+
+      assertThat(page.run(overlaps)).isEqualTo(List.of(false, false, false, false, false));
+    }
+  }
+
+  @Test
+  void a_broadcast_that_waited_is_answered_before_the_next_message_arrives() throws Exception {
+    Files.writeString(
+        directory.resolve("waits.json"),
+        """
+        {"node-count": 3, "latency": "20 ms", "operations": [
+          {"at": "0 s", "node": "n1", "broadcast": 100}, {"at": "31 ms", "node": "n1", "broadcast": 101}]}
+        """);
+    try (Browser page = open("simulate 3c-origin --scenario waits.json")) {
+      String kinds =
+          """
+          return Promise.all([import("glomers/run"), import("glomers/replay-events")]).then(([{ Run }, { Events, KIND }]) => {
+            const events = Events.inOrder(Run.ofPage());
+            return [...events.kind.slice(events.from(40000), events.after(40000))].map((kind) => Object.keys(KIND)[kind]).join(" ");
+          });
+          """;
+
+      assertThat(page.run(kinds)).isEqualTo("ARRIVE INVOKE SEND SEND COMPLETE ARRIVE");
+    }
+  }
+
+  private Browser open(String command) throws Exception {
+    return Browser.open(Report.pageOf(directory, command));
+  }
+}
