@@ -18,6 +18,7 @@ class NodeArchiveIT {
   private static final String ARCHIVED = "json.JsonMapper source: shared objects file";
 
   @TempDir private Path directory;
+  private String javaHome = System.getProperty("java.home");
 
   @Test
   void a_project_gets_it_once_for_more_than_five_nodes_and_uses_it_while_it_fits()
@@ -56,6 +57,23 @@ class NodeArchiveIT {
   }
 
   @Test
+  void a_wrapper_around_java_uses_it_unless_the_program_needs_the_class_path() throws Exception {
+    Path wrapper = Files.createDirectories(directory.resolve("shims/bin")).resolve("java");
+    Files.writeString(wrapper, "#!/bin/sh\nexec '" + javaHome + "/bin/java' \"$@\"\n");
+    Executables.make(wrapper);
+    run(GLOMERS, "new", "3e", "mine", "--from", "3c-batch");
+    javaHome = directory.resolve("shims").toString();
+    prepare("mine", 6);
+    assertThat(loadedClasses("mine")).contains(ARCHIVED);
+
+    Files.writeString(
+        directory.resolve("mine/src/main/java/broadcast/Stamped.java"),
+        "package broadcast; record Stamped(java.sql.Timestamp at) {}");
+    prepare("mine", 6);
+    assertStartsFromTheJdksArchive("mine");
+  }
+
+  @Test
   void an_exercise_gets_one_too() throws Exception {
     String command = prepare("3c-batch", 6).lines().findFirst().orElseThrow();
     assertThat(command).contains("-XX:SharedArchiveFile=", "workbench/target/library.jsa");
@@ -91,7 +109,7 @@ class NodeArchiveIT {
         new ProcessBuilder(List.of(command))
             .directory(directory.toFile())
             .redirectErrorStream(true);
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("JAVA_HOME", javaHome);
     Process process = builder.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

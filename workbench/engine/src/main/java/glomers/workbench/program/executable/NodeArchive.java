@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,14 @@ public record NodeArchive(Path directory, List<Path> jars) {
   private static final String FILE = "library.jsa";
   private static final String STAMP = "library.stamp";
 
+  /** The {@code java} that scripts find. It may be a wrapper, as on macOS or with asdf. */
+  private static final Path JAVA_COMMAND =
+      Path.of(System.getProperty("glomers.java", ProgramProcess.JAVA.toString())).toAbsolutePath();
+
+  /** The boot class path can't see {@code java.sql}, and hides a copy of a library class. */
+  private static final Pattern NEEDS_CLASS_PATH =
+      Pattern.compile("java\\.sql\\.|package glomers\\.common");
+
   /** Makes the archive for a program's nodes, if they are many and it is missing or stale. */
   public static void prepare(SystemUnderTest system, int nodes) throws InterruptedException {
     if (nodes > MAX_NODES_WITHOUT) {
@@ -53,6 +62,11 @@ public record NodeArchive(Path directory, List<Path> jars) {
     List<String> command = new ArrayList<>(system.command());
     ofJava(command)
         .filter(NodeArchive::isCurrent)
+        .filter(
+            any ->
+                system.compiled().stream()
+                    .flatMap(it -> it.sources().stream())
+                    .noneMatch(file -> NEEDS_CLASS_PATH.matcher(file.text()).find()))
         .ifPresent(it -> command.addAll(1, List.of(it.bootClassPath(), option(it.directory))));
     return command;
   }
@@ -91,9 +105,10 @@ public record NodeArchive(Path directory, List<Path> jars) {
 
   /** The script reads the first two lines, and compares the stamp's time with that of Java. */
   private String stamp(Path archive) throws IOException {
-    StringBuilder stamp = new StringBuilder(ProgramProcess.JAVA + "\n" + directory + "\n");
+    StringBuilder stamp = new StringBuilder(JAVA_COMMAND + "\n" + directory + "\n");
     for (Path file :
-        Stream.concat(Stream.of(ProgramProcess.JAVA, archive), jars.stream()).toList()) {
+        Stream.concat(Stream.of(JAVA_COMMAND, ProgramProcess.JAVA, archive), jars.stream())
+            .toList()) {
       stamp.append(Files.size(file) + " " + Files.getLastModifiedTime(file) + "\n");
     }
     return stamp.toString();
@@ -106,8 +121,7 @@ public record NodeArchive(Path directory, List<Path> jars) {
       try {
         dump(work);
         Files.writeString(work.resolve(STAMP), stamp(work.resolve(FILE)));
-        Files.setLastModifiedTime(
-            work.resolve(STAMP), Files.getLastModifiedTime(ProgramProcess.JAVA));
+        Files.setLastModifiedTime(work.resolve(STAMP), Files.getLastModifiedTime(JAVA_COMMAND));
         for (String name : List.of(FILE, STAMP)) {
           Files.move(work.resolve(name), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         }
