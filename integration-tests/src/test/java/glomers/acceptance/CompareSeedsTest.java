@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -191,6 +193,29 @@ class CompareSeedsTest {
       assertThat(run("simulate 3b --scenario open.json --seed " + seed).output())
           .contains("affecting " + open.get(seed));
     }
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(strings = {"3c-origin", "3c-batch"})
+  void bytes_are_those_of_the_stored_messages_without_the_networks_copies(String program)
+      throws Exception {
+    String flags = " --node-count 3 --time-limit 4 --nemesis loss,duplicate --nemesis-interval 1";
+    run("simulate " + program + flags + " --seed 2");
+    Map<Long, Integer> bytes = new HashMap<>();
+    for (String line : Files.readAllLines(directory.resolve("store/latest/messages.jsonl"))) {
+      JsonNode message = JSON.readTree(line);
+      if (message.get("src").asString().startsWith("n")
+          && message.get("dest").asString().startsWith("n")) {
+        bytes.put(message.get("id").asLong(), message.get("body").toString().length());
+      }
+    }
+
+    JsonNode row = lines("compare " + program + " 3b" + flags + " --seeds 2..2").get(0);
+
+    assertThat(Math.round(row.get("bytes-per-value").asDouble() * row.get("attempt-count").asInt()))
+        .isPositive()
+        .isEqualTo(bytes.values().stream().mapToLong(it -> it).sum());
   }
 
   private List<Integer> affected(String file) throws Exception {

@@ -137,7 +137,13 @@ class ComparisonPageTest {
   }
 
   private void assertJourneys(Browser page) throws Exception {
-    assertThat(page.one("#pick-scenario").getDomProperty("value")).isEqualTo("3c");
+    assertThat(page.one("#pick-scenario").getDomProperty("value")).isEqualTo("detour");
+    assertThat(page.texts("#parting li").get(2))
+        .contains(
+            "flood\", all nodes have the value at 0.200 s",
+            "origin\", all nodes have the value at 1.150 s");
+    page.select("pick-scenario", "3c");
+    assertThat(page.one("#scenario-intro").getText()).isEmpty();
     long value = Long.parseLong(page.one("#pick-value").getDomProperty("value"));
     List<String[]> commands =
         List.of(

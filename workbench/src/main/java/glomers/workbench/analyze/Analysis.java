@@ -21,11 +21,13 @@ import glomers.workbench.report.Row;
 import glomers.workbench.report.Store;
 import glomers.workbench.report.StoredResults;
 import glomers.workbench.report.VerdictText;
+import glomers.workbench.run.Outcome;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Paint;
 import glomers.workbench.runner.StoreDirectory;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.runner.UserException;
+import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.FileError;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
@@ -36,14 +38,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Analyzes a stored run, prints the result, and writes its page.
  *
  * @param file the history, or its directory
  * @param strict whether a finding that blames the program makes the run invalid
+ * @param scenario the settings that the run was started with, if known. A store has no targets
  */
-public record Analysis(Path file, boolean strict, Output output) {
+public record Analysis(Path file, boolean strict, Output output, Optional<Scenario> scenario) {
   private static final String WATCH =
       "To look for causes such as a missing flush, test the program in the workbench:";
   private static final String SLOW_START = "On a busy machine, nodes may start too slowly. ";
@@ -157,14 +161,25 @@ public record Analysis(Path file, boolean strict, Output output) {
     }
   }
 
-  private static List<Row> rows(AnalyzedRun run) {
-    int missing = run.verdict() == Verdict.INVALID ? run.missing().orElse(0) : 0;
+  /** Returns a completed run with the targets of its scenario; empty if that is not known. */
+  private Optional<Outcome> withTargets(AnalyzedRun run) {
     return run.recording()
-        .map(it -> ResultRows.of(it.outcome(), run.verdict()))
-        .orElseGet(() -> ResultRows.of(run.checked(), missing));
+        .map(Recording::outcome)
+        .filter(Outcome::completed)
+        .flatMap(it -> scenario.map(it::judgedAs));
   }
 
-  private static void print(AnalyzedRun run, Optional<Path> page, String test, String strictly) {
+  private List<Row> rows(AnalyzedRun run) {
+    int missing = run.verdict() == Verdict.INVALID ? run.missing().orElse(0) : 0;
+    List<Row> rows =
+        run.recording()
+            .map(it -> ResultRows.of(it.outcome(), run.verdict()))
+            .orElseGet(() -> ResultRows.of(run.checked(), missing));
+    return Stream.concat(rows.stream(), withTargets(run).flatMap(ResultRows::targets).stream())
+        .toList();
+  }
+
+  private void print(AnalyzedRun run, Optional<Path> page, String test, String strictly) {
     List<Finding> findings = run.findings();
     Verdict verdict = run.verdict();
     List<Row> rows = run.history().isEmpty() && run.recording().isEmpty() ? List.of() : rows(run);
@@ -179,7 +194,8 @@ public record Analysis(Path file, boolean strict, Output output) {
     }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
     luck(run).map(Lines::wrapped).ifPresent(System.out::println);
-    System.out.println(paint.lastLine(verdict));
+    System.out.println(
+        paint.lastLine(verdict, withTargets(run).filter(Outcome::missesTargets).isPresent()));
   }
 
   /** Says why the workbench would fail a run that Maelstrom passed; empty if it would not. */

@@ -128,7 +128,7 @@ public final class Maelstrom {
    *
    * @param test the command that runs the same test in the workbench
    */
-  public static int runAndSummarize(List<String> words, String test)
+  public static int runAndSummarize(List<String> words, Scenario scenario, String test)
       throws UserException, InterruptedException {
     Path here = Path.of("store", "latest");
     List<Path> links = List.of(here, Path.of(words.get(0)).resolveSibling(here));
@@ -138,16 +138,16 @@ public final class Maelstrom {
         .filter(link -> Files.exists(link) && !older.contains(identity(link)))
         .findFirst()
         .ifPresentOrElse(
-            link -> summarize(link, test, status),
+            link -> summarize(link, scenario, test, status),
             () -> System.out.println("No summary: Maelstrom stored no new run in " + here));
     return status;
   }
 
-  private static void summarize(Path run, String test, int status) {
+  private static void summarize(Path run, Scenario scenario, String test, int status) {
     System.out.println("\nOur summary of " + run + ":");
     try {
       Output output = new Output(new StoreDirectory(Path.of("store"), false), false, true, false);
-      new Analysis(run, false, output).summarize(test, status);
+      new Analysis(run, false, output, Optional.of(scenario)).summarize(test, status);
     } catch (UserException
         | IOException
         | RuntimeException

@@ -4,6 +4,7 @@ import glomers.workbench.analyze.Analysis;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.runner.UserException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +54,6 @@ final class AnalyzeCommand implements Callable<Integer> {
       throw new UsageException(
           "arguments after -- are passed to the nodes, but analyze runs no nodes");
     }
-    return new Analysis(file, strict, store.output()).run();
+    return new Analysis(file, strict, store.output(), Optional.empty()).run();
   }
 }

@@ -291,7 +291,7 @@ final class LearnCommand implements Callable<Integer> {
     Optional<Path> directory = afterwards().newProject();
     if (directory.isPresent()) {
       try {
-        JavaProject original = JavaProject.of(climbing().project().orElseThrow());
+        JavaProject original = JavaProject.of(afterwards().original());
         new NewProject(top().next().get(0).id(), directory.get(), Programs.HOME).makeFrom(original);
         leftBehind = NewProject.leftBehind(original);
       } catch (ProgramException e) {

@@ -93,7 +93,7 @@ final class MaelstromCommand implements Callable<Integer> {
     System.out.println(words.stream().map(RepeatCommand::quoted).collect(Collectors.joining(" ")));
     System.out.flush();
     String test = RepeatCommand.of("test", system, scenario);
-    return dryRun ? 0 : Maelstrom.runAndSummarize(words, test);
+    return dryRun ? 0 : Maelstrom.runAndSummarize(words, scenario, test);
   }
 
   /** Notes on given flags that the command leaves out. */
@@ -105,7 +105,7 @@ final class MaelstromCommand implements Callable<Integer> {
     if (flags.value(Settings.NEMESIS_INTERVAL).isPresent() && scenario.faults().isEmpty()) {
       notes.add("--nemesis-interval is ignored because this run has no faults");
     }
-    if (scenario.targets().isPresent()) {
+    if (scenario.targets().isPresent() && dryRun) {
       notes.add(
           "the real Maelstrom does not check performance targets. See :msgs-per-op and"
               + " :stable-latencies in its results");

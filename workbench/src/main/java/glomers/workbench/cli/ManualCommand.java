@@ -1,9 +1,11 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.learn.watch.Chapter;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.runner.UserException;
 import glomers.workbench.runner.WebBrowser;
+import glomers.workbench.scenario.Challenge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,8 +60,9 @@ final class ManualCommand implements Callable<Integer> {
    */
   private Path file(Path directory, String extension, String contentsPage) throws UserException {
     // Also accept a file path, by stripping its directory and extension.
-    String requested =
+    String word =
         page.orElse(contentsPage).replaceFirst(".*/", "").replaceFirst("\\.(md|html)$", "");
+    String requested = Challenge.of(word.toLowerCase(Locale.ROOT)).map(Chapter::page).orElse(word);
     List<String> names = pageNames(directory, extension);
     List<String> exactMatches = names.stream().filter(requested::equalsIgnoreCase).toList();
     List<String> found = exactMatches.isEmpty() ? containing(requested, names) : exactMatches;

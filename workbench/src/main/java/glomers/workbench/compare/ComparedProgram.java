@@ -66,6 +66,16 @@ public record ComparedProgram(
     return ours.isPresent();
   }
 
+  /** The challenge that the program is written for, if that has targets. */
+  Optional<Challenge> aim() {
+    return challenge.filter(it -> it.targets().isPresent());
+  }
+
+  /** Whether this is the workbook's solution to a challenge, or a variant of that solution. */
+  boolean solves(Challenge goal) {
+    return ours.filter(OurProgram.solving(goal).variants()::contains).isPresent();
+  }
+
   private static List<String> uncoveredScenarios(
       Challenge challenge, Map<String, Scenario> scenarios) {
     return scenarios.keySet().stream()

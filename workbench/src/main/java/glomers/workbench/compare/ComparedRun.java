@@ -2,6 +2,10 @@ package glomers.workbench.compare;
 
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.journal.TrafficSeries;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -20,4 +24,15 @@ public record ComparedRun(
 
   /** How many messages between nodes of a run the page looks at. */
   public static final long MAX_MESSAGES = 12_000;
+
+  /** Judges a run with targets by another challenge with the same settings. The JSON stays. */
+  ComparedRun judgedBy(Challenge challenge) {
+    Scenario own = row.outcome().scenario();
+    if (own.targets().isEmpty()) {
+      return this;
+    }
+    Outcome outcome = row.outcome().judgedAs(ScenarioBuilder.of(own).challenge(challenge).build());
+    return new ComparedRun(
+        new Row(row.settings(), row.name(), outcome, row.retries()), json, traffic, journal);
+  }
 }

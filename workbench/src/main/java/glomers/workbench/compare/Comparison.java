@@ -10,6 +10,7 @@ import glomers.workbench.report.CostTable;
 import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Store;
+import glomers.workbench.run.Outcome;
 import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NamedProgram.Executable;
 import glomers.workbench.runner.NamedProgram.Use;
@@ -107,7 +108,11 @@ public record Comparison(
     Map<ComparedProgram, ProgramSweep> sweeps =
         costed.isPresent() && runsSeeds(output) ? sweep(lineup, costed.get(), stop) : Map.of();
     ComparisonRuns planned = new ComparisonRuns(entries, isReal());
-    List<ComparedRun> runs = planned.run(output, stop);
+    List<ComparedRun> runs = new ArrayList<>();
+    for (ComparedRun run : planned.run(output, stop)) {
+      ComparedProgram program = entries.get(runs.size()).program();
+      runs.add(isOneScenario ? run : run.judgedBy(lineup.aimOf(program)));
+    }
     List<Row> rows = runs.stream().map(ComparedRun::row).toList();
     List<Lesson> lessons = new ArrayList<>();
     for (ComparedProgram program : lineup.all()) {
@@ -132,22 +137,34 @@ public record Comparison(
     if (output.wantsPage() && !stopped) {
       Heading heading = new Heading(status.verdict(), status.text(), notes, command(real, words()));
       page = Optional.of(Store.createComparison(output.store().path()));
-      ComparisonPage.write(page.get(), heading, lineup, runs, costed.orElse(""), sweeps);
+      List<ComparedRun> detour =
+          isOneScenario || isReal() ? List.of() : Detour.run(lineup, output, stop);
+      ComparisonPage.write(page.get(), heading, lineup, runs, detour, costed.orElse(""), sweeps);
     }
     if (output.json()) {
-      System.out.println(Results.json(runs.stream().map(ComparedRun::json).toList()));
+      // Scripts may find rows by their position, so those of an extra program come last.
+      List<ComparedRun> ordered =
+          new ArrayList<>(planned.select(runs, it -> !lineup.isExtra(it.program())));
+      ordered.addAll(planned.select(runs, it -> lineup.isExtra(it.program())));
+      System.out.println(Results.json(ordered.stream().map(ComparedRun::json).toList()));
     } else {
       Paint paint = Paint.stdout();
       if (isOneScenario) {
         System.out.print(
-            paint.table(ComparisonTable.of(rows)) + ComparisonTable.LEGEND + Lesson.text(lessons));
+            paint.table(ComparisonTable.of(rows))
+                + ComparisonTable.legend(rows)
+                + Lesson.text(lessons));
       } else {
         Optional<CostTable> costs = costed.map(id -> costs(id, lessons, sweeps));
         System.out.print(new Overview(lessons, costs, lineup.aimsAtTargets()).text(paint));
         notes.stream().map(Overview::wrapped).forEach(System.out::println);
       }
       printVerdict(status, troubled);
-      printEnd(status, page, sweeps.isEmpty(), stopped);
+      printEnd(page, sweeps.isEmpty());
+      System.out.println(
+          stopped
+              ? paint.stopped()
+              : paint.lastLine(status.verdict(), missesTargets(lineup, lessons)));
     }
     output.open(page);
     return status.code();
@@ -196,9 +213,20 @@ public record Comparison(
         it -> it.first(Verdict.INVALID).map(SweepTable::failure).ifPresent(System.out::print));
   }
 
-  private void printEnd(
-      ExitStatus status, Optional<Path> page, boolean isOneSeed, boolean stopped) {
-    Paint paint = Paint.stdout();
+  private boolean missesTargets(Lineup lineup, List<Lesson> lessons) {
+    return lessons.stream()
+        .anyMatch(
+            lesson ->
+                lesson
+                    .runWithTargets()
+                    .filter(Outcome::missesTargets)
+                    .filter(
+                        run ->
+                            lineup.mustMeetTargets(lesson.program(), run.scenario(), isOneScenario))
+                    .isPresent());
+  }
+
+  private void printEnd(Optional<Path> page, boolean isOneSeed) {
     if (isOneSeed && !isReal()) {
       System.out.println("Results can vary by seed. To compare over 100 seeds, add --seeds 100.");
     }
@@ -207,7 +235,6 @@ public record Comparison(
       String next = page.isPresent() ? "Next, open the report and read" : "Next, read";
       System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
     }
-    System.out.println(stopped ? paint.stopped() : paint.lastLine(status.verdict()));
   }
 
   private boolean isReal() {

@@ -4,7 +4,9 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.journal.TrafficSeries;
 import glomers.workbench.page.HtmlPage;
 import glomers.workbench.report.ProgramSweep;
+import glomers.workbench.report.Results;
 import glomers.workbench.report.ScenarioText;
+import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Targets;
 import java.io.IOException;
@@ -37,6 +39,7 @@ public final class ComparisonPage {
    *
    * @param runs the runs of all programs in one scenario, in the order of {@link Lineup#all}, then
    *     those in the next
+   * @param detour the runs of the {@link Detour}; empty to leave it out
    * @param swept the name of the scenario of the sweeps
    * @param sweeps the runs of each program with many seeds; empty if there is only one seed
    */
@@ -45,6 +48,7 @@ public final class ComparisonPage {
       Heading heading,
       Lineup lineup,
       List<ComparedRun> runs,
+      List<ComparedRun> detour,
       String swept,
       Map<ComparedProgram, ProgramSweep> sweeps)
       throws IOException {
@@ -58,6 +62,7 @@ public final class ComparisonPage {
     data.put("panes", lineup.panes().stream().map(lineup.columns()::indexOf).toList());
     data.put("aimsAtTargets", lineup.aimsAtTargets());
     data.put("scenarios", scenarios(lineup, runs));
+    data.put("detour", Journeys.of(detour).orElse(null));
     if (!sweeps.isEmpty()) {
       data.put("swept", ComparisonTable.displayName(swept));
       data.put("sweeps", lineup.columns().stream().map(sweeps::get).map(SweepStrips::of).toList());
@@ -136,6 +141,7 @@ public final class ComparisonPage {
       map.put("heading", byScenario.size() > 1 ? Overview.heading(own.get(0).row(), false) : null);
       map.put("settings", ScenarioText.settings(scenario));
       map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
+      map.put("whoseTargets", Lesson.whoseTargets(lessons));
       map.put("nodes", scenario.nodeCount());
       map.put("targets", scenario.targets().map(ComparisonPage::targets).orElse(null));
       map.put(
@@ -149,6 +155,7 @@ public final class ComparisonPage {
 
   private static Map<String, Object> targets(Targets targets) {
     Map<String, Object> map = new LinkedHashMap<>();
+    map.put("challenge", Challenge.withTargets(targets).orElseThrow().id());
     map.put("msgs-per-op-under", targets.messagesPerOperation());
     map.put("median-ms-under", targets.medianMillis());
     map.put("max-ms-under", targets.maxMillis());
@@ -162,6 +169,10 @@ public final class ComparisonPage {
       sent.put(kind.name().toLowerCase(Locale.ROOT), count);
     }
     Map<String, Object> map = new LinkedHashMap<>(run.json());
+    if (run.row().outcome().targets().isPresent()) { // these may differ from the JSON's targets
+      String command = (String) ((Map<?, ?>) map.get("results")).get("command");
+      map.put("results", Results.of(run.row().outcome(), List.of(), command));
+    }
     map.put("messages", sent);
     map.put("intended", lesson.failsAsIntended(run.row()));
     map.put("completed", run.row().outcome().completed());

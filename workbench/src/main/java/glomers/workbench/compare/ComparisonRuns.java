@@ -79,8 +79,10 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
     return runs;
   }
 
-  /** Returns the rows of some entries. {@code rows} has one for each entry that ran, in order. */
-  List<Row> select(List<Row> rows, Predicate<Entry> wanted) {
+  /**
+   * Returns the results of some entries. {@code rows} has one for each entry that ran, in order.
+   */
+  <T> List<T> select(List<T> rows, Predicate<Entry> wanted) {
     IntStream indexes = IntStream.range(0, rows.size());
     return indexes.filter(i -> wanted.test(entries.get(i))).mapToObj(rows::get).toList();
   }

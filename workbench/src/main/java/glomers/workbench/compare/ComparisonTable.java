@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 
 /** A table of outcomes, one line each, at most 80 columns wide; their problems may be longer. */
 public final class ComparisonTable {
-  private static final String ROW = "%s %-7s %7s %9s %6s %6s %8s %7s %6s %s%n";
+  private static final String ROW = "%s %-7s %7s %9s %6s %6s %8s %7s %5s %s%n";
   private static final String HEADS =
       """
-               missing     messages per     delay in ms          ms to
-       verdict  values operation  value median  longest retries  quiet
+               missing     messages per     delay in ms         ms to
+       verdict  values operation  value median  longest retries quiet%s
       """;
 
   /** The room for a name, in characters. A longer name gets a line of its own. */
@@ -34,14 +34,11 @@ public final class ComparisonTable {
   /** The most room for a name, if no targets need the end of the line. */
   private static final int MAX_NAME_WIDTH = 14;
 
-  /** What the columns mean. */
-  public static final String LEGEND =
+  private static final String LEGEND =
       """
       %s; retries: messages sent again
       %s
       ms to quiet: how long nodes kept sending after the workload and faults ended
-      met, missed: whether the run met the challenge's targets
-
       """
           .formatted(RunFigures.MISSING, RunFigures.DELAY);
 
@@ -90,7 +87,8 @@ public final class ComparisonTable {
         Scenario scenario = row.outcome.scenario();
         table.append(title(settings, scenario));
         table.append(", seed ").append(scenario.seed()).append("\n");
-        table.append(HEADS.indent(width));
+        table.append(
+            HEADS.formatted(scenario.targets().isPresent() ? " targets" : "").indent(width));
       }
       table.append(line(row, width));
       String why = why(row);
@@ -99,6 +97,14 @@ public final class ComparisonTable {
       }
     }
     return table.append("\n").toString();
+  }
+
+  /** Explains the columns of the table with these rows. */
+  static String legend(List<Row> rows) {
+    boolean hasTargets = rows.stream().anyMatch(row -> row.outcome.targets().isPresent());
+    return LEGEND
+        + (hasTargets ? "targets: whether the run met the challenge's targets\n" : "")
+        + "\n";
   }
 
   /** Returns a scenario's name and its settings, without the seed. */

@@ -7,6 +7,7 @@ import glomers.workbench.program.OurProgram;
 import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.RunFigures;
 import glomers.workbench.report.VerdictText;
+import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.TargetsResult.Status;
 import glomers.workbench.scenario.Challenge;
@@ -15,8 +16,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -109,10 +113,42 @@ record Lesson(ComparedProgram program, List<Row> rows) {
                       sentence(
                           row,
                           (it.status() == Status.MISSED ? "misses" : "may miss")
-                              + " the targets of challenge 3d",
+                              + " the targets of challenge "
+                              + judgedBy().orElseThrow().id(),
                           String.join("; ", it.reasons()))));
     }
     return reasons.stream();
+  }
+
+  /** Returns the program's run with 25 nodes, if it ran. */
+  Optional<Outcome> runWithTargets() {
+    return rows.stream()
+        .map(Row::outcome)
+        .filter(it -> it.scenario().targets().isPresent())
+        .findFirst();
+  }
+
+  /** Returns the challenge whose targets judge that run. */
+  Optional<Challenge> judgedBy() {
+    return runWithTargets().flatMap(it -> it.scenario().targets()).flatMap(Challenge::withTargets);
+  }
+
+  /** Says whose targets judge the programs, such as "those of challenge 3e". */
+  static String whoseTargets(List<Lesson> lessons) {
+    Map<Challenge, List<String>> labels = new TreeMap<>();
+    lessons.forEach(
+        it ->
+            it.judgedBy()
+                .ifPresent(
+                    aim ->
+                        labels.computeIfAbsent(aim, first -> new ArrayList<>()).add(it.label())));
+    return labels.keySet().stream()
+        .map(
+            aim ->
+                "those of challenge "
+                    + aim.id()
+                    + (labels.size() == 1 ? "" : " for " + String.join(", ", labels.get(aim))))
+        .collect(Collectors.joining("; "));
   }
 
   /** Formats a reason. The challenge replaces the {@code %s} in {@code predicate}. */
@@ -152,7 +188,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   private boolean isExcused(Row row) {
     return rows.size() > 1
         && row.settings().equals(Challenge.C3D.id())
-        && program.challenge().flatMap(Challenge::targets).isEmpty()
+        && program.aim().isEmpty()
         && row.outcome().failsOnlyByFinalReads();
   }
 

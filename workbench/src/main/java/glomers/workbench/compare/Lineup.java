@@ -1,6 +1,7 @@
 package glomers.workbench.compare;
 
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,31 @@ public record Lineup(
 
   /** Whether any program is written for a challenge with targets. */
   boolean aimsAtTargets() {
-    return all.stream().anyMatch(it -> it.challenge().flatMap(Challenge::targets).isPresent());
+    return all.stream().anyMatch(it -> it.aim().isPresent());
+  }
+
+  /**
+   * Returns the challenge whose targets judge a program's default run with 25 nodes: its own, or
+   * else that of the user's programs.
+   */
+  Challenge aimOf(ComparedProgram program) {
+    List<Challenge> aims = all.stream().flatMap(it -> it.aim().stream()).toList();
+    return program
+        .aim()
+        .or(() -> aims.stream().filter(program::solves).findFirst())
+        .or(() -> aims.stream().findFirst())
+        .orElse(Challenge.C3D);
+  }
+
+  /** Whether a program takes part only because it is our solution to 3e, which is not a part. */
+  boolean isExtra(ComparedProgram program) {
+    return program.solves(Challenge.C3E) && !named.contains(program);
+  }
+
+  /** Whether the user named a program, and asked for a scenario's targets or wrote it for them. */
+  boolean mustMeetTargets(ComparedProgram program, Scenario scenario, boolean isChosen) {
+    return named.contains(program)
+        && (isChosen || program.aim().flatMap(Challenge::targets).equals(scenario.targets()));
   }
 
   /** Returns the programs that the user wants judged: their own, or else those that they named. */
@@ -110,6 +135,6 @@ public record Lineup(
   }
 
   private static boolean solves(ComparedProgram program, Challenge challenge) {
-    return program.challenge().equals(Optional.of(challenge.solved()));
+    return program.solves(challenge) || program.challenge().equals(Optional.of(challenge));
   }
 }

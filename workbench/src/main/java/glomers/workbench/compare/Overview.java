@@ -3,6 +3,7 @@ package glomers.workbench.compare;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.report.CostTable;
+import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.RunFigures;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.run.Outcome;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param lessons each program's runs; the later ones are absent if the user stopped the comparison
  * @param costs empty if no challenge with costs counts
- * @param showsTargets whether the grid also judges the run with 25 nodes by the targets of 3d
+ * @param showsTargets whether the grid also judges the run with 25 nodes by targets
  */
 record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTargets) {
   private static final int WIDTH = 80;
@@ -33,7 +34,11 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
   String text(Paint paint) {
     return lessons.get(0).rows().isEmpty()
         ? ""
-        : ideas() + grid(paint) + reasons() + costs.map(this::costText).orElse("");
+        : ideas()
+            + grid(paint)
+            + reasons()
+            + costs.map(this::costText).orElse("")
+            + largeRunCosts();
   }
 
   /** Wraps prose to the width of the tables, or to that of a narrower terminal. */
@@ -66,6 +71,7 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
       rows.add(Stream.concat(cells, Stream.generate(() -> "-")).limit(challenges.size()).toList());
     }
     List<String> lines = Columns.ofWords(rows);
+    String targets = Lesson.whoseTargets(lessons);
     return "Results with seed "
         + seed()
         + ":\n"
@@ -73,7 +79,9 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
         + (lines.stream().anyMatch(it -> it.contains("missing"))
             ? "  " + RunFigures.MISSING + "\n"
             : "")
-        + (showsTargets ? "  targets: those of challenge 3d\n" : "");
+        + (showsTargets && !targets.isEmpty()
+            ? "  " + wrapped("targets: " + targets, 2) + "\n"
+            : "");
   }
 
   /** Returns the two lines that head a run's column, in the terminal and on the page. */
@@ -116,6 +124,36 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
             .map(note -> wrapped("  " + note, 2) + "\n")
             .collect(Collectors.joining());
     return table.title() + ":\n" + labelled(lessons, lines, width(lines)) + notes + "\n";
+  }
+
+  /** Tabulates what the targets are about, for the programs that are written to meet them. */
+  private String largeRunCosts() {
+    List<Lesson> aiming =
+        lessons.stream()
+            .filter(it -> it.judgedBy().isPresent())
+            .filter(
+                it -> it.program().aim().isPresent() || it.program().solves(it.judgedBy().get()))
+            .toList();
+    if (!showsTargets || aiming.isEmpty()) {
+      return "";
+    }
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("messages per operation", "median delay", "longest delay"));
+    for (Lesson lesson : aiming) {
+      Outcome run = lesson.runWithTargets().orElseThrow();
+      RunFigures figures = RunFigures.of(run);
+      rows.add(
+          List.of(
+              ResultRows.messagesPerOperation(run),
+              RunFigures.millis(figures.medianDelay()),
+              RunFigures.millis(figures.longestDelay())));
+    }
+    List<String> lines = Columns.ofNumbers(rows);
+    return "Costs with 25 nodes and no faults, with seed "
+        + seed()
+        + ":\n"
+        + labelled(aiming, lines, width(lines))
+        + "\n";
   }
 
   private long seed() {

@@ -55,6 +55,13 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
                             ours.program(),
                             named.contains(ours) ? defaultScenarios : Map.of())
                         : ComparedProgram.own(system, defaultScenarios)));
+    Stream<Challenge> aims = all.values().stream().flatMap(it -> it.aim().stream());
+    for (Challenge aim : Stream.concat(aims, compared.stream()).toList()) {
+      Ours solution = new Ours(OurProgram.solving(aim));
+      if (aim.targets().isPresent() && !runsOnlyNamed() && !all.containsKey(solution)) {
+        all.put(solution, ComparedProgram.ours(load(solution, use), solution.program(), Map.of()));
+      }
+    }
     return new Lineup(
         List.copyOf(all.values()),
         named.stream().map(all::get).toList(),

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  */
 final class SweepComparison {
   private final Lineup lineup;
+  private final boolean isOneScenario;
   private final LongFunction<List<Entry>> entries;
   private final Output output;
   private final Map<ComparedProgram, Supplier<NodeProgram>> nodes = new LinkedHashMap<>();
@@ -51,6 +52,7 @@ final class SweepComparison {
       Lineup lineup, boolean isOneScenario, LongFunction<List<Entry>> entries, Output output) {
 
     this.lineup = lineup;
+    this.isOneScenario = isOneScenario;
     this.entries = entries;
     this.output = output;
     for (ComparedProgram program : lineup.all()) {
@@ -86,11 +88,15 @@ final class SweepComparison {
       List<ComparedRun> runs = new ComparisonRuns(entries.apply(seed), false).run(output, stop);
       Path page = Store.createComparison(output.store().path());
       Heading heading = new Heading(status.verdict(), status.text(), List.of(), command);
-      ComparisonPage.write(page, heading, lineup, runs, first.settings(), sweeps);
+      ComparisonPage.write(page, heading, lineup, runs, List.of(), first.settings(), sweeps);
       output.say("The report is in " + page);
       output.open(Optional.of(page));
     }
-    return runner.conclude(status.verdict(), stopped);
+    boolean missesTargets =
+        lineup.all().stream()
+            .filter(it -> lineup.mustMeetTargets(it, first.scenario(), isOneScenario))
+            .anyMatch(it -> sweeps.get(it).summary().missesTargets());
+    return runner.conclude(status.verdict(), missesTargets, stopped);
   }
 
   private List<Measured> simulate(long seed) {
@@ -98,10 +104,14 @@ final class SweepComparison {
   }
 
   private Measured measure(Entry entry) {
+    ByteCounter bytes = new ByteCounter();
     Outcome outcome =
-        Simulation.run(entry.scenario(), nodes.get(entry.program()), entry.system().args());
+        Simulation.runConfirmed(
+            entry.scenario(), nodes.get(entry.program()), entry.system().args(), bytes::reset);
     return new Measured(
-        entry.program(), SeedResult.of(outcome, entry.command()), RunFigures.of(outcome));
+        entry.program(),
+        SeedResult.of(outcome, entry.command()),
+        RunFigures.of(outcome, bytes.total()));
   }
 
   private List<SeedResult> collect(List<Measured> runs) {

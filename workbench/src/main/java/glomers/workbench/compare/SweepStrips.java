@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * @param valid how many runs were valid, as text
  * @param all the strip for the maximum stable latency
  * @param cost the strip for the messages per value
+ * @param bytes the strip for the bytes per value; null if they were not counted
  */
-record SweepStrips(int runs, String valid, Strip all, Strip cost) {
+record SweepStrips(int runs, String valid, Strip all, Strip cost, Strip bytes) {
   private static final int MAX_DOTS = 200;
 
   /** How many of the first invalid runs, and of the first unknown ones, always get a dot. */
@@ -36,7 +37,10 @@ record SweepStrips(int runs, String valid, Strip all, Strip cost) {
         sweep.runs().size(),
         sweep.valid(),
         strip(sweep, RunFigures::longestDelay, 0),
-        strip(sweep, RunFigures::messagesPerValue, 1));
+        strip(sweep, RunFigures::messagesPerValue, 1),
+        Double.isNaN(sweep.median(RunFigures::bytesPerValue))
+            ? null
+            : strip(sweep, RunFigures::bytesPerValue, 0));
   }
 
   private static Strip strip(

@@ -9,11 +9,12 @@ import java.util.List;
 
 /** The table of a comparison over many seeds: a row for each program, at most 80 columns wide. */
 public final class SweepTable {
-  private static final String CELLS = " %16s %10s %9s %9s %12s";
+  private static final String CELLS = " %12s %10s %10s %9s %9s %10s";
 
   private static final String LEGEND =
       """
-      Delays and node-to-node message counts are medians over all runs.
+      The figures are medians over all runs. Only messages between nodes count.
+      bytes: the size of these messages' bodies, as compact JSON
       %s
       for ever: values were missing at the end
       """
@@ -24,10 +25,20 @@ public final class SweepTable {
   /** Returns the table with its legend. A program's failure and remarks follow its row. */
   public static String of(List<ProgramSweep> programs) {
     int width = ComparisonTable.nameWidth(programs.stream().map(ProgramSweep::name));
-    String targets = programs.get(0).targetsMet().isPresent() ? "met targets" : "";
+    boolean hasTargets = programs.get(0).targetsMet().isPresent();
     StringBuilder table =
-        new StringBuilder(line("", width, "", "messages", "median", "longest", ""));
-    table.append(line("", width, "valid runs", "per value", "delay", "delay", targets));
+        new StringBuilder(
+            line("", width, "", "messages", "bytes", "median", "longest", hasTargets ? "met" : ""));
+    table.append(
+        line(
+            "",
+            width,
+            "valid runs",
+            "per value",
+            "per value",
+            "delay",
+            "delay",
+            hasTargets ? "targets" : ""));
     for (ProgramSweep program : programs) {
       table.append(
           line(
@@ -35,6 +46,7 @@ public final class SweepTable {
               width,
               program.valid(),
               RunFigures.text(program.median(RunFigures::messagesPerValue), 1),
+              RunFigures.text(program.median(RunFigures::bytesPerValue), 0),
               RunFigures.millis(program.median(RunFigures::medianDelay)),
               RunFigures.millis(program.median(RunFigures::longestDelay)),
               program.targetsMet().orElse("")));

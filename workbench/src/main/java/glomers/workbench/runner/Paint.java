@@ -28,6 +28,13 @@ public record Paint(Ansi ansi) {
     return paint(VerdictText.lastLine(verdict), colour(verdict), Style.bold);
   }
 
+  /** The same, but a missed target takes the place of the cheer. */
+  public String lastLine(Verdict verdict, boolean missesTargets) {
+    return verdict == Verdict.VALID && missesTargets
+        ? paint(VerdictText.MISSED, Style.fg_yellow, Style.bold)
+        : lastLine(verdict);
+  }
+
   /** The last line of a run that the user stopped. */
   public String stopped() {
     return paint(VerdictText.STOPPED, Style.fg_yellow, Style.bold);

@@ -65,7 +65,10 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
     if (count > 1 && !output.json()) {
       System.out.print(all.block());
       Paint paint = Paint.stdout();
-      System.out.println(stop.isRequested() ? paint.stopped() : paint.lastLine(all.verdict()));
+      System.out.println(
+          stop.isRequested()
+              ? paint.stopped()
+              : paint.lastLine(all.verdict(), all.missesTargets()));
     }
     return VerdictText.exitStatus(all.verdict());
   }

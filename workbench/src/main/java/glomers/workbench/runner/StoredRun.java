@@ -97,7 +97,8 @@ public record StoredRun(
       page.ifPresent(file -> System.out.println(Row.exact("report", file)));
       System.out.println(Row.repeating((String) results.get("command")));
     }
-    System.out.println(outcome.stopped() ? paint.stopped() : paint.lastLine(verdict));
+    System.out.println(
+        outcome.stopped() ? paint.stopped() : paint.lastLine(verdict, outcome.missesTargets()));
   }
 
   /** A test in a line. */

@@ -65,11 +65,13 @@ public record SweepRunner(SeedRange seeds, Output output, StopSignal stop) {
    * Prints the last line, and returns the exit status. A stopped sweep without a failure has no
    * verdict.
    */
-  public int conclude(Verdict verdict, boolean stopped) {
+  public int conclude(Verdict verdict, boolean missesTargets, boolean stopped) {
     if (!output.json()) {
       Paint paint = Paint.stdout();
       System.out.println(
-          stopped && verdict == Verdict.VALID ? paint.stopped() : paint.lastLine(verdict));
+          stopped && verdict == Verdict.VALID
+              ? paint.stopped()
+              : paint.lastLine(verdict, missesTargets));
     }
     return VerdictText.exitStatus(verdict);
   }

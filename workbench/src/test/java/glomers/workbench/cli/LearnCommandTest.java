@@ -347,6 +347,22 @@ class LearnCommandTest {
             "./glomers new 3d %1$s/my-3d --from %1$s/my-3c".formatted(directory));
   }
 
+  @Test
+  void after_crash_comes_3d_from_the_project_for_3c() throws Exception {
+    Afterwards crash =
+        new Afterwards(
+            Challenge.CRASH,
+            List.of("my-crash"),
+            Optional.of(directory.resolve("my-crash")),
+            List.of());
+    assertThat(crash.original()).hasFileName("my-crash");
+
+    Files.createFile(Files.createDirectories(directory.resolve("my-3c")).resolve("pom.xml"));
+
+    assertThat(crash.next().commands().get(0))
+        .startsWith("./glomers new 3d %1$s/my-3d --from %1$s/my-3c ".formatted(directory));
+  }
+
   @Tag("slow")
   @Test
   void the_command_of_a_failing_process_repeats_the_operations_that_were_shown() throws Exception {

@@ -250,15 +250,31 @@ class MaelstromCommandTest {
 
   @Tag("slow")
   @ParameterizedTest
-  @CsvSource({
-    "--challenge 3d, does not check performance targets, target",
-    "--nemesis none --nemesis-interval 3, --nemesis-interval is ignored, nemesis"
-  })
+  @CsvSource({"--nemesis none --nemesis-interval 3, --nemesis-interval is ignored, nemesis"})
   void other_flags_that_are_left_out_get_a_note(String flags, String note, String word)
       throws Exception {
     CommandLineRun run = maelstrom(fake, ("3c " + flags).split(" "));
     assertThat(run.err()).contains(note).hasLineCount(1);
     assertThat(home.resolve("arguments")).content().doesNotContain(word);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({
+    "3d, targets       met: under 30, Everything looks good",
+    "3e, but the target is under 20, target was missed"
+  })
+  void the_summary_judges_the_targets(String challenge, String row, String lastLine)
+      throws Exception {
+    MaelstromStoreTest.store("3d", home.resolve("made"));
+    Path script = CommandLineRun.script(home.resolve("a"), "mkdir store; mv made store/latest");
+
+    CommandLineRun run = maelstrom(script, "3c", "--challenge", challenge);
+
+    assertThat(run.out()).contains(row, lastLine);
+    assertThat(run.status()).isZero();
+    assertThat(maelstrom(script, "3c", "--challenge", challenge, "--dry-run").err())
+        .contains("does not check performance targets");
   }
 
   @Tag("slow")

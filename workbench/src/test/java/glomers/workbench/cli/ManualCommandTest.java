@@ -31,7 +31,8 @@ class ManualCommandTest {
 
   @Test
   void a_clone_names_the_markdown() throws Exception {
-    write("docs/README.md", "docs/part-3a.md", "docs/pom.xml");
+    write("docs/README.md", "docs/part-3a.md", "docs/beyond.md", "docs/pom.xml");
+    assertThat(manual("3e").out()).isEqualTo(home.resolve("docs/beyond.md") + "\n");
     assertThat(manual().out()).isEqualTo(home.resolve("docs/README.md") + "\n");
     assertThat(manual("3a").out()).isEqualTo(home.resolve("docs/part-3a.md") + "\n");
   }

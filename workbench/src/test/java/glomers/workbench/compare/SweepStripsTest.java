@@ -21,7 +21,7 @@ class SweepStripsTest {
       sweep.add(
           new SeedResult(
               seed, verdict, 1, 0, 0, 0, 0, 0, List.of(), List.of(), Optional.empty(), ""),
-          new RunFigures(fails ? 1 : 0, millis, millis, 0, true));
+          new RunFigures(fails ? 1 : 0, millis, millis, 0, 0, true));
     }
 
     SweepStrips.Strip strip = SweepStrips.of(sweep).all();

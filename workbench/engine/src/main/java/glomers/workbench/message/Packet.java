@@ -222,6 +222,11 @@ public final class Packet {
     return json().length;
   }
 
+  /** The same, but without keeping the encoding, which would count as {@link #heldBytes}. */
+  public int measureBytes() {
+    return (json == null ? CODEC.encodeBody(message) : json).length;
+  }
+
   /**
    * The memory that the encoded body takes, in bytes; 0 if the workbench made the message and has
    * not encoded it yet.

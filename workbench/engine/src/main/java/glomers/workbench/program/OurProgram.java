@@ -54,7 +54,11 @@ public record OurProgram(
 
   /** Returns the solution that is presented in a challenge's chapter. */
   public static OurProgram solving(Challenge challenge) {
-    return ALL.stream().filter(it -> it.challenge == challenge.solved()).findFirst().orElseThrow();
+    return switch (challenge) {
+      case C3D -> named("3c-origin").orElseThrow();
+      case C3E -> named("3c-batch").orElseThrow();
+      default -> ALL.stream().filter(it -> it.challenge == challenge).findFirst().orElseThrow();
+    };
   }
 
   /** Returns the workbook's parts, with each part expanded into its variants. */
@@ -62,10 +66,7 @@ public record OurProgram(
     return Challenge.parts().stream().flatMap(part -> solving(part).variants().stream()).toList();
   }
 
-  /**
-   * Returns this program's variants, or just this program if it has none. The last variant is the
-   * one to use when a challenge has performance targets.
-   */
+  /** Returns this program's variants, or just this program if it has none. */
   public List<OurProgram> variants() {
     List<OurProgram> variants =
         ALL.stream().filter(it -> it.source.equals(source) && it.isVariant()).toList();

@@ -89,6 +89,11 @@ public record Outcome(
                     latenciesInDoubt()));
   }
 
+  /** Whether the run certainly missed a target. */
+  public boolean missesTargets() {
+    return targets().filter(it -> it.status() == TargetsResult.Status.MISSED).isPresent();
+  }
+
   /**
    * Whether the latencies are in doubt because the machine delivered messages too late: one percent
    * of them by more than 20 ms, and by more than a tenth of the latency.
@@ -166,8 +171,15 @@ public record Outcome(
 
   /** The same run, judged without {@code --strict}. */
   public Outcome lenient() {
+    return judgedAs(ScenarioBuilder.of(scenario).strict(false).build());
+  }
+
+  /**
+   * The same run, judged by the targets and the strictness of a scenario that describes it, too.
+   */
+  public Outcome judgedAs(Scenario other) {
     return new Outcome(
-        ScenarioBuilder.of(scenario).strict(false).build(),
+        other,
         history,
         workload,
         stats,

@@ -39,10 +39,19 @@ public final class Simulation {
    * repeated with a class loader for each node.
    */
   public static Outcome run(Scenario scenario, Supplier<NodeProgram> program, List<String> args) {
-    Outcome outcome = run(scenario, program, args, operation -> {}, Journal.NONE);
+    return runConfirmed(scenario, program, args, () -> Journal.NONE);
+  }
+
+  /** The same with a journal. It asks for an empty one again if it repeats the run. */
+  public static Outcome runConfirmed(
+      Scenario scenario,
+      Supplier<NodeProgram> program,
+      List<String> args,
+      Supplier<Journal> journals) {
+    Outcome outcome = run(scenario, program, args, operation -> {}, journals.get());
     boolean isClean = outcome.verdict() == Verdict.VALID && outcome.exceptions().isEmpty();
     return !isClean && program instanceof LoadedProgram loaded && loaded.isPooled()
-        ? run(scenario, loaded::reference, args)
+        ? runConfirmed(scenario, loaded::reference, args, journals)
         : outcome;
   }
 

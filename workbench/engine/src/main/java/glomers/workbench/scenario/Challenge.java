@@ -103,14 +103,14 @@ public enum Challenge {
     return parts().get(parts().size() - 1);
   }
 
-  /** The challenge whose solution solves this one: those with targets need no other program. */
+  /** This challenge without its targets: 3c for 3d and 3e. */
   public Challenge solved() {
     return targets().isPresent() ? last() : this;
   }
 
   /** The challenges that can come next, in the order of the chapters. Neither needs the other. */
   public List<Challenge> next() {
-    Stream<Challenge> usual = all().skip(ordinal()).limit(1);
+    Stream<Challenge> usual = this == CRASH ? Stream.of(C3D) : all().skip(ordinal()).limit(1);
     return Stream.concat(Stream.of(CRASH).filter(own -> this == C3C), usual).toList();
   }
 

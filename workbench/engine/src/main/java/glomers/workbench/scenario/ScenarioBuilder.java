@@ -68,7 +68,7 @@ public final class ScenarioBuilder {
   }
 
   /** Replaces the settings that a challenge has by those of another. */
-  ScenarioBuilder challenge(Challenge challenge) {
+  public ScenarioBuilder challenge(Challenge challenge) {
     challenge.apply(this);
     targets = challenge.targets();
     return this;

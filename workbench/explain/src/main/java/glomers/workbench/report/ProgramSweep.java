@@ -102,6 +102,7 @@ public final class ProgramSweep {
     more.put("half-ms", Double.isFinite(figures.halfMillis()) ? (long) figures.halfMillis() : null);
     more.put("all-ms", Double.isFinite(figures.allMillis()) ? (long) figures.allMillis() : null);
     more.put("msgs-per-value", Ratio.of(result.serverMessages(), Math.max(1, result.attempts())));
+    more.put("bytes-per-value", Math.round(figures.bytesPerValue() * 1000) / 1000.0);
     return SweepSummary.json(result, more);
   }
 }

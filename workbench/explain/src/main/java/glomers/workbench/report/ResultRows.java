@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Builds the summary rows that precede a test's findings, both in the terminal and on pages. When
@@ -48,7 +49,7 @@ public final class ResultRows {
     if (outcome.latenciesInDoubt()) {
       rows.add(new Row("delivery", lateness(outcome.lateness())));
     }
-    outcome.targets().ifPresent(result -> rows.add(new Row("targets", targets(outcome, result))));
+    targets(outcome).ifPresent(rows::add);
     outcome
         .quiescence()
         .ifPresent(quiescence -> rows.add(new Row("nodes quiet", quiet(quiescence))));
@@ -182,6 +183,11 @@ public final class ResultRows {
         lateness.quantileMillis(0.99),
         maxMillis == Lateness.MAX_MILLIS ? "at least " : "",
         maxMillis);
+  }
+
+  /** Returns the row that judges a run by its targets; empty if it has none. */
+  public static Optional<Row> targets(Outcome outcome) {
+    return outcome.targets().map(result -> new Row("targets", targets(outcome, result)));
   }
 
   private static String targets(Outcome outcome, TargetsResult result) {

@@ -13,22 +13,34 @@ import java.util.Map;
  * @param missing the number of {@linkplain MissingValues missing} values
  * @param halfMillis the median stable latency
  * @param allMillis the maximum stable latency
+ * @param bytesPerValue the size of the messages' bodies; NaN if it was not counted
  * @param completed false if the run was aborted; only JSON then has its latencies and missing
  *     values
  */
 public record RunFigures(
-    int missing, double halfMillis, double allMillis, double messagesPerValue, boolean completed) {
+    int missing,
+    double halfMillis,
+    double allMillis,
+    double messagesPerValue,
+    double bytesPerValue,
+    boolean completed) {
   public static final String MISSING = "missing: values that some node lacks at the end";
   public static final String DELAY =
       "delay: how long acknowledged values were missing from reads (0 if under 1 ms)";
 
   public static RunFigures of(Outcome outcome) {
+    return of(outcome, Double.NaN);
+  }
+
+  /** Returns the figures of a run whose nodes sent each other this many bytes. */
+  public static RunFigures of(Outcome outcome, double bytes) {
     int missing = outcome.verdict() == Verdict.VALID ? 0 : MissingValues.of(outcome).size();
     return new RunFigures(
         missing,
         latency(outcome, "0.5", missing),
         latency(outcome, "1", missing),
         outcome.messagesPerValue(),
+        bytes / Math.max(1, outcome.workload().attempts()),
         outcome.completed());
   }
 

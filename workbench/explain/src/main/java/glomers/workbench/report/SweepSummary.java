@@ -71,6 +71,11 @@ public final class SweepSummary {
     return verdict;
   }
 
+  /** Whether a valid run certainly missed a target. */
+  public boolean missesTargets() {
+    return !missedTargets.isEmpty();
+  }
+
   /** The summary as text, without the last line. */
   public String block() {
     List<Row> rows = new ArrayList<>();

@@ -14,6 +14,9 @@ public final class VerdictText {
   /** The last line of a run that the user stopped. */
   public static final String STOPPED = "Stopped: no verdict.";
 
+  /** The last line of a valid run that certainly missed a target. */
+  public static final String MISSED = "Valid, but at least one target was missed.";
+
   /**
    * Maximum number of lost values whose explanations are shown. Of stale values, only the worst is
    * explained. The result files explain more.

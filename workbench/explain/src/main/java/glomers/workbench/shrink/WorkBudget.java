@@ -32,7 +32,7 @@ public final class WorkBudget implements Journal {
   @Override
   public void sent(long id, Packet packet, long now) {
     // Encoding takes time. Of the messages that are not encoded yet, only read_ok can be large.
-    bytes += packet.hasMessages() ? packet.bytes() : packet.heldBytes();
+    bytes += packet.hasMessages() ? packet.measureBytes() : packet.heldBytes();
     if (isExceeded()) {
       loop.stop();
     }

@@ -13,6 +13,8 @@
 //              messages of each kind, "completed" (false if aborted), "intended" (true if our program fails as intended), and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
 //              journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
 //              the values and no others
+//              whoseTargets says which challenge judges which program
+//   detour     the journeys of the run in Detour.java, or null
 //   sweeps     for each program, its runs with many seeds, as spread.js describes them; missing if there is only one seed
 //   swept      the name of the scenario of the sweeps
 import { commandLine, h } from "glomers/dom";

@@ -14,16 +14,26 @@ import { spaceTime } from "glomers/spacetime";
 const MOST_MESSAGES = 600;
 const MOST_ROWS = 150;
 
+const DETOUR = {
+  name: "detour",
+  settings: "3 nodes, 1 value, 1 cut link",
+  intro: "A client gives n0 a value while the link between n0 and n2 is cut. Both can still reach n1, and the link heals at 1 s. When does n2 get the value? This run does not count towards the verdict.",
+};
+
 /** @returns null if there is nothing to show; else the element, and what draws it when it is in the page */
-export function sameValue({ programs, scenarios }) {
-  const all = scenarios.filter((scenario) => scenario.journeys !== null);
+export function sameValue({ programs, scenarios, detour, "valid?": valid }) {
+  const judged = scenarios.filter((scenario) => scenario.journeys !== null);
+  const all = detour ? [{ ...DETOUR, journeys: detour }, ...judged] : judged;
   if (all.length === 0) {
     return null;
   }
   const names = programs.map((program) => program.label);
   const pairs = programs.map(({ before }, r) => [before, r]).filter(([before]) => before >= 0);
   const failsUser = ({ name, runs }) => programs.some((program, r) => !program.isOurs && !program.notWrittenFor.includes(name) && runs[r].results["valid?"] === false);
-  const chosen = { scenario: all.find(failsUser) ?? all.find((scenario) => scenario.journeys.telling) ?? all[0], value: null, toScale: false, allReplies: null };
+  const opensWithDetour = detour && (valid !== false || programs.every(({ isOurs }) => isOurs));
+  const telling = opensWithDetour ? null : (judged.find((scenario) => scenario.journeys.telling) ?? judged[0]);
+  const chosen = { scenario: judged.find(failsUser) ?? telling ?? all[0], value: null, toScale: false, allReplies: null };
+  const intro = h("p", { id: "scenario-intro" });
   const parts = h("ul", { id: "parting" });
   const note = h("p", { class: "note" });
   const faults = h("p", { class: "note", id: "other-faults" });
@@ -46,6 +56,7 @@ export function sameValue({ programs, scenarios }) {
       pickValue.replaceChildren(...scenario.journeys.values.map((value) => h("option", { value }, `${value}: ${fates(names, runs, value)}`)));
     }
     scale.setAttribute("aria-pressed", String(chosen.toScale));
+    intro.textContent = scenario.intro ?? "";
     faults.textContent = haveSameFaults(runs) ? "" : whyFaultsDiffer(runs);
     parts.replaceChildren(...pairs.map((pair) => h("li", {}, sentences(pair.map((r) => names[r]), pair.map((r) => runs[r]), chosen.value).join(" "))));
     draw(runs);
@@ -77,6 +88,7 @@ export function sameValue({ programs, scenarios }) {
     "journeys",
     "How one value spreads",
     h("p", { class: "controls" }, pickScenario, h("label", {}, "Value ", pickValue), scale, replies),
+    intro,
     note,
     faults,
     parts,

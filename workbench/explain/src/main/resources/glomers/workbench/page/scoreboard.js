@@ -8,7 +8,7 @@ export function scoreboard({ programs, scenarios, aimsAtTargets }) {
   return section(
     "scoreboard",
     "Verdicts",
-    h("p", { class: "hint" }, `The seed is ${scenarios[0].seed}.`, aimsAtTargets && scenarios.length > 1 ? " The targets are those of challenge 3d." : null),
+    h("p", { class: "hint" }, `The seed is ${scenarios[0].seed}.`, aimsAtTargets && scenarios.length > 1 ? ` The targets are ${scenarios[0].whoseTargets}.` : null),
     h(
       "div",
       { class: "wide", tabindex: 0, role: "region", "aria-label": "The verdict for each program in each scenario" },

@@ -6,7 +6,7 @@ import { legendOf } from "glomers/chart";
 /**
  * @typedef {{ seed: string, verdict: string, figure: string }} Dot
  * @typedef {{ median: string, dots: Dot[] }} Strip
- * @typedef {{ runs: number, valid: string, all: Strip, cost: Strip }} Sweep
+ * @typedef {{ runs: number, valid: string, all: Strip, cost: Strip, bytes: Strip }} Sweep bytes is null if they were not counted
  * @typedef {(figure: string) => string} Position where a figure is on the axis, as CSS
  */
 
@@ -20,7 +20,7 @@ const SCATTER = [0.7549, 0.5698];
 
 /** @type {(names: string[], sweeps: Sweep[], settings: string, title: string) => HTMLElement} */
 export function spread(names, sweeps, settings, title) {
-  const { runs, all } = sweeps[0];
+  const { runs, all, bytes } = sweeps[0];
   const some = `Each row shows ${all.dots.length} of ${runs} runs, including the extremes and the first failures. The medians use all runs.`;
   return section(
     "spread",
@@ -31,12 +31,13 @@ export function spread(names, sweeps, settings, title) {
       "div",
       { class: "blocks" },
       chart("cost", "Messages between nodes per value", names, sweeps),
+      bytes && chart("bytes", "Bytes between nodes per value", names, sweeps),
       chart("all", "Longest delay: how long a value was missing from reads, in ms", names, sweeps),
     ),
   );
 }
 
-/** @type {(key: "all" | "cost", title: string, names: string[], sweeps: Sweep[]) => HTMLElement} */
+/** @type {(key: "all" | "cost" | "bytes", title: string, names: string[], sweeps: Sweep[]) => HTMLElement} */
 function chart(key, title, names, sweeps) {
   const figures = sweeps.flatMap((sweep) => sweep[key].dots.map(({ figure }) => figure));
   const beyond = ["for ever", "-"].filter((word) => figures.includes(word)).slice(0, 1);

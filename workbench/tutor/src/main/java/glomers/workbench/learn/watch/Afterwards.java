@@ -22,6 +22,7 @@ import java.util.Optional;
 public record Afterwards(
     Challenge solved, List<String> learnArgs, Optional<Path> project, List<String> args) {
   private static final String CRASH_COMMENT = "  # survive crashes";
+  private static final String AFTER_CRASH_COMMENT = "  # 3d builds on 3c, and needs no disk";
 
   public Afterwards {
     learnArgs = List.copyOf(learnArgs);
@@ -51,6 +52,13 @@ public record Afterwards(
 
   private Optional<Path> project(Challenge next) {
     return project.map(current -> sibling(current, next));
+  }
+
+  /** Returns the project to copy. 3d needs no disk, so the project for 3c is a better start. */
+  public Path original() {
+    return begunProject(Challenge.C3C)
+        .filter(any -> solved.isOwn())
+        .orElseGet(project::orElseThrow);
   }
 
   public NextAction next() {
@@ -86,10 +94,11 @@ public record Afterwards(
     Optional<Path> toCreate = newProject(next);
     if (toCreate.isPresent()) {
       String directory = toCreate.get().toString();
+      String what = project.get().equals(original()) ? "this program" : original().toString();
       return action(
-          "copy this program to " + directory + " and start challenge " + id,
+          "copy " + what + " to " + directory + " and start challenge " + id,
           next,
-          command("new", id, directory, "--from", project.orElseThrow().toString()));
+          command("new", id, directory, "--from", original().toString()));
     }
     List<String> arguments = new ArrayList<>(List.of("learn"));
     arguments.addAll(learnArgs);
@@ -97,9 +106,9 @@ public record Afterwards(
     return action("start challenge " + id, next, RepeatCommand.of(arguments, args));
   }
 
-  private static NextAction action(String keyLabel, Challenge next, String command) {
-    return new NextAction(
-        "next: " + keyLabel, List.of(command + (next.isOwn() ? CRASH_COMMENT : "")));
+  private NextAction action(String keyLabel, Challenge next, String command) {
+    String comment = next.isOwn() ? CRASH_COMMENT : solved.isOwn() ? AFTER_CRASH_COMMENT : "";
+    return new NextAction("next: " + keyLabel, List.of(command + comment));
   }
 
   /** Formats a command, appending {@code --real} if {@code learnArgs} contains that flag. */

@@ -10,10 +10,13 @@ public final class Chapter {
 
   /** Returns the command that opens the challenge's chapter. */
   public static String command(Challenge challenge) {
-    String page =
-        challenge.isOwn()
-            ? challenge.id()
-            : challenge.targets().isEmpty() ? "part-" + challenge.id() : "beyond";
-    return RepeatCommand.of(List.of("manual", page), List.of());
+    return RepeatCommand.of(List.of("manual", page(challenge)), List.of());
+  }
+
+  /** Returns the name of the chapter's page. */
+  public static String page(Challenge challenge) {
+    return challenge.isOwn()
+        ? challenge.id()
+        : challenge.targets().isEmpty() ? "part-" + challenge.id() : "beyond";
   }
 }

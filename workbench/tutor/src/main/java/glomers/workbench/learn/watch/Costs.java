@@ -105,12 +105,12 @@ record Costs(List<Program> programs, Optional<String> problem, boolean showsMedi
       return Optional.of(new Costs(List.of(), problem, false));
     }
     List<Program> programs = new ArrayList<>(List.of(program(subject.label(), outcome)));
-    Challenge part = challenge.solved();
-    List<OurProgram> variants = OurProgram.solving(part).variants();
+
     boolean hasTargets = challenge.targets().isPresent();
-    OurProgram other = hasTargets ? variants.get(variants.size() - 1) : OurProgram.solving(part);
+    OurProgram other = OurProgram.solving(challenge);
     String solutionLabel = subject.isExercise() || hasTargets ? other.name() : "ours";
     nodes(other, solution)
+        .filter(any -> !solutionLabel.equals(subject.label()))
         .map(nodes -> program(solutionLabel, Simulation.run(scenario, nodes, other.args())))
         .ifPresent(programs::add);
     return Optional.of(new Costs(programs, Optional.empty(), hasTargets));

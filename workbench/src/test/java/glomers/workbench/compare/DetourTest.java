@@ -1,0 +1,15 @@
+package glomers.workbench.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.scenario.file.ScenarioFile;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class DetourTest {
+  @Test
+  void the_page_draws_the_experiment_of_the_book() throws Exception {
+    assertThat(Detour.SCENARIO)
+        .isEqualTo(ScenarioFile.read(Path.of("../docs/experiments/detour.json")).scenario());
+  }
+}
