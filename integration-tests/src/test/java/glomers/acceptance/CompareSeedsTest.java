@@ -42,19 +42,24 @@ class CompareSeedsTest {
     String row =
         String.format(
             Locale.ROOT,
-            "3c origin 4 of 4 %.1f %.0f ms %.0f ms\n",
+            "3c origin 4 of 4 %.1f %.0f %.0f ms %.0f ms\n",
             median(
                 runs,
                 it ->
                     it.at("/net/servers/send-count").asDouble()
                         / it.at("/workload/attempt-count").asInt()),
+            median(
+                lines("compare 3b 3c-origin --seeds 2..5").stream()
+                    .filter(it -> it.get("node").asString().equals("3c origin"))
+                    .toList(),
+                it -> it.get("bytes-per-value").asDouble()),
             median(runs, it -> it.at("/workload/stable-latencies/0.5").asDouble()),
             median(runs, it -> it.at("/workload/stable-latencies/1").asDouble()));
 
     String output = run("compare 3b 3c-origin --seeds 2..5").output();
 
     assertThat(output.replaceAll(" +", " "))
-        .contains(row, "3b 0 of 4 4.0 for ever for ever\n")
+        .contains(row, "3b 0 of 4 4.0 132 for ever for ever\n")
         .containsPattern("to repeat it \\S+ simulate 3b .* --seed 2\n");
     assertThat(output.lines())
         .allMatch(line -> line.length() <= 80 || line.contains("to repeat it"));
@@ -147,7 +152,7 @@ class CompareSeedsTest {
 
     assertThat(run("simulate 3c-origin --challenge 3e --seeds 2").output()).contains(missed);
     assertThat(run("compare 3b 3c-origin --challenge 3e --seeds 2").output())
-        .containsPattern("met targets\n3b .* 2\n3c origin .* 0\n  " + missed);
+        .containsPattern("met\n.* targets\n3b .* 2\n3c origin .* 0\n  " + missed);
   }
 
   @Test
@@ -200,7 +205,8 @@ class CompareSeedsTest {
   @ValueSource(strings = {"3c-origin", "3c-batch"})
   void bytes_are_those_of_the_stored_messages_without_the_networks_copies(String program)
       throws Exception {
-    String flags = " --node-count 3 --time-limit 4 --nemesis loss,duplicate --nemesis-interval 1";
+    String flags =
+        " --rate 10 --node-count 3 --time-limit 4 --nemesis loss,duplicate --nemesis-interval 1";
     run("simulate " + program + flags + " --seed 2");
     Map<Long, Integer> bytes = new HashMap<>();
     for (String line : Files.readAllLines(directory.resolve("store/latest/messages.jsonl"))) {

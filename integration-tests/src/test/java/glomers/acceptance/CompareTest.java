@@ -55,7 +55,8 @@ class CompareTest {
         .contains("2 scheduled operations, 1 scheduled fault, seed 0")
         .contains("value 0 is missing: the nodes never send messages to each other")
         .contains("value 0 is missing: 1 message was dropped and never resent")
-        .contains("verdict  values operation  value median  longest retries  quiet\n")
+        .contains("verdict  values operation  value median  longest retries quiet\n")
+        .doesNotContain("targets")
         .containsPattern("\n3b +invalid +1 +\\S+ +1\\.0 +for ever ")
         .containsPattern("3c flood +valid +0 ");
     assertThat(run.output().lines()).allMatch(line -> line.length() <= 100);

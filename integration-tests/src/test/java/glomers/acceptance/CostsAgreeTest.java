@@ -32,9 +32,10 @@ class CostsAgreeTest {
             "Costs in",
             "compare ",
             "mine --challenge 3c --seeds 30 -- --relay origin");
+    List<String> swept = figures(seeds, "mine"); // the second figure is the bytes
     assertThat(figures(learn, "yours"))
         .isEqualTo(figures(compare, "mine"))
-        .containsExactlyInAnyOrderElementsOf(figures(seeds, "mine"))
+        .containsExactly(swept.get(0), swept.get(2), swept.get(3))
         .isNotEqualTo(figures(learn, "3c origin"));
     for (String ours : List.of("3c flood", "3c origin")) {
       assertThat(figures(learn, ours)).isEqualTo(figures(compare, ours));

@@ -52,7 +52,7 @@ class MissingValuesTest {
 
     assertThat(run(compare).output()).containsPattern("mine +invalid +- +[0-9.]+ +[0-9.]+ +- +- ");
     assertThat(run(compare + " --seeds 1").output())
-        .containsPattern("mine +0 of 1 +[0-9.]+ +- +-\n");
+        .containsPattern("mine +0 of 1 +[0-9.]+ +[0-9]+ +- +-\n");
     assertThat(run(compare + " --seeds 1 --json").output())
         .contains("\"node\":\"mine\",\"missing-count\":0,\"half-ms\":0,\"all-ms\":0");
   }

@@ -27,7 +27,7 @@ class SolutionsTest {
     "3b, MultiNodeBroadcast",
     "3c, FaultTolerantBroadcast",
     "3d, FaultTolerantBroadcast",
-    "3e, FaultTolerantBroadcast",
+    "3e, BatchBroadcast",
     "crash, DiskBroadcast"
   })
   void the_key_d_shows_the_difference_from_our_solution(String challenge, String solution)
@@ -57,9 +57,9 @@ class SolutionsTest {
   }
 
   @Test
-  void the_costs_name_our_program_if_it_may_miss_the_targets() throws Exception {
+  void the_costs_name_our_solution_to_a_challenge_with_targets() throws Exception {
     CommandRun run = learnWithCopyOf("batch/BatchBroadcast.java", "3e");
-    assertThat(run.output()).contains("\n  yours ", "\n  3c-origin ");
+    assertThat(run.output()).contains("\n  yours ", "\n  3c-batch ");
   }
 
   private CommandRun learnWithCopyOf(String exercise, String challenge) throws Exception {

@@ -86,7 +86,7 @@ class CodePanesTest {
           .asString()
           .matches("Invalid.*not expected to pass");
       assertThat(chosen(page)).containsExactly("mine", "3b");
-      assertThat(page.one("#pick-scenario").getDomProperty("value")).isEqualTo("3c");
+      assertThat(page.one("#pick-scenario").getDomProperty("value")).isEqualTo("detour");
       assertThat(page.count(MARKS + ", #next-pair, #code b")).isZero();
       assertThat(page.texts(LEFT + ".file .text"))
           .containsExactly("MultiNodeBroadcast.java", "Tool.java");

@@ -67,6 +67,20 @@ class PageDetailsTest {
     }
   }
 
+  @Test
+  void programs_with_different_targets_share_no_mark() throws Exception {
+    Report.run(directory, "new", "3d", "d", "--from", "3c-origin");
+    Report.run(directory, "new", "3e", "e", "--from", "3c-batch");
+    Report.run(directory, "compare", "d", "e", "--seed", "1");
+    try (Browser page =
+        Browser.open(directory.resolve("store/comparison/latest/comparison.html"))) {
+      assertThat(page.texts(".scoreboard .targets")).containsExactly("targets met", "targets met");
+      assertThat(page.one("#scenario-3d").getText())
+          .startsWith("25 nodes")
+          .doesNotContain("target");
+    }
+  }
+
   private Browser open(String command) throws Exception {
     return Browser.open(Report.pageOf(directory, command));
   }

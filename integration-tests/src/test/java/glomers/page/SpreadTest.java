@@ -20,7 +20,7 @@ class SpreadTest {
     String command = "compare 3b-topology 3c-origin --challenge 3c --topology total --seeds 4..8";
 
     try (Browser page = Browser.open(Report.pageOf(directory, command))) {
-      assertThat(page.count("#spread .seeds .seed")).isEqualTo(2 * 2 * 5);
+      assertThat(page.count("#spread .seeds .seed")).isEqualTo(3 * 2 * 5);
       assertThat(page.texts("#one-seed strong")).containsExactly("seed 5");
       assertThat(page.texts("#costs .block .hint").get(0)).endsWith("seed 5");
 

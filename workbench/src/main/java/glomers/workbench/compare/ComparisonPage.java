@@ -143,7 +143,11 @@ public final class ComparisonPage {
       map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
       map.put("whoseTargets", Lesson.whoseTargets(lessons));
       map.put("nodes", scenario.nodeCount());
-      map.put("targets", scenario.targets().map(ComparisonPage::targets).orElse(null));
+      // A row of bars has one mark, so programs with different targets get none.
+      boolean isShared = lessons.stream().map(Lesson::judgedBy).distinct().count() == 1;
+      map.put(
+          "targets",
+          scenario.targets().filter(any -> isShared).map(ComparisonPage::targets).orElse(null));
       map.put(
           "runs",
           IntStream.range(0, own.size()).mapToObj(i -> run(own.get(i), lessons.get(i))).toList());

@@ -41,7 +41,7 @@ class ArgumentErrorsTest {
           learning                  | there is no command 'learning'
           test 3bb                  | there is no program '3bb'. Specify {kinds}: {ours}. Did you mean 3b?
           bench part-3c             | there is no program 'part-3c'. Specify {kinds}: {ours}. Did you mean 3c?
-          test 3d                   | there is no program '3d'. Specify {kinds}: {ours}. To run our 3c program in challenge 3d, use `3c --challenge 3d`
+          test 3d                   | there is no program '3d'. Specify {kinds}: {ours}. To run our 3c-origin program in challenge 3d, use `3c-origin --challenge 3d`
           test ''                   | there is no program ''. Specify {kinds}: {ours}
           test                      | specify a program to test: {kinds}, such as 3a, 3b or 3c
           simulate 3bb              | there is no program '3bb'. Specify a directory with Java source, or one of our programs: {ours}. Did you mean 3b?

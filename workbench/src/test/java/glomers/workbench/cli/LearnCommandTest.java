@@ -361,6 +361,10 @@ class LearnCommandTest {
 
     assertThat(crash.next().commands().get(0))
         .startsWith("./glomers new 3d %1$s/my-3d --from %1$s/my-3c ".formatted(directory));
+
+    Files.createFile(Files.createDirectories(directory.resolve("my-3e")).resolve("pom.xml"));
+
+    assertThat(crash.next().words()).isEmpty();
   }
 
   @Tag("slow")

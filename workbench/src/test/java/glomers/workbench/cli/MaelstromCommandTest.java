@@ -261,7 +261,8 @@ class MaelstromCommandTest {
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({
-    "3d, targets       met: under 30, Everything looks good",
+    "3d, missed: the longest delay is 2233 ms, target was missed",
+    "3b, 0 lost, Everything looks good",
     "3e, but the target is under 20, target was missed"
   })
   void the_summary_judges_the_targets(String challenge, String row, String lastLine)
@@ -273,7 +274,7 @@ class MaelstromCommandTest {
 
     assertThat(run.out()).contains(row, lastLine);
     assertThat(run.status()).isZero();
-    assertThat(maelstrom(script, "3c", "--challenge", challenge, "--dry-run").err())
+    assertThat(maelstrom(script, "3c", "--challenge", "3d", "--dry-run").err())
         .contains("does not check performance targets");
   }
 

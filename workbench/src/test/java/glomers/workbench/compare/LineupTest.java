@@ -24,7 +24,7 @@ class LineupTest {
               name ->
                   ComparedProgram.ours(
                       SystemUnderTest.part(name, Path.of("node"), List.of()),
-                      OurProgram.named(name).orElseThrow(),
+                      OurProgram.named(name.replace("3c", "3c-origin")).orElseThrow(),
                       Map.of()))
           .toList();
 

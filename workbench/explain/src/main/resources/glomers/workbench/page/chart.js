@@ -91,7 +91,7 @@ export class Chart {
       this.plot.append("line").attr("class", `rule ${type}`).attr("x2", this.width).attr("y1", y).attr("y2", y);
     }
     const texts = [];
-    for (const [y, type, text] of lines) {
+    for (const [y, type, text] of d3.sort(lines, ([y]) => y)) {
       const { place, isRight } = this.#room(y, text, texts, lines);
       this.plot
         .append("text")
@@ -106,14 +106,13 @@ export class Chart {
   #room(y, text, texts, lines) {
     const length = text.length * LETTER;
     const isStruck = (place) => lines.some(([line]) => place - 9 < line && line < place + 2);
-    const isFar = ({ place }) => place > y + 23;
-    const places = [y - 3, y + 11, y - 15, y + 23, y + 35, y + 47, y + 59]
+    const places = [y - 3, y + 11, y - 15, ...d3.range(y + 23, this.height)]
       .filter((place) => place > 9 && place < this.height && !isStruck(place))
       .flatMap((place) => [
         { place, isRight: true, from: this.width - length, to: this.width },
         { place, isRight: false, from: 0, to: length },
       ])
-      .sort((a, b) => isFar(a) - isFar(b) || (isFar(a) ? 0 : b.isRight - a.isRight));
+      .sort((a, b) => b.isRight - a.isRight);
     const covers = (a, b) => Math.abs(a.place - b.place) <= 11 && a.from < b.to && b.from < a.to;
     const chosen = places.find((place) => texts.every((other) => !covers(place, other))) ?? places[0] ?? { place: 12, isRight: true, from: 0, to: 0 };
     texts.push(chosen);

@@ -61,7 +61,7 @@ function block(scenario, programs) {
   return h(
     "article",
     { id: blockId(scenario), class: "block" },
-    h("h3", {}, scenario.heading && scenario.targets ? `${scenario.heading.join(" ")}, with the targets of ${scenario.targets.challenge}` : scenario.name),
+    h("h3", {}, scenario.heading && scenario.name === "3d" ? scenario.heading.join(" ") + (scenario.targets ? `, with the targets of ${scenario.targets.challenge}` : "") : scenario.name),
     h("p", { class: "hint" }, `${scenario.settings}, seed ${scenario.seed}`),
     h("ul", { class: "whys" }, runs.flatMap(whys)),
     h("p", { class: "most" }, costliest(scenario)),

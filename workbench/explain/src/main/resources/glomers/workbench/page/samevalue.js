@@ -17,7 +17,7 @@ const MOST_ROWS = 150;
 const DETOUR = {
   name: "detour",
   settings: "3 nodes, 1 value, 1 cut link",
-  intro: "A client gives n0 a value while the link between n0 and n2 is cut. Both can still reach n1, and the link heals at 1 s. When does n2 get the value? This run does not count towards the verdict.",
+  intro: "A client gives n0 a value while the link between n0 and n2 is cut. Both can still reach n1, and the link heals at 1 s. A program that relays values can take that detour, but no program could if both of n2's links were cut. This run does not count towards the verdict.",
 };
 
 /** @returns null if there is nothing to show; else the element, and what draws it when it is in the page */

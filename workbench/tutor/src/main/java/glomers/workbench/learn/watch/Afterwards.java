@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Suggests what a learner can do next, once a program has solved a challenge. Immutable.
@@ -22,7 +23,8 @@ import java.util.Optional;
 public record Afterwards(
     Challenge solved, List<String> learnArgs, Optional<Path> project, List<String> args) {
   private static final String CRASH_COMMENT = "  # survive crashes";
-  private static final String AFTER_CRASH_COMMENT = "  # 3d builds on 3c, and needs no disk";
+  private static final String AFTER_CRASH_COMMENT =
+      "  # no crashes here, so your 3c program will do";
 
   public Afterwards {
     learnArgs = List.copyOf(learnArgs);
@@ -34,12 +36,19 @@ public record Afterwards(
    * program is not a project, or if the directory already exists.
    */
   public Optional<Path> newProject() {
-    return solved.next().stream().findFirst().flatMap(this::newProject);
+    return nextChallenges().findFirst().flatMap(this::newProject);
   }
 
   /** Returns the next challenge's project, if it already exists in a sibling directory. */
   public Optional<Path> begunProject() {
-    return solved.next().stream().findFirst().flatMap(this::begunProject);
+    return nextChallenges().findFirst().flatMap(this::begunProject);
+  }
+
+  /** A learner who came to {@code crash} by way of 3d and 3e has finished. */
+  private Stream<Challenge> nextChallenges() {
+    return solved.isOwn() && begunProject(Challenge.C3E).isPresent()
+        ? Stream.empty()
+        : solved.next().stream();
   }
 
   private Optional<Path> newProject(Challenge next) {
@@ -62,7 +71,7 @@ public record Afterwards(
   }
 
   public NextAction next() {
-    List<NextAction> actions = solved.next().stream().map(this::actionFor).toList();
+    List<NextAction> actions = nextChallenges().map(this::actionFor).toList();
     List<String> commands = new ArrayList<>();
     actions.forEach(action -> commands.addAll(action.commands()));
     commands.add(compareCommand());
