@@ -2,6 +2,7 @@ package glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.acceptance.CommandRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,11 +70,9 @@ class PageDetailsTest {
 
   @Test
   void programs_with_different_targets_share_no_mark() throws Exception {
-    Report.run(directory, "new", "3d", "d", "--from", "3c-origin");
-    Report.run(directory, "new", "3e", "e", "--from", "3c-batch");
-    Report.run(directory, "compare", "d", "e", "--seed", "1");
-    try (Browser page =
-        Browser.open(directory.resolve("store/comparison/latest/comparison.html"))) {
+    CommandRun.of(directory, "new", "3d", "d", "--from", "3c-origin");
+    CommandRun.of(directory, "new", "3e", "e", "--from", "3c-batch");
+    try (Browser page = open("compare d e --seed 1")) {
       assertThat(page.texts(".scoreboard .targets")).containsExactly("targets met", "targets met");
       assertThat(page.one("#scenario-3d").getText())
           .startsWith("25 nodes")

@@ -115,7 +115,7 @@ final class SweepComparison {
     return new Measured(
         entry.program(),
         SeedResult.of(outcome, entry.command()),
-        RunFigures.of(outcome, bytes.total()));
+        RunFigures.of(outcome, (double) bytes.total()));
   }
 
   private List<SeedResult> collect(List<Measured> runs) {
