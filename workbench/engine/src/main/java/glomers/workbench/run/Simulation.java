@@ -42,7 +42,7 @@ public final class Simulation {
     return runConfirmed(scenario, program, args, () -> Journal.NONE);
   }
 
-  /** The same with a journal. It asks for an empty one again if it repeats the run. */
+  /** The same with a journal. A repeated run gets a new one from {@code journals}. */
   public static Outcome runConfirmed(
       Scenario scenario,
       Supplier<NodeProgram> program,

@@ -26,7 +26,7 @@ public record Explanation(long value, String outcome, List<String> seen, List<St
     return !outcome.equals("stale");
   }
 
-  /** The causes. Of many, only the first ones, and the last ones, which have the advice. */
+  /** Returns the causes. A long list loses its middle, because the advice is at its end. */
   public List<String> briefly() {
     int omitted = why.size() - FIRST_CAUSES - LAST_CAUSES;
     if (omitted < LAST_CAUSES) {

@@ -24,7 +24,7 @@ public record Afterwards(
     Challenge solved, List<String> learnArgs, Optional<Path> project, List<String> args) {
   private static final String CRASH_COMMENT = "  # survive crashes";
   private static final String AFTER_CRASH_COMMENT =
-      "  # no crashes here, so your 3c program will do";
+      "  # no node crashes in 3d, so you can start from your 3c program";
 
   public Afterwards {
     learnArgs = List.copyOf(learnArgs);
