@@ -58,7 +58,7 @@ class PlantedRacesTest {
       }
     }
     System.out.printf("%s, %s: caught in %d of %d runs%n", file, change, caught, RUNS);
-    assertThat(caught).isGreaterThanOrEqualTo(EXPECTED);
+    assertThat(caught).as("runs that caught %s", change).isGreaterThanOrEqualTo(EXPECTED);
   }
 
   private static void compile(String file, String from, String to, Path classes)

@@ -24,11 +24,18 @@ class LineWriterTest {
 
   /**
    * One thread closes the writer while the others still write. The lock is fair, and at the start
-   * all wait for it, so a thread that gives it back too early lets another one in.
+   * all wait for it, so a thread that gives it back too early lets another one in. Now and then,
+   * that thread is preempted until all others have finished, so the test takes several rounds.
    */
   @Test
   void lines_of_many_threads_stay_whole_and_in_order_and_none_from_before_the_end_is_lost()
       throws Exception {
+    for (int round = 0; round < 4; round++) {
+      writeFromManyThreadsAndClose(new Sink());
+    }
+  }
+
+  private static void writeFromManyThreadsAndClose(Sink sink) throws Exception {
     ReentrantLock lock = new ReentrantLock(true);
     lock.lock();
     LineWriter writer = new LineWriter(sink, e -> {}, lock);
