@@ -544,6 +544,10 @@
         <file>
           <exists>${basedir}/node</exists>
         </file>
+        <!-- Not in Eclipse or VS Code. They overlook "m2e ignore" in a profile that is active only in a module, and would delete its classes. -->
+        <property>
+          <name>!m2e.version</name>
+        </property>
       </activation>
       <properties>
         <!-- Readers break the parts, and should not wait long for a handler that blocks. A passing test takes about a second. -->
@@ -581,7 +585,6 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <?m2e ignore?>
                 <!-- Maven keeps a class that is newer than its source, although that source may be an old file that was moved back. -->
                 <id>old-classes</id>
                 <phase>process-sources</phase>
@@ -595,7 +598,6 @@
                 </configuration>
               </execution>
               <execution>
-                <?m2e ignore?>
                 <!-- Runs the program as a node for a moment, to make a class-data archive. With it, a node starts in a third of the time.
                      A JVM that the archive does not fit ignores it. -->
                 <id>class-data-archive</id>
