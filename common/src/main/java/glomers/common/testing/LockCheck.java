@@ -2,6 +2,8 @@ package glomers.common.testing;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -41,24 +43,51 @@ public final class LockCheck {
   }
 
   private static Object wrap(Field field, Object collection, List<Object> locks) {
-    BitSet ruledOut = new BitSet(); // the indexes of the locks that some call did not hold
-    String original = collection.toString();
-    InvocationHandler check =
-        (proxy, method, args) -> {
-          Object result = method.invoke(collection, args);
-          for (int i = 0; i < locks.size(); i++) {
-            ruledOut.set(i, ruledOut.get(i) || !mayBeHeld(locks.get(i)));
-          }
-          if (ruledOut.cardinality() == locks.size() && !original.equals(collection.toString())) {
-            throw new AssertionError("no single lock guards all uses of " + field.getName());
-          }
-          return result;
-        };
-    return Proxy.newProxyInstance(null, new Class<?>[] {field.getType()}, check);
+    Guard guard = new Guard(field.getName(), collection, locks);
+    return Proxy.newProxyInstance(null, new Class<?>[] {field.getType()}, guard);
   }
 
   /** Not all of the JDK's explicit locks reveal their holder, so they always count as held. */
   private static boolean mayBeHeld(Object lock) {
     return Thread.holdsLock(lock) || lock.getClass().getPackageName().endsWith("concurrent.locks");
+  }
+
+  /** Passes each call on to one collection, and checks the rule before and after it. */
+  private static final class Guard implements InvocationHandler {
+    private final String name;
+    private final Object collection;
+    private final String original;
+    private final List<Object> locks;
+    private final BitSet ruledOut = new BitSet(); // indexes of locks that some call did not hold
+    private boolean hasChanged; // stays true even if the change is undone
+
+    Guard(String name, Object collection, List<Object> locks) {
+      this.name = name;
+      this.collection = collection;
+      this.original = collection.toString();
+      this.locks = locks;
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] args) throws Throwable {
+      for (int i = 0; i < locks.size(); i++) {
+        ruledOut.set(i, ruledOut.get(i) || !mayBeHeld(locks.get(i)));
+      }
+      check();
+      try {
+        Object result = method.invoke(collection, args);
+        check();
+        return result;
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
+    }
+
+    private void check() {
+      hasChanged = hasChanged || !original.equals(collection.toString());
+      if (hasChanged && ruledOut.cardinality() == locks.size()) {
+        throw new AssertionError("no single lock guards all uses of " + name);
+      }
+    }
   }
 }

@@ -87,4 +87,21 @@ class LockCheckTest {
       other.lock.unlock();
     }
   }
+
+  @Test
+  void the_program_gets_the_collections_own_exception() {
+    synchronized (program) {
+      assertThatThrownBy(() -> program.list.get(0)).isInstanceOf(IndexOutOfBoundsException.class);
+    }
+  }
+
+  @Test
+  void a_collection_that_is_empty_again_still_needs_its_lock() {
+    synchronized (program) {
+      program.list.add(7L);
+      program.list.clear();
+    }
+    assertThatThrownBy(program.list::size).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> program.list.get(0)).isInstanceOf(AssertionError.class);
+  }
 }
