@@ -1,13 +1,12 @@
 package glomers.part3a;
 
+import static glomers.common.testing.NodeAssertions.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Body.Topology;
 import glomers.common.protocol.Body.TopologyOk;
 import glomers.common.protocol.Message;
@@ -103,14 +102,5 @@ class BroadcastTest {
   @Test
   void its_name_is_that_of_its_challenge() {
     assertThat(new SingleNodeBroadcast().name()).isEqualTo("3a");
-  }
-
-  /** Checks the count first, because a broken node may show thousands of values. */
-  private static void assertShows(Body reply, List<Long> values) {
-    int shown = reply instanceof ReadOk read ? read.messages().size() : 0;
-    assertThat(shown)
-        .withFailMessage("expected the values %s, got %d values", values, shown)
-        .isLessThan(20);
-    assertThat(reply).isEqualTo(new ReadOk(values));
   }
 }

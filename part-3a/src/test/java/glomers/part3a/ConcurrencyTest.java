@@ -1,17 +1,17 @@
 package glomers.part3a;
 
+import static glomers.common.testing.NodeAssertions.assertShowsEachOnce;
+import static glomers.common.testing.NodeAssertions.shownValues;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
-import glomers.common.protocol.Body.Init;
 import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
-import glomers.common.protocol.Message;
 import glomers.common.testing.ConcurrentEnvironment;
+import glomers.common.testing.ConcurrentTestNode;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -22,58 +22,33 @@ class ConcurrencyTest {
   private static final int VALUES = 1_000; // per thread
   private static final int VALUES_PER_READ = 10;
 
-  private final ConcurrentEnvironment environment = new ConcurrentEnvironment();
-  private final NodeRuntime runtime = new NodeRuntime(environment);
+  private ConcurrentTestNode node;
+
+  @BeforeEach
+  void start_a_node() {
+    node = ConcurrentTestNode.start(new SingleNodeBroadcast(), "n0", List.of("n0"));
+  }
 
   /** A race shows only in some runs, so the test repeats, each time with a new node. */
   @RepeatedTest(value = 20, failureThreshold = 1)
   @Execution(ExecutionMode.SAME_THREAD)
   void nothing_is_lost_when_many_threads_write_and_read_at_once() throws Exception {
-    new SingleNodeBroadcast().start(runtime.node(), List.of());
-    runtime.receive(Message.send("c0", "n0", new Init("n0", List.of("n0"))));
     ConcurrentEnvironment.runConcurrently(THREADS, this::writeAndRead);
-    environment.assertEmptyLog(SingleNodeBroadcast.class);
-    List<Message> sent = environment.takeSent();
-    assertThat(count(sent, BroadcastOk.class)).as("acknowledgements").isEqualTo(THREADS * VALUES);
-    sent.forEach(this::assertReadsOwnWrites);
-    assertShowsEachValueOnce(THREADS * VALUES);
+    node.assertNoException();
+    Body read = node.ask("c9", new Read());
+    assertShowsEachOnce(read, 0, THREADS * VALUES);
+    assertThat(shownValues(read).size()).as("values shown").isEqualTo(THREADS * VALUES);
   }
 
-  /**
-   * Each thread is a client. A read's id is the number of values that its client has sent, so the
-   * ids of broadcasts begin above these.
-   */
+  /** Each thread is a client. Its reads must show all values that it has sent. */
   private void writeAndRead(int thread) {
+    String src = "c" + thread;
+    long first = (long) thread * VALUES;
     for (int i = 0; i < VALUES; i++) {
-      long value = (long) thread * VALUES + i;
-      runtime.receive(Message.request("c" + thread, "n0", VALUES + 1 + i, new Broadcast(value)));
+      assertThat(node.ask(src, new Broadcast(first + i))).isEqualTo(new BroadcastOk());
       if (i % VALUES_PER_READ == 0) {
-        runtime.receive(Message.request("c" + thread, "n0", i + 1, new Read()));
+        assertShowsEachOnce(node.ask(src, new Read()), first, i + 1);
       }
     }
-  }
-
-  private void assertReadsOwnWrites(Message answer) {
-    if (answer.body() instanceof ReadOk read) {
-      int thread = Integer.parseInt(answer.dest().substring(1));
-      assertThat(read.messages().stream().filter(value -> value / VALUES == thread).count())
-          .as("values from %s in its own read", answer.dest())
-          .isEqualTo(answer.inReplyTo().orElseThrow());
-    }
-  }
-
-  private void assertShowsEachValueOnce(int values) {
-    runtime.receive(Message.request("c9", "n0", 1, new Read()));
-    List<Message> answers = environment.takeSent();
-    assertThat(answers.size()).as("replies to the final read").isOne();
-    List<Long> shown = ((ReadOk) answers.get(0).body()).messages();
-    assertThat(shown.size()).as("values in the final read").isEqualTo(values);
-    assertThat(shown.stream().filter(value -> value >= 0 && value < values).distinct().count())
-        .as("different broadcast values in the final read")
-        .isEqualTo(values);
-  }
-
-  private static long count(List<Message> messages, Class<? extends Body> type) {
-    return messages.stream().map(Message::body).filter(type::isInstance).count();
   }
 }

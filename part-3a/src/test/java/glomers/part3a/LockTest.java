@@ -1,97 +1,60 @@
 package glomers.part3a;
 
+import static glomers.common.testing.NodeAssertions.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import glomers.common.node.NodeRuntime;
-import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
-import glomers.common.protocol.Body.Init;
 import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
-import glomers.common.protocol.Message;
-import glomers.common.testing.ConcurrentEnvironment;
+import glomers.common.testing.ConcurrentTestNode;
 import glomers.common.testing.LockCheck;
-import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a handler does under the lock, and what after it. These tests need no luck. */
 class LockTest {
-  private Consumer<Message> network = message -> {};
-  private final ConcurrentEnvironment environment =
-      new ConcurrentEnvironment(message -> network.accept(message));
-  private final NodeRuntime runtime = new NodeRuntime(environment);
+  private ConcurrentTestNode node;
   private SingleNodeBroadcast program;
 
   @BeforeEach
   void start_a_node() {
     program = new SingleNodeBroadcast();
-    program.start(runtime.node(), List.of());
-    request("c0", new Init("n0", List.of("n0")));
+    node = ConcurrentTestNode.start(program, "n0", List.of("n0"));
+  }
+
+  @AfterEach
+  void nothing_has_thrown() {
+    node.assertNoException();
   }
 
   @Test
   void a_value_is_stored_before_it_is_acknowledged() {
-    onFirst(BroadcastOk.class, () -> request("c2", new Read()));
-    request("c1", new Broadcast(7));
-    assertThat(sentTo("c2"))
-        .withFailMessage("expected a read during the reply to show 7, and nothing else")
-        .isEqualTo(List.of(new ReadOk(List.of(7L))));
+    var reply = node.onFirst(BroadcastOk.class, () -> node.ask("c2", new Read()));
+    node.ask("c1", new Broadcast(7));
+    assertShows(reply.get(), List.of(7L));
   }
 
   @Test
   void the_values_are_stored_and_copied_only_under_the_lock() throws Exception {
-    LockCheck.install(program);
-    request("c1", new Broadcast(7));
-    request("c1", new Read());
-    environment.assertEmptyLog(program.getClass());
+    LockCheck.install(program); // makes an unguarded call throw
+    node.ask("c1", new Broadcast(7));
+    assertShows(node.ask("c1", new Read()), List.of(7L));
   }
 
   @Test
   void other_handlers_need_not_wait_while_an_acknowledgement_is_sent() {
-    onFirst(BroadcastOk.class, () -> requestOnAnotherThread(new Read()));
-    request("c1", new Broadcast(7));
-    assertThat(sentTo("c2").size()).as("replies to the other client").isOne();
+    var reply = node.onFirst(BroadcastOk.class, () -> node.askOnAnotherThread("c2", new Read()));
+    node.ask("c1", new Broadcast(7));
+    assertThat(reply.get()).isInstanceOf(ReadOk.class);
   }
 
   @Test
   void other_handlers_need_not_wait_while_the_reply_to_a_read_is_sent() {
-    onFirst(ReadOk.class, () -> requestOnAnotherThread(new Broadcast(7)));
-    request("c1", new Read());
-    assertThat(sentTo("c2").size()).as("replies to the other client").isOne();
-  }
-
-  /** Runs the action inside the handler, at the moment when it first sends this type of body. */
-  private void onFirst(Class<? extends Body> type, Runnable action) {
-    network =
-        message -> {
-          if (type.isInstance(message.body())) {
-            network = later -> {};
-            action.run();
-          }
-        };
-  }
-
-  private void request(String src, Body body) {
-    runtime.receive(Message.request(src, "n0", 1, body));
-  }
-
-  private void requestOnAnotherThread(Body body) {
-    assertTimeoutPreemptively(
-        Duration.ofSeconds(10), () -> request("c2", body), "another handler waits for the lock");
-  }
-
-  /** Returns only the first few bodies, because a broken node may send thousands. */
-  private List<Body> sentTo(String dest) {
-    environment.assertEmptyLog(program.getClass());
-    return environment.takeSent().stream()
-        .filter(message -> message.dest().equals(dest))
-        .map(Message::body)
-        .limit(2)
-        .toList();
+    var reply = node.onFirst(ReadOk.class, () -> node.askOnAnotherThread("c2", new Broadcast(7)));
+    node.ask("c1", new Read());
+    assertThat(reply.get()).isEqualTo(new BroadcastOk());
   }
 }

@@ -1,13 +1,13 @@
 package glomers.part3b;
 
+import static glomers.common.testing.NodeAssertions.assertOneToEach;
+import static glomers.common.testing.NodeAssertions.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Body.Topology;
 import glomers.common.protocol.Body.TopologyOk;
 import glomers.common.protocol.Message;
@@ -78,10 +78,7 @@ class BroadcastTest {
     for (long value : VALUES) {
       node.send("c1", new Broadcast(value));
       List<Message> sent = node.takeSent();
-      assertThat(sent.size()).as("messages sent for %d", value).isEqualTo(4);
-      assertThat(sent.stream().map(Message::dest).sorted().toList())
-          .as("the receivers")
-          .isEqualTo(List.of("n0", "n2", "n3", "n4"));
+      assertOneToEach(sent, "n0", "n2", "n3", "n4");
       for (Message message : sent) {
         assertThat(message).isEqualTo(Message.send("n1", message.dest(), new Broadcast(value)));
       }
@@ -142,14 +139,5 @@ class BroadcastTest {
   @Test
   void its_name_is_that_of_its_challenge() {
     assertThat(new MultiNodeBroadcast().name()).isEqualTo("3b");
-  }
-
-  /** Checks the count first, because a broken node may show thousands of values. */
-  private static void assertShows(Body reply, List<Long> values) {
-    int shown = reply instanceof ReadOk read ? read.messages().size() : 0;
-    assertThat(shown)
-        .withFailMessage("expected the values %s, got %d values", values, shown)
-        .isLessThan(20);
-    assertThat(reply).isEqualTo(new ReadOk(values));
   }
 }

@@ -1,19 +1,17 @@
 package glomers.part3b;
 
+import static glomers.common.testing.NodeAssertions.assertShowsEachOnce;
+import static glomers.common.testing.NodeAssertions.shownValues;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.common.node.Node;
-import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
-import glomers.common.protocol.Body.Init;
 import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
-import glomers.common.protocol.Message;
 import glomers.common.testing.ConcurrentEnvironment;
-import java.util.HashSet;
+import glomers.common.testing.ConcurrentTestNode;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,68 +22,36 @@ class ConcurrencyTest {
   private static final int VALUES = 1_000; // per pair of threads: both send the same values
   private static final int VALUES_PER_READ = 10;
 
-  private final ConcurrentEnvironment environment = new ConcurrentEnvironment();
-  private final NodeRuntime runtime = new NodeRuntime(environment);
-  private final Node node = runtime.node();
+  private ConcurrentTestNode node;
+
+  @BeforeEach
+  void start_a_node() {
+    node = ConcurrentTestNode.start(new MultiNodeBroadcast(), "n0", List.of("n0", "n1", "n3"));
+  }
 
   /** A race shows only in some runs, so the test repeats, each time with a new node. */
   @RepeatedTest(value = 20, failureThreshold = 1)
   @Execution(ExecutionMode.SAME_THREAD)
   void nothing_is_lost_when_many_threads_write_and_read_at_once() throws Exception {
-    new MultiNodeBroadcast().start(node, List.of());
-    runtime.receive(Message.send("c0", "n0", new Init("n0", List.of("n0", "n1", "n3"))));
     ConcurrentEnvironment.runConcurrently(THREADS, this::writeAndRead);
-    environment.assertEmptyLog(MultiNodeBroadcast.class);
-    List<Message> sent = environment.takeSent();
-    assertThat(count(sent, BroadcastOk.class)).as("acknowledgements").isEqualTo(THREADS * VALUES);
-    assertThat(count(sent, Broadcast.class))
-        .as("broadcasts to peers, which only a value from a client may cause")
-        .isEqualTo(THREADS / 2 * VALUES * node.peers().size());
-    sent.forEach(this::assertReadsOwnWrites);
-    assertShowsEachValueOnce(THREADS / 2 * VALUES);
+    node.assertNoException();
+    Body read = node.ask("c9", new Read());
+    assertShowsEachOnce(read, 0, THREADS / 2 * VALUES);
+    assertThat(shownValues(read).size()).as("values shown").isEqualTo(THREADS / 2 * VALUES);
+    assertThat(node.takeRequests().size())
+        .as("broadcasts to the two peers, which only a value from a client may cause")
+        .isEqualTo(2 * (THREADS / 2 * VALUES));
   }
 
-  /**
-   * A thread is a client or a node. A read's id is the number of values that it has sent, so the
-   * ids of broadcasts begin above these.
-   */
+  /** Each thread is a client or a node. Its reads must show all values that it has sent. */
   private void writeAndRead(int thread) {
     String src = (thread % 2 == 0 ? "c" : "n") + thread;
+    long first = (long) thread / 2 * VALUES;
     for (int i = 0; i < VALUES; i++) {
-      long value = (long) thread / 2 * VALUES + i;
-      runtime.receive(Message.request(src, "n0", VALUES + 1 + i, new Broadcast(value)));
+      assertThat(node.ask(src, new Broadcast(first + i))).isEqualTo(new BroadcastOk());
       if (i % VALUES_PER_READ == 0) {
-        runtime.receive(Message.request(src, "n0", i + 1, new Read()));
+        assertShowsEachOnce(node.ask(src, new Read()), first, i + 1);
       }
     }
-  }
-
-  private void assertReadsOwnWrites(Message answer) {
-    if (answer.body() instanceof ReadOk read) {
-      int thread = Integer.parseInt(answer.dest().substring(1));
-      List<Long> own =
-          read.messages().stream().filter(value -> value / VALUES == thread / 2).toList();
-      assertThat(own.size() - new HashSet<>(own).size()).as("duplicates in a read").isZero();
-      long written = answer.inReplyTo().orElseThrow();
-      assertThat((long) own.size())
-          .withFailMessage(
-              "%s had sent %d values, but read only %d", answer.dest(), written, own.size())
-          .isGreaterThanOrEqualTo(written);
-    }
-  }
-
-  private void assertShowsEachValueOnce(int values) {
-    runtime.receive(Message.request("c9", "n0", 1, new Read()));
-    List<Message> answers = environment.takeSent();
-    assertThat(answers.size()).as("replies to the final read").isOne();
-    List<Long> shown = ((ReadOk) answers.get(0).body()).messages();
-    assertThat(shown.size()).as("values in the final read").isEqualTo(values);
-    assertThat(shown.stream().filter(value -> value >= 0 && value < values).distinct().count())
-        .as("different broadcast values in the final read")
-        .isEqualTo(values);
-  }
-
-  private static long count(List<Message> messages, Class<? extends Body> type) {
-    return messages.stream().map(Message::body).filter(type::isInstance).count();
   }
 }

@@ -1,12 +1,12 @@
 package glomers.part3c;
 
+import static glomers.common.testing.NodeAssertions.shownValues;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
 import java.time.Duration;
@@ -157,11 +157,7 @@ class ClusterTest {
   }
 
   private List<Long> values(String id) {
-    Body reply = nodes.get(id).ask("c1", new Read());
-    assertThat(reply)
-        .withFailMessage("%s answered a read with %s", id, reply)
-        .isInstanceOf(ReadOk.class);
-    return ((ReadOk) reply).messages();
+    return shownValues(nodes.get(id).ask("c1", new Read()));
   }
 
   private void assertEveryNodeHasAll() {

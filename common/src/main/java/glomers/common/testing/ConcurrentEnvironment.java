@@ -1,6 +1,7 @@
 package glomers.common.testing;
 
 import glomers.common.node.Environment;
+import glomers.common.node.LogEntry;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.RecordMapper;
 import java.time.Duration;
@@ -140,9 +141,21 @@ public final class ConcurrentEnvironment implements Environment {
    */
   public void assertEmptyLog(Class<?> program) {
     String entry = log.peek();
-    if (entry == null) {
-      return;
+    if (entry != null) {
+      throw new AssertionError("expected an empty log, got: " + quote(entry, program));
     }
+  }
+
+  /** Like {@link #assertEmptyLog}, but only the runtime's report of an exception counts. */
+  void assertNoException(Class<?> program) {
+    for (String entry : log) {
+      if (entry.lines().findFirst().flatMap(LogEntry::parse).isPresent()) {
+        throw new AssertionError(quote(entry, program));
+      }
+    }
+  }
+
+  private static String quote(String entry, Class<?> program) {
     String quote = entry.lines().limit(2).collect(Collectors.joining(": "));
     if (quote.length() > MAX_QUOTED_CHARS) {
       quote = quote.substring(0, MAX_QUOTED_CHARS) + "...";
@@ -151,7 +164,7 @@ public final class ConcurrentEnvironment implements Environment {
         Pattern.compile(Pattern.quote(program.getName()) + "[.$]\\S+\\(\\S+:\\d+\\)")
             .matcher(entry);
     String location = frame.find() ? "\n  in " + frame.group() : "";
-    throw new AssertionError("expected an empty log, got: " + quote + location);
+    return quote + location;
   }
 
   /**

@@ -5,10 +5,8 @@ import glomers.common.node.NodeProgram;
 import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
-import glomers.common.protocol.MessageCodec;
 import java.time.Duration;
 import java.util.List;
-import java.util.NoSuchElementException;
 
 /**
  * A node program in a {@link FakeEnvironment}, for tests of a part. A test sends it requests and
@@ -60,14 +58,7 @@ public final class TestNode {
     long id = request(src, body);
     List<Message> answers =
         takeSent().stream().filter(sent -> sent.inReplyTo().orElse(-1) == id).toList();
-    if (answers.size() != 1) {
-      List<String> first =
-          answers.stream().limit(2).map(sent -> MessageCodec.text(sent.body())).toList();
-      String more = answers.size() > 2 ? " and " + (answers.size() - 2) + " more" : "";
-      throw new AssertionError(
-          "expected exactly one reply to " + MessageCodec.text(body) + ", got " + first + more);
-    }
-    return answers.get(0).body();
+    return NodeAssertions.onlyReply(body, answers);
   }
 
   /** Sends the node a request, and returns its {@code msg_id}. */
@@ -84,14 +75,8 @@ public final class TestNode {
 
   /** Sends the node the reply to a request of its own. */
   public void answer(Message request, Body body) {
-    if (request.msgId().isEmpty()) {
-      throw new NoSuchElementException(
-          "the message to "
-              + request.dest()
-              + " has no msg_id, so it can't be answered. Send it with rpc.");
-    }
     runtime.receive(
-        Message.reply(request.dest(), node().id(), request.msgId().orElseThrow(), body));
+        Message.reply(request.dest(), node().id(), NodeAssertions.rpcId(request), body));
   }
 
   /** Sends the node a message that another node sent. */
