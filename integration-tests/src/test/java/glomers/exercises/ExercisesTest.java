@@ -14,6 +14,7 @@ import glomers.common.testing.ConcurrentEnvironment;
 import glomers.exercises.antientropy.AntiEntropyBroadcast;
 import glomers.exercises.backoff.BackoffBroadcast;
 import glomers.exercises.batch.BatchBroadcast;
+import glomers.exercises.batchtree.BatchTreeBroadcast;
 import glomers.exercises.disk.DiskBroadcast;
 import glomers.exercises.group.GroupCommitBroadcast;
 import glomers.exercises.peers.PeersBroadcast;
@@ -51,7 +52,11 @@ class ExercisesTest {
   private static final long SEEDS = 10;
 
   static List<Supplier<NodeProgram>> solutionsForPartitions() {
-    return List.of(BackoffBroadcast::new, AntiEntropyBroadcast::new, BatchBroadcast::new);
+    return List.of(
+        BackoffBroadcast::new,
+        AntiEntropyBroadcast::new,
+        BatchBroadcast::new,
+        BatchTreeBroadcast::new);
   }
 
   @Tag("slow")
@@ -79,6 +84,7 @@ class ExercisesTest {
     return List.of(
         BackoffBroadcast::new,
         BatchBroadcast::new,
+        BatchTreeBroadcast::new,
         DiskBroadcast::new,
         PeersBroadcast::new,
         GroupCommitBroadcast::new);
@@ -107,6 +113,7 @@ class ExercisesTest {
     "antientropy, 3c",
     "backoff, 3c",
     "batch, 3c",
+    "batchtree, 3e",
     "disk, crash",
     "group, crash",
     "service, crash"
@@ -153,7 +160,6 @@ class ExercisesTest {
     assertThat(status(Simulation.run(tree, TopologyBroadcast::new))).isEqualTo(Status.MET);
   }
 
-  @Tag("slow")
   @Tag("slow")
   @Test
   void batches_meet_the_targets_of_3e() {

@@ -3,6 +3,7 @@ package glomers.workbench.program;
 import static glomers.workbench.scenario.Challenge.C3A;
 import static glomers.workbench.scenario.Challenge.C3B;
 import static glomers.workbench.scenario.Challenge.C3C;
+import static glomers.workbench.scenario.Challenge.C3E;
 import static glomers.workbench.scenario.Challenge.CRASH;
 
 import glomers.workbench.scenario.Challenge;
@@ -41,6 +42,7 @@ public record OurProgram(
           exercise(C3C, "backoff", "retry less and less often"),
           exercise(C3C, "antientropy", "sync values with a random peer"),
           exercise(C3C, "batch", "retry in batches"),
+          exercise(C3E, "batchtree", "relay batches along a tree"),
           exercise(CRASH, "disk", "retry, and keep values on a disk"),
           exercise(CRASH, "group", "one sync for many writes"));
 

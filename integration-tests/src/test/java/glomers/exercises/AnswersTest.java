@@ -1,0 +1,151 @@
+package glomers.exercises;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.acceptance.CommandRun;
+import glomers.common.protocol.Body;
+import glomers.common.protocol.Body.Broadcast;
+import glomers.common.protocol.MessageCodec;
+import glomers.common.testing.TestNode;
+import glomers.exercises.antientropy.AntiEntropyBroadcast;
+import glomers.exercises.topology.TopologyBroadcast;
+import glomers.part3c.FaultTolerantBroadcast;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.scenario.Topology;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The figures in the book's answers that no console block shows. Where an exercise describes a
+ * variant of one of our programs, the test edits a copy.
+ */
+@Tag("slow")
+class AnswersTest {
+  private static final Path EXERCISES =
+      Path.of("../docs/exercises/src/main/java/glomers/exercises");
+  private static final Path TREE = EXERCISES.resolve("batchtree/BatchTreeBroadcast.java");
+  private static final Path PRACTICE =
+      Path.of("../docs/practice/src/main/java/broadcast/BroadcastNode.java");
+
+  @TempDir Path directory;
+  private Path copy;
+
+  @ParameterizedTest
+  @CsvSource({"GRID, 25, 56", "TOTAL, 25, 576", "TOTAL, 5, 16", "LINE, 25, 24"})
+  void relaying_to_all_neighbours_but_the_sender_costs_what_chapter_4_counts(
+      Topology topology, int nodes, long perValue) {
+    Scenario scenario =
+        ScenarioBuilder.of(Challenge.C3B)
+            .nodes(nodes)
+            .topology(topology)
+            .seconds(2)
+            .seed(1)
+            .build();
+    Outcome outcome = Simulation.run(scenario, TopologyBroadcast::new);
+    assertThat(outcome.net().servers().sent())
+        .isPositive()
+        .isEqualTo(perValue * outcome.workload().attempts());
+  }
+
+  @Test
+  void an_idle_node_with_anti_entropy_sends_two_lists_of_600_kB_per_second() {
+    TestNode node = TestNode.start(new AntiEntropyBroadcast(), "n0", List.of("n0", "n1"));
+    node.ask("c1", new Body.Topology(Map.of()));
+    LongStream.range(0, 100_000).forEach(value -> node.send("n1", new Broadcast(value)));
+    node.advance(Duration.ofSeconds(1));
+    assertThat(node.takeSent().stream().map(sent -> new MessageCodec().encode(sent).length))
+        .hasSize(2)
+        .allSatisfy(bytes -> assertThat(bytes).isBetween(580_000, 620_000));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 100", "60, 600"})
+  void retries_to_a_silent_peer_grow_linearly(int seconds, int perSecond) {
+    TestNode node = TestNode.start(new FaultTolerantBroadcast(), "n0", List.of("n0", "n1"));
+    for (int value = 0; value < 5 * seconds; value++) {
+      node.send("c1", new Broadcast(value));
+      node.advance(Duration.ofMillis(200));
+    }
+    node.takeSent();
+    node.advance(Duration.ofSeconds(1));
+    assertThat(node.takeSent().size()).isEqualTo(perSecond);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, missed", "250, met"})
+  void the_mended_practice_program_needs_more_than_a_round_trip_between_batches(
+      int millis, String targets) throws Exception {
+    startFrom(PRACTICE);
+    replace("acknowledged(peer)", "acknowledged(peer, batch)");
+    replace("acknowledged(String peer)", "acknowledged(String peer, List<Long> batch)");
+    replace(".clear()", ".removeAll(batch)");
+    replace("ofMillis(200)", "ofMillis(" + millis + ")");
+    assertThat(simulate("3d")).containsPattern("targets +" + targets);
+  }
+
+  @Test
+  void a_tree_with_acknowledgements_costs_as_much_as_sending_from_the_origin() throws Exception {
+    startFrom(Path.of("../part-3c/src/main/java/glomers/part3c/FaultTolerantBroadcast.java"));
+    replace("package glomers.part3c;", "package tree;");
+    replace(
+        "if (!peer.equals(request.src()))",
+        """
+      int a = node.nodeIds().indexOf(peer), b = node.nodeIds().indexOf(node.id());
+      if ((Math.max(a, b) - 1) / 4 == Math.min(a, b) && !peer.equals(request.src()))
+      """);
+    assertThat(simulate("3d")).contains("(23.3 per operation)").containsPattern("targets +met");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, 18.7, met", "950, 19.7, met", "900, 20.9, missed"})
+  void empty_batches_leave_little_room_for_a_shorter_interval(
+      int millis, String cost, String targets) throws Exception {
+    startFrom(TREE);
+    replace(": neighbours()", ": node.peers()");
+    replace("values.add(value)", "values.add(value) && !node.peers().contains(sender)");
+    replace("!batch.isEmpty()", "true");
+    replace("unacked.get(neighbour)::remove", "value -> unacked.get(neighbour).remove(value)");
+    replace("ofMillis(250)", "ofMillis(" + millis + ")");
+    assertThat(simulate("3e"))
+        .contains("(" + cost + " per operation)")
+        .containsPattern("targets +" + targets);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, missed", "300, missed", "250, met"})
+  void batches_along_a_tree_need_a_short_interval(int millis, String targets) throws Exception {
+    startFrom(TREE);
+    replace("ofMillis(250)", "ofMillis(" + millis + ")");
+    assertThat(simulate("3e")).containsPattern("targets +" + targets);
+  }
+
+  private void startFrom(Path source) throws IOException {
+    copy = Files.copy(source, directory.resolve(source.getFileName()));
+  }
+
+  private void replace(String text, String replacement) throws IOException {
+    String source = Files.readString(copy);
+    assertThat(source).contains(text);
+    Files.writeString(copy, source.replace(text, replacement));
+  }
+
+  private String simulate(String challenge) throws Exception {
+    return CommandRun.of(
+            directory, "simulate", ".", "--challenge", challenge, "--seed", "1", "--brief")
+        .output();
+  }
+}
