@@ -544,7 +544,7 @@
         <file>
           <exists>${basedir}/node</exists>
         </file>
-        <!-- Not in Eclipse or VS Code. They overlook "m2e ignore" in a profile that is active only in a module, and would delete its classes. -->
+        <!-- Off in Eclipse and VS Code, where it would delete the part's classes: "m2e ignore" has no effect in a profile like this. -->
         <property>
           <name>!m2e.version</name>
         </property>

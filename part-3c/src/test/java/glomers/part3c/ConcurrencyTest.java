@@ -76,7 +76,9 @@ class ConcurrencyTest {
   private void assertNothingIsSentAgain() {
     List<String> relayed =
         node.takeRequests().stream().map(sent -> sent.dest() + " " + sent.body()).toList();
-    assertThat(relayed.size() - new HashSet<>(relayed).size()).as("repeated values").isZero();
+    assertThat(relayed.size() - new HashSet<>(relayed).size())
+        .as("repeats of a value that the peer had acknowledged")
+        .isZero();
     assertThat(node.pendingRpcs()).as("RPCs that wait for a reply").isZero();
     node.fireTimers();
     node.assertNoException();

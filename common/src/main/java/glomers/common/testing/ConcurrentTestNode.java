@@ -51,30 +51,32 @@ public final class ConcurrentTestNode {
       NodeProgram program, String nodeId, List<String> nodeIds, String... args) {
     ConcurrentTestNode started = new ConcurrentTestNode(program.getClass(), nodeId);
     program.start(started.runtime.node(), List.of(args));
-    started.ask("c0", new Body.Init(nodeId, nodeIds));
+    if (started.ask("c0", new Body.Init(nodeId, nodeIds)) instanceof Body.Error error) {
+      throw new AssertionError("the node refused init: " + error.text());
+    }
     return started;
   }
 
   /**
    * Runs the request's handler on this thread, and returns its reply.
    *
-   * @throws AssertionError unless the handler sends exactly one reply; or if that is an error, and
-   *     the node has logged an exception
+   * @throws AssertionError if the handler throws, or does not send {@code src} exactly one reply
    */
   public Body ask(String src, Body body) {
     long id = lastId.incrementAndGet();
     replies.put(id, new ConcurrentLinkedQueue<>());
     runtime.receive(Message.request(src, nodeId, id, body));
-    List<Message> got = List.copyOf(replies.remove(id));
-    if (got.stream().anyMatch(reply -> reply.body() instanceof Body.Error)) {
-      environment.assertNoException(program);
+    List<Message> got =
+        replies.remove(id).stream().filter(reply -> reply.dest().equals(src)).toList();
+    if (got.size() != 1 || got.get(0).body() instanceof Body.Error) {
+      assertNoException(); // an exception would be the better explanation
     }
     return NodeAssertions.onlyReply(body, got);
   }
 
   /**
    * Like {@link #ask}, but the handler runs on a new thread, which holds none of this thread's
-   * locks. Fails the test if the handler takes ten seconds.
+   * locks. Fails the test if the handler takes more than ten seconds.
    */
   public Body askOnAnotherThread(String src, Body body) {
     FutureTask<Body> reply = new FutureTask<>(() -> ask(src, body));
@@ -84,9 +86,14 @@ public final class ConcurrentTestNode {
     return await(reply);
   }
 
+  /** Sends the node a message that expects no reply, and runs its handler on this thread. */
+  public void send(String src, Body body) {
+    runtime.receive(Message.send(src, nodeId, body));
+  }
+
   /** Sends the node the reply to a request of its own. */
   public void answer(Message request, Body body) {
-    runtime.receive(Message.reply(request.dest(), nodeId, NodeAssertions.rpcId(request), body));
+    runtime.receive(Message.reply(request.dest(), nodeId, TestNode.rpcId(request), body));
   }
 
   /**
@@ -112,6 +119,7 @@ public final class ConcurrentTestNode {
     onEach(type, message -> result.run());
     return () -> {
       if (!result.isDone()) {
+        assertNoException();
         throw new AssertionError("expected the node to send " + type.getSimpleName());
       }
       return await(result);
@@ -158,7 +166,9 @@ public final class ConcurrentTestNode {
           : new AssertionError(e.getCause());
     } catch (TimeoutException e) {
       throw new AssertionError(
-          "the handler did not return within " + TIMEOUT_SECONDS + " s. Is it waiting for a lock?",
+          "the handler did not return within "
+              + TIMEOUT_SECONDS
+              + " s. Does another handler hold a lock while it sends?",
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -8,7 +8,9 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Finds a missing {@code synchronized} without luck, even on one thread. The rule: if a collection
@@ -35,15 +37,16 @@ public final class LockCheck {
         if (field.getType().isInterface()
             && !Modifier.isStatic(field.getModifiers())
             && value.getClass().getName().matches(NOT_THREAD_SAFE)) {
-          field.set(program, wrap(field, value, locks));
+          field.set(program, wrap(program, field, locks));
         }
         locks.add(field.get(program));
       }
     }
   }
 
-  private static Object wrap(Field field, Object collection, List<Object> locks) {
-    Guard guard = new Guard(field.getName(), collection, locks);
+  private static Object wrap(Object program, Field field, List<Object> locks)
+      throws IllegalAccessException {
+    Guard guard = new Guard(program, field, locks);
     return Proxy.newProxyInstance(null, new Class<?>[] {field.getType()}, guard);
   }
 
@@ -54,40 +57,54 @@ public final class LockCheck {
 
   /** Passes each call on to one collection, and checks the rule before and after it. */
   private static final class Guard implements InvocationHandler {
-    private final String name;
+    private final Object program;
+    private final Field field;
     private final Object collection;
-    private final String original;
+    private final List<Object> original;
     private final List<Object> locks;
     private final BitSet ruledOut = new BitSet(); // indexes of locks that some call did not hold
     private boolean hasChanged; // stays true even if the change is undone
 
-    Guard(String name, Object collection, List<Object> locks) {
-      this.name = name;
-      this.collection = collection;
-      this.original = collection.toString();
+    Guard(Object program, Field field, List<Object> locks) throws IllegalAccessException {
+      this.program = program;
+      this.field = field;
+      this.collection = field.get(program);
+      this.original = elements();
       this.locks = locks;
     }
 
     @Override
     public Object invoke(Object proxy, Method method, Object[] args) throws Throwable {
-      for (int i = 0; i < locks.size(); i++) {
-        ruledOut.set(i, ruledOut.get(i) || !mayBeHeld(locks.get(i)));
-      }
-      check();
+      check(proxy);
       try {
         Object result = method.invoke(collection, args);
-        check();
+        check(proxy);
         return result;
       } catch (InvocationTargetException e) {
         throw e.getCause();
       }
     }
 
-    private void check() {
-      hasChanged = hasChanged || !original.equals(collection.toString());
-      if (hasChanged && ruledOut.cardinality() == locks.size()) {
-        throw new AssertionError("no single lock guards all uses of " + name);
+    private void check(Object proxy) throws IllegalAccessException {
+      if (field.get(program) != proxy) {
+        return; // the program has swapped it out, so it may belong to a single thread
       }
+      for (int i = 0; i < locks.size(); i++) {
+        ruledOut.set(i, ruledOut.get(i) || !mayBeHeld(locks.get(i)));
+      }
+      hasChanged = hasChanged || !original.equals(elements());
+      if (hasChanged && ruledOut.cardinality() == locks.size()) {
+        throw new AssertionError("no single lock guards all uses of " + field.getName());
+      }
+    }
+
+    /**
+     * Returns a shallow copy, because a change inside an element does not change the collection.
+     */
+    private List<Object> elements() {
+      return collection instanceof Map<?, ?> map
+          ? List.of(new ArrayList<>(map.keySet()), new ArrayList<>(map.values()))
+          : new ArrayList<>((Collection<?>) collection);
     }
   }
 }

@@ -4,7 +4,6 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 
 /**
@@ -76,17 +75,6 @@ public final class NodeAssertions {
           "expected exactly one reply to " + MessageCodec.text(request) + ", got " + first + more);
     }
     return replies.get(0).body();
-  }
-
-  /** Returns the id that a reply to this message must name. */
-  static long rpcId(Message request) {
-    if (request.msgId().isEmpty()) {
-      throw new NoSuchElementException(
-          "the message to "
-              + request.dest()
-              + " has no msg_id, so it can't be answered. Send it with rpc.");
-    }
-    return request.msgId().orElseThrow();
   }
 
   private static void assertEqual(String what, List<?> expected, List<?> got) {

@@ -7,6 +7,7 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 
 /**
  * A node program in a {@link FakeEnvironment}, for tests of a part. A test sends it requests and
@@ -75,8 +76,7 @@ public final class TestNode {
 
   /** Sends the node the reply to a request of its own. */
   public void answer(Message request, Body body) {
-    runtime.receive(
-        Message.reply(request.dest(), node().id(), NodeAssertions.rpcId(request), body));
+    runtime.receive(Message.reply(request.dest(), node().id(), rpcId(request), body));
   }
 
   /** Sends the node a message that another node sent. */
@@ -104,5 +104,16 @@ public final class TestNode {
   @Deprecated // use environment
   public FakeEnvironment world() {
     return environment;
+  }
+
+  /** Returns the id that a reply to this message must name. */
+  static long rpcId(Message request) {
+    if (request.msgId().isEmpty()) {
+      throw new NoSuchElementException(
+          "the message to "
+              + request.dest()
+              + " has no msg_id, so it can't be answered. Send it with rpc.");
+    }
+    return request.msgId().orElseThrow();
   }
 }

@@ -1,7 +1,7 @@
 /**
- * For unit tests of a node program. A test sends a {@code TestNode} one message after another, and
- * advances its clock. Many threads can send a {@code ConcurrentTestNode} messages at once. Each has
- * an environment in memory. {@code NodeAssertions} checks what they send, and {@code LockCheck}
+ * For unit tests of a node program, in memory. With {@code TestNode}, a test sends one message
+ * after another, and advances the clock. With {@code ConcurrentTestNode}, it sends messages from
+ * many threads at once. {@code NodeAssertions} checks what a node sends, and {@code LockCheck}
  * finds a missing lock without threads.
  */
 package glomers.common.testing;

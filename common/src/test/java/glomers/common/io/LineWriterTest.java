@@ -25,7 +25,7 @@ class LineWriterTest {
   /**
    * One thread closes the writer while the others still write. The lock is fair, and at the start
    * all wait for it, so a thread that gives it back too early lets another one in. Now and then,
-   * that thread is preempted until all others have finished, so the test takes several rounds.
+   * that thread is preempted until all others have finished, so the test runs several rounds.
    */
   @Test
   void lines_of_many_threads_stay_whole_and_in_order_and_none_from_before_the_end_is_lost()

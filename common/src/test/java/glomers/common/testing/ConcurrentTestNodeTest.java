@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
+import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
@@ -16,6 +17,7 @@ import glomers.common.protocol.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +40,12 @@ class ConcurrentTestNodeTest {
       this.node = node;
       node.on(Broadcast.class, this::broadcast);
       node.on(Read.class, this::read);
+      node.on(
+          Body.Topology.class,
+          request ->
+              node.reply(
+                  new Request<>("c9", "n0", request.msgId(), request.body()),
+                  new Body.TopologyOk()));
       node.runLater(Duration.ofSeconds(1), () -> node.log("" + values.get(-1)));
     }
 
@@ -81,7 +89,7 @@ class ConcurrentTestNodeTest {
   void a_handler_that_waits_for_the_senders_lock_fails_the_test() {
     var reply = node.onFirst(BroadcastOk.class, () -> node.askOnAnotherThread("c2", new Read()));
     node.ask("c1", new Broadcast(7));
-    assertThatThrownBy(reply::get).hasMessageEndingWith("Is it waiting for a lock?");
+    assertThatThrownBy(reply::get).hasMessageEndingWith("hold a lock while it sends?");
   }
 
   @Test
@@ -96,16 +104,30 @@ class ConcurrentTestNodeTest {
   void an_exception_of_a_timer_is_found() {
     node.fireTimers();
     assertThatThrownBy(node::assertNoException).hasMessageContaining("IndexOutOfBounds");
+    assertThatThrownBy(node.onFirst(Read.class, () -> 1)::get)
+        .hasMessageContaining("IndexOutOfBounds");
   }
 
   @Test
   void the_nodes_own_requests_can_be_taken_and_answered() {
-    node.ask("c1", new Broadcast(7));
+    node.send("c1", new Broadcast(7));
     node.onEach(Broadcast.class, request -> node.answer(request, new BroadcastOk()));
     node.ask("c1", new Broadcast(8));
     assertThat(node.takeRequests())
         .extracting(Message::body)
         .containsExactly(new Broadcast(7), new Broadcast(8));
     assertThat(node.pendingRpcs()).isOne();
+  }
+
+  @Test
+  void a_reply_to_another_client_does_not_count() {
+    assertThatThrownBy(() -> node.ask("c1", new Body.Topology(Map.of())))
+        .hasMessageEndingWith("got []");
+  }
+
+  @Test
+  void a_refused_init_fails_the_test() {
+    assertThatThrownBy(() -> ConcurrentTestNode.start(new Careless(), "n0", List.of("n1")))
+        .hasMessageStartingWith("the node refused init");
   }
 }

@@ -23,6 +23,8 @@ class LockCheckTest {
     final Map<Long, Long> map = new HashMap<>();
     final Set<Long> threadSafe = ConcurrentHashMap.newKeySet();
     final Object lock = new Object();
+    final Map<String, Set<Long>> byPeer = new HashMap<>(Map.of("n1", threadSafe));
+    List<Long> pending = new ArrayList<>();
   }
 
   private static final class WithExplicitLock {
@@ -103,5 +105,23 @@ class LockCheckTest {
     }
     assertThatThrownBy(program.list::size).isInstanceOf(AssertionError.class);
     assertThatThrownBy(() -> program.list.get(0)).isInstanceOf(AssertionError.class);
+  }
+
+  @Test
+  void a_change_inside_an_element_is_not_a_change_of_its_map() {
+    program.byPeer.get("n1").add(7L);
+    assertThat(program.byPeer.get("n1")).containsExactly(7L);
+    assertThatThrownBy(() -> program.byPeer.put("n1", Set.of())).isInstanceOf(AssertionError.class);
+  }
+
+  @Test
+  void a_collection_that_was_swapped_out_needs_no_lock() {
+    List<Long> batch;
+    synchronized (program) {
+      program.pending.add(7L);
+      batch = program.pending;
+      program.pending = new ArrayList<>();
+    }
+    assertThat(batch.size()).isOne();
   }
 }

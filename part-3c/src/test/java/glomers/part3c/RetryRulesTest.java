@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What ends the retries, and what does not. {@link RetryTest} has the simplest case. */
-class RetryingTest {
+class RetryRulesTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
   private static final List<Long> VALUES =
       List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE - 1, Long.MAX_VALUE, Long.MIN_VALUE);
