@@ -94,7 +94,7 @@ class AnswersTest {
     replace("acknowledged(String peer)", "acknowledged(String peer, List<Long> batch)");
     replace(".clear()", ".removeAll(batch)");
     replace("ofMillis(200)", "ofMillis(" + millis + ")");
-    assertThat(simulate("3d")).containsPattern("targets +" + targets);
+    assertThat(simulate("3d", "1")).containsPattern("targets +" + targets);
   }
 
   @Test
@@ -107,20 +107,22 @@ class AnswersTest {
       int a = node.nodeIds().indexOf(peer), b = node.nodeIds().indexOf(node.id());
       if ((Math.max(a, b) - 1) / 4 == Math.min(a, b) && !peer.equals(request.src()))
       """);
-    assertThat(simulate("3d")).contains("(23.3 per operation)").containsPattern("targets +met");
+    assertThat(simulate("3d", "1"))
+        .contains("(23.3 per operation)")
+        .containsPattern("targets +met");
   }
 
   @ParameterizedTest
-  @CsvSource({"1000, 18.7, met", "950, 19.7, met", "900, 20.9, missed"})
+  @CsvSource({"1000, 1, 18.7, met", "950, 1, 19.7, met", "950, 0, 20.1, missed"})
   void empty_batches_leave_little_room_for_a_shorter_interval(
-      int millis, String cost, String targets) throws Exception {
+      int millis, String seed, String cost, String targets) throws Exception {
     startFrom(TREE);
     replace(": neighbours()", ": node.peers()");
     replace("values.add(value)", "values.add(value) && !node.peers().contains(sender)");
     replace("!batch.isEmpty()", "true");
     replace("unacked.get(neighbour)::remove", "value -> unacked.get(neighbour).remove(value)");
     replace("ofMillis(250)", "ofMillis(" + millis + ")");
-    assertThat(simulate("3e"))
+    assertThat(simulate("3e", seed))
         .contains("(" + cost + " per operation)")
         .containsPattern("targets +" + targets);
   }
@@ -130,7 +132,7 @@ class AnswersTest {
   void batches_along_a_tree_need_a_short_interval(int millis, String targets) throws Exception {
     startFrom(TREE);
     replace("ofMillis(250)", "ofMillis(" + millis + ")");
-    assertThat(simulate("3e")).containsPattern("targets +" + targets);
+    assertThat(simulate("3e", "1")).containsPattern("targets +" + targets);
   }
 
   private void startFrom(Path source) throws IOException {
@@ -143,9 +145,9 @@ class AnswersTest {
     Files.writeString(copy, source.replace(text, replacement));
   }
 
-  private String simulate(String challenge) throws Exception {
+  private String simulate(String challenge, String seed) throws Exception {
     return CommandRun.of(
-            directory, "simulate", ".", "--challenge", challenge, "--seed", "1", "--brief")
+            directory, "simulate", ".", "--challenge", challenge, "--seed", seed, "--brief")
         .output();
   }
 }
