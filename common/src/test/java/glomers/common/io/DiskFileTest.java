@@ -67,6 +67,13 @@ class DiskFileTest {
     assertThat(new DiskFile(directory).read()).isEqualTo("7\n");
   }
 
+  @Test
+  void a_line_that_a_crash_cut_is_removed_from_the_file(@TempDir Path disk) throws Exception {
+    Path file = Files.writeString(disk.resolve("records"), "7\n12");
+    new DiskFile(disk).read();
+    assertThat(file).content().isEqualTo("7\n");
+  }
+
   /** A file on a disk that has no room for the whole of the first write. */
   private static final class FullOnce extends RandomAccessFile {
     private boolean full = true;

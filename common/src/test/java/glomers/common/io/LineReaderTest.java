@@ -114,6 +114,12 @@ class LineReaderTest {
     assertThat(lines.get(1)).asString(UTF_8).isEqualTo("end");
   }
 
+  @Test
+  void a_line_that_fills_many_buffers_is_cut_one_byte_after_the_limit() throws Exception {
+    LineReader reader = new LineReader(new ByteArrayInputStream(new byte[300_000]), 10);
+    assertThat(reader.next().orElseThrow().length).isEqualTo(11);
+  }
+
   private static List<String> lines(String text) throws IOException {
     return lines(new Pieces(text, Integer.MAX_VALUE), LIMIT);
   }

@@ -343,6 +343,22 @@ class StdioNodeTest {
     assertThat(log).hasToString("STDIN can't be read: gone" + System.lineSeparator());
   }
 
+  @Test
+  void broken_output_is_logged_and_ends_the_node() throws Exception {
+    OutputStream closed = OutputStream.nullOutputStream();
+    closed.close();
+    AtomicBoolean ended = new AtomicBoolean();
+    new StdioNode(closed, logStream(), () -> ended.set(true))
+        .run(
+            () -> program(StdioNodeTest::collector),
+            new String[0],
+            in(INIT),
+            END_MILLIS,
+            END_MILLIS);
+    assertThat(log.toString(UTF_8)).startsWith("STDOUT can't be written");
+    assertThat(ended).isTrue();
+  }
+
   /** Returns while the thread is in a method {@code close} of the class, or after its end. */
   private static void awaitCallOf(Class<?> type, Thread thread, AtomicBoolean ended) {
     while (!ended.get()

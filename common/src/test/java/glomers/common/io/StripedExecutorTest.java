@@ -196,4 +196,19 @@ class StripedExecutorTest {
     stripes.close(CLOSE_MILLIS, thread -> false);
     assertThat(log).containsExactly("a", "b");
   }
+
+  @Test
+  void what_a_task_throws_is_reported_as_uncaught() throws Exception {
+    AtomicInteger reported = new AtomicInteger();
+    stripes.add(
+        "c1",
+        0,
+        () -> {
+          Thread.currentThread()
+              .setUncaughtExceptionHandler((thread, e) -> reported.incrementAndGet());
+          throw new Error("on purpose");
+        });
+    stripes.close(CLOSE_MILLIS, thread -> false);
+    assertThat(reported).hasValue(1);
+  }
 }

@@ -213,6 +213,17 @@ class CallbackTest {
     assertThat(environment.log().get(1)).contains("exception, and had set no other timer\n");
   }
 
+  @Test
+  void a_late_stage_is_forgotten_once_it_has_been_checked() {
+    FailureLog failures = new FailureLog(environment);
+    Stage<Void> stage = new Stage<>(failures);
+    failures.lookLater(stage);
+    failures.look();
+    stage.completeExceptionally(new IllegalStateException("only a second check would see this"));
+    failures.look();
+    assertThat(environment.log()).isEmpty();
+  }
+
   private CompletionStage<BroadcastOk> rpc() {
     CompletionStage<BroadcastOk> stage =
         node.rpc("n1", new Broadcast(7), BroadcastOk.class, TIMEOUT);

@@ -274,6 +274,8 @@ class OwnMessageTest {
 
   private record Drawing(Collection<Shape> shapes) implements Body {}
 
+  private record Sheet(Drawing drawing) implements Body {}
+
   private record Looped(List<Object> list) implements Body {}
 
   @Test
@@ -283,6 +285,9 @@ class OwnMessageTest {
         .withMessage(
             "Drawing can't be read from JSON: the type of the component `Collection<Shape> shapes`"
                 + " can't be constructed. Use a record");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read("{'type':'sheet','drawing':{'shapes':[{}]}}", Sheet.class))
+        .withMessageContaining("`Collection<Shape> shapes`");
     List<Object> loop = new ArrayList<>();
     loop.add(loop);
     assertThatIllegalArgumentException()
