@@ -58,7 +58,7 @@ class BreakItTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "part-3b | List.copyOf(values) | java.util.Collections.nCopies(5000, 7L) | got 5000 values",
+        "part-3b | List.copyOf(values) | java.util.Collections.nCopies(5000, 7L) | and 4980 more",
         "part-3c | private final Set<Long> | private static final Set<Long> | expected the values",
         "part-3c | if (unacked.contains | while (unacked.contains | in an endless loop?",
         "part-3c | boolean isNew; | boolean isNew; for (int i = 0; value == 7 && i < 2000; i++)"

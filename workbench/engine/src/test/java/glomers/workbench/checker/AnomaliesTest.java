@@ -107,6 +107,20 @@ class AnomaliesTest {
   }
 
   @Test
+  void zeros_are_not_blamed_unless_they_fill_the_first_half() {
+    broadcast(7, 8, 9);
+    read(0, 7, 8, 9);
+    assertThat(find()).singleElement().asString().contains("value 0");
+  }
+
+  @Test
+  void zeros_do_not_explain_another_unexpected_value() {
+    broadcast(0);
+    read(0, 7);
+    assertThat(find()).singleElement().asString().contains("value 7");
+  }
+
+  @Test
   void a_zero_that_is_there_twice_is_a_duplicate() {
     broadcast(0);
     read(0, 0);

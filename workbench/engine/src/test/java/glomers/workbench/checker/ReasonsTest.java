@@ -27,6 +27,12 @@ class ReasonsTest {
   }
 
   @Test
+  void an_error_may_lack_its_text() {
+    broadcast(0, 7).fails(List.of("crash"));
+    assertThat(reasons()).anyMatch(reason -> reason.message().contains("crash"));
+  }
+
+  @Test
   void an_operation_that_never_succeeded_is_reported_with_the_failures_of_each_node() {
     broadcast(1, 7).fails("net-timeout");
     broadcast(0, 8).fails(List.of("temporarily-unavailable", "busy"));
