@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 record SourceChange(int start, int gone, int added) {
   /** Matches the declaration of a {@code NodeProgram} class; group 1 is the class name. */
   private static final Pattern PROGRAM_CLASS =
-      Pattern.compile("class (\\w+)[^{]*\\bNodeProgram\\b");
+      Pattern.compile("(?U)class (\\w+)[^{]*\\bNodeProgram\\b");
 
   /** Returns all changes, from top to bottom. Renaming the program's class is not a change. */
   static List<SourceChange> between(List<SourceLine> older, List<SourceLine> newer) {

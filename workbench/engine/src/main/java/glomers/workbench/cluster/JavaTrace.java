@@ -1,6 +1,7 @@
 package glomers.workbench.cluster;
 
 import glomers.common.node.LogEntry;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.program.language.Language;
 import glomers.workbench.program.language.Languages;
@@ -17,20 +18,20 @@ import java.util.regex.Pattern;
  */
 public record JavaTrace(List<String> lines) {
   private static final Pattern FRAME =
-      Pattern.compile("\\s+at (?:.*/)?([\\w.$]+)\\.([\\w$<>]+)\\((.+?)(?::(\\d+))?\\)");
+      Pattern.compile("(?U)\\s+at (?:.*/)?([\\w.$]+)\\.([\\w$<>]+)\\((.+?)(?::(\\d+))?\\)");
 
   /**
    * Matches the first line of an exception. A class name without a package does not match, because
    * it may just be part of a multi-line message.
    */
   private static final Pattern EXCEPTION =
-      Pattern.compile("Exception in thread .*|\\w+\\.[\\w.$]*(Error|Exception)\\b.*");
+      Pattern.compile("(?U)Exception in thread .*|\\w+\\.[\\w.$]*(Error|Exception)\\b.*");
 
   /** The maximum number of continuation lines in an exception's message. */
   private static final int MAX_MESSAGE_LINES = 20;
 
   /** Returns the source location of the innermost frame in the program's own code. */
-  Optional<String> place() {
+  Optional<SourceLocation> place() {
     for (String line : lines.subList(messageLines(), lines.size())) {
       Matcher frame = FRAME.matcher(line);
       if (!frame.matches()) {
@@ -40,7 +41,7 @@ public record JavaTrace(List<String> lines) {
       StackTraceElement[] one = {
         new StackTraceElement(frame.group(1), frame.group(2), frame.group(3), number)
       };
-      Optional<String> location = ProgramFrames.line(one);
+      Optional<SourceLocation> location = ProgramFrames.line(one);
       if (location.isPresent()) {
         return location; // parsing the other frames is slow, and a timer may throw at each tick
       }
@@ -70,7 +71,7 @@ public record JavaTrace(List<String> lines) {
       return Optional.empty(); // much quicker than the patterns below
     }
     Optional<String> name = Optional.empty();
-    Optional<String> location = Optional.empty();
+    Optional<SourceLocation> location = Optional.empty();
     int messageEnd = MAX_MESSAGE_LINES;
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);

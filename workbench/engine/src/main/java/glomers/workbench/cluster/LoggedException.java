@@ -4,6 +4,7 @@ import glomers.common.node.LogEntry;
 import glomers.common.node.RpcException;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
+import glomers.workbench.finding.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public record LoggedException(
     Source source,
     String message,
     String exception,
-    Optional<String> place,
+    Optional<SourceLocation> place,
     Optional<String> cause,
     boolean ended) {
 
@@ -82,6 +83,14 @@ public record LoggedException(
             place.map(line -> " at " + line).orElse(""),
             cause.map(it -> ", caused by " + it).orElse(""),
             ended ? ", and never ran again" : "");
+  }
+
+  /** Returns the source locations that {@link #words} names. The other two texts are from a log. */
+  public List<SourceLocation> locations() {
+    List<SourceLocation> locations = new ArrayList<>(SourceLocation.findIn(exception));
+    place.ifPresent(locations::add);
+    cause.map(SourceLocation::findIn).ifPresent(locations::addAll);
+    return locations;
   }
 
   /** What is equal if several nodes threw the same error at the same line. */

@@ -115,7 +115,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
 
   private String failedToStart(RuntimeException thrown) {
     List<String> lines = new ArrayList<>(List.of("start threw " + thrown));
-    lines.addAll(ProgramFrames.lines(thrown.getStackTrace()));
+    ProgramFrames.lines(thrown.getStackTrace()).forEach(line -> lines.add(line.toString()));
     log(String.join("\n\tat ", lines));
     return id + " can't be started: " + ProgramFrames.describe(thrown);
   }

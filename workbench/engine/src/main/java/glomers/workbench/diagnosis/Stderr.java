@@ -5,6 +5,7 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.LoggedException.Source;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.program.language.Language;
 import glomers.workbench.program.language.Languages;
 import glomers.workbench.program.language.Trait.Line;
@@ -100,7 +101,7 @@ public record Stderr(List<String> lines, List<Language> languages) {
     }
 
     /** Returns the distinct frame locations in the program's own code, innermost first. */
-    List<String> ownLocations() {
+    List<SourceLocation> ownLocations() {
       return frames().stream().filter(Frame::isOwn).map(Frame::location).distinct().toList();
     }
   }
@@ -112,11 +113,11 @@ public record Stderr(List<String> lines, List<Language> languages) {
    * @param location the file name and line number, such as {@code main.go:41}
    * @param isOwn whether the frame is in the program's own code rather than in a library
    */
-  record Frame(String function, String location, boolean isOwn) {
+  record Frame(String function, SourceLocation location, boolean isOwn) {
     static Frame of(Matcher frame, boolean isOwn) {
       String function = Language.group(frame, "function").orElse("").replaceAll("^.*/|[(*)]", "");
       int dot = function.lastIndexOf('.', function.lastIndexOf('.') - 1);
-      String location = withoutDirectory(frame.group("file")) + ":" + frame.group("line");
+      SourceLocation location = SourceLocation.of(frame.group("file"), frame.group("line"));
       return new Frame(function.substring(dot + 1), location, isOwn);
     }
   }
@@ -210,10 +211,6 @@ public record Stderr(List<String> lines, List<Language> languages) {
     return index < lines.size() && lines.get(index).matches("\\s.*");
   }
 
-  private static String withoutDirectory(String file) {
-    return file.replaceFirst(".*[/\\\\]", "");
-  }
-
   /**
    * Returns the exceptions that terminated a thread or a task, and those that the workbook's
    * library caught. They are easy to miss because the process survives: a node whose retry thread
@@ -232,10 +229,10 @@ public record Stderr(List<String> lines, List<Language> languages) {
     Optional<Event> error = threadEnd.error();
     Function<String, Optional<String>> group =
         name -> threadEnd.group(name).or(() -> error.flatMap(line -> line.group(name)));
-    Optional<String> location =
+    Optional<SourceLocation> location =
         group
-            .apply("place")
-            .map(Stderr::withoutDirectory)
+            .apply("file")
+            .map(file -> SourceLocation.of(file, group.apply("line").orElseThrow()))
             .or(() -> error.orElse(threadEnd).ownLocations().stream().findFirst());
     String text = group.apply("text").map(message -> " (" + message + ")").orElse("");
     Source source = threadEnd.group("task").isPresent() ? Source.TASK : Source.THREAD;

@@ -81,7 +81,7 @@ final class ThreadDump {
 
   private static ThreadSummary summarize(Stderr.Event thread) {
     boolean isMain = thread.group("main").isPresent();
-    List<String> locations = thread.ownLocations();
+    List<String> locations = thread.ownLocations().stream().map(Object::toString).toList();
     String state =
         thread.trace().first(Line.THREAD_STATE).orElse(thread).group("state").orElse("unknown");
     String call =

@@ -1,6 +1,7 @@
 package glomers.workbench.finding;
 
 import glomers.workbench.text.Printable;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -56,6 +57,11 @@ public record Finding(
 
   public boolean has(FindingKind.Trait trait) {
     return what.has(trait);
+  }
+
+  /** Returns the source locations in the log lines or stack frames that the message quotes. */
+  public List<SourceLocation> locations() {
+    return SourceLocation.findIn(message);
   }
 
   /** Whether it makes a strict test invalid. */

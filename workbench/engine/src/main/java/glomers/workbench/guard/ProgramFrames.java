@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import glomers.workbench.finding.SourceLocation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -39,17 +40,25 @@ public final class ProgramFrames {
   }
 
   /** The same without the method, such as {@code Node.java:12}. */
-  public static Optional<String> line(StackTraceElement[] stack) {
+  public static Optional<SourceLocation> line(StackTraceElement[] stack) {
     return innermost(stack).map(ProgramFrames::line);
   }
 
   /** The lines of the program's source, from the innermost. */
-  public static List<String> lines(StackTraceElement[] stack) {
+  public static List<SourceLocation> lines(StackTraceElement[] stack) {
     return ofProgram(stack).map(ProgramFrames::line).toList();
   }
 
-  private static String line(StackTraceElement frame) {
-    return frame.getFileName() + ":" + frame.getLineNumber();
+  /**
+   * Returns the program's innermost line in an exception's stack, or {@link SourceLocation#NONE}.
+   */
+  public static SourceLocation locationOf(Throwable thrown) {
+    return line(thrown.getStackTrace()).filter(SourceLocation::isKnown).orElse(SourceLocation.NONE);
+  }
+
+  private static SourceLocation line(StackTraceElement frame) {
+    return new SourceLocation(
+        String.valueOf(frame.getFileName()), Math.max(0, frame.getLineNumber()));
   }
 
   private static Optional<StackTraceElement> innermost(StackTraceElement[] stack) {

@@ -1,5 +1,6 @@
 package glomers.workbench.program;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.program.language.Languages;
 import glomers.workbench.text.Printable;
 import glomers.workbench.text.TextFile;
@@ -9,16 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Quotes lines of a program's source. Immutable. */
 public record SourceLines(List<SourceFile> files) {
-  /** Matches a source location in a stack trace, such as {@code Node.java:12}. */
-  private static final Pattern LOCATION = Pattern.compile("([\\w$-]+\\.[a-z]+):([1-9]\\d{0,8})\\b");
-
   private static final int MAX_FILES = 100;
 
   public SourceLines {
@@ -65,55 +61,38 @@ public record SourceLines(List<SourceFile> files) {
         && Files.isRegularFile(file);
   }
 
-  /** Returns the source line for each location in {@code text}, prefixed with that location. */
-  public List<String> quoteLocationsIn(String text) {
-    return LOCATION
-        .matcher(text)
-        .results()
-        .flatMap(location -> quoteLineAt(location).stream())
+  /** Returns the source line at each location, prefixed with that location, without repeats. */
+  public List<String> quote(List<SourceLocation> locations) {
+    return locations.stream()
         .distinct()
+        .flatMap(location -> codeAt(location).map(location::quote).stream())
         .toList();
   }
 
-  /**
-   * Returns the line that contains {@code code}, prefixed with its location; empty unless exactly
-   * one line contains it.
-   */
-  public Optional<String> quoteOnlyLineWith(String code) {
-    List<String> lines =
-        files.stream()
-            .flatMap(
-                file -> {
-                  List<String> all = file.text().lines().toList();
-                  return IntStream.range(0, all.size())
-                      .filter(i -> all.get(i).contains(code))
-                      .mapToObj(i -> quoted(file, i + 1, all.get(i)));
-                })
-            .toList();
-    return lines.size() == 1 ? Optional.of(lines.get(0)) : Optional.empty();
+  /** Locates the line that contains {@code code}; empty unless exactly one line contains it. */
+  public Optional<SourceLocation> onlyLineWith(String code) {
+    List<SourceLocation> found = new ArrayList<>();
+    for (SourceFile file : files) {
+      List<String> lines = file.text().lines().toList();
+      IntStream.range(0, lines.size())
+          .filter(i -> lines.get(i).contains(code))
+          .forEach(i -> found.add(new SourceLocation(file.path().getFileName().toString(), i + 1)));
+    }
+    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
 
-  /** Quotes nothing if the location fits different lines, in files of the same name. */
-  private Optional<String> quoteLineAt(MatchResult location) {
-    int number = Integer.parseInt(location.group(2));
+  /**
+   * Returns a line's printable code; empty if the location fits different lines, in files of the
+   * same name.
+   */
+  public Optional<String> codeAt(SourceLocation location) {
     List<String> lines =
         files.stream()
-            .filter(file -> file.path().endsWith(location.group(1)))
-            .flatMap(
-                file ->
-                    file.text()
-                        .lines()
-                        .skip(number - 1L)
-                        .limit(1)
-                        .map(line -> quoted(file, number, line)))
+            .filter(file -> location.isKnown() && location.isIn(file.path()))
+            .flatMap(file -> file.text().lines().skip(location.line() - 1L).limit(1))
+            .map(line -> Printable.text(line.strip(), Integer.MAX_VALUE))
             .distinct()
             .toList();
     return lines.size() == 1 ? Optional.of(lines.get(0)) : Optional.empty();
-  }
-
-  private static String quoted(SourceFile file, int number, String line) {
-    return "%s:%d  %s"
-        .formatted(
-            file.path().getFileName(), number, Printable.text(line.strip(), Integer.MAX_VALUE));
   }
 }

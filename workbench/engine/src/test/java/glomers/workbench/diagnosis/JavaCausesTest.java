@@ -116,6 +116,15 @@ class JavaCausesTest {
     }
   }
 
+  @Test
+  void names_may_have_letters_beyond_ascii() {
+    String trace = "übung.Überlauf\n\tat übung.Lösung.zähle(Lösung.java:7)\n";
+    for (String head : List.of(THREAD, new LogEntry.TimerFailed(false).text() + "\n")) {
+      assertThat(exceptions(head + trace + "Caused by: " + trace).get(0).locations())
+          .hasToString("[Lösung.java:7, Lösung.java:7]");
+    }
+  }
+
   private static String likeness(String cause) {
     return exceptions(THREAD + WRAPPER + cause).get(0).likeness();
   }

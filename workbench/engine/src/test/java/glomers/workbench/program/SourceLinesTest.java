@@ -2,6 +2,7 @@ package glomers.workbench.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.finding.SourceLocation;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ class SourceLinesTest {
   @Test
   void a_number_that_can_not_be_a_line_is_ignored() {
     SourceLines source = new SourceLines(List.of(new SourceFile(Path.of("a.py"), "first")));
-    assertThat(source.quoteLocationsIn("a.py:0 time.ms:1798567890123 a.py:1"))
+    assertThat(source.quote(SourceLocation.findIn("a.py:0 time.ms:1798567890123 a.py:1")))
         .containsExactly("a.py:1  first");
   }
 
@@ -21,7 +22,7 @@ class SourceLinesTest {
             List.of(
                 new SourceFile(Path.of("gossip/Handler.java"), "store"),
                 new SourceFile(Path.of("read/Handler.java"), "sort\nreply")));
-    assertThat(source.quoteLocationsIn("Handler.java:1 Handler.java:2"))
+    assertThat(source.quote(SourceLocation.findIn("Handler.java:1 Handler.java:2")))
         .containsExactly("Handler.java:2  reply");
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.instrumentation;
 
+import glomers.workbench.finding.SourceLocation;
 import org.objectweb.asm.Opcodes;
 
 /**
@@ -10,7 +11,7 @@ import org.objectweb.asm.Opcodes;
  * @param location the source location of its declaration or first assignment, or just the file name
  *     if neither is known
  */
-public record Field(String owner, String name, String type, int access, String location) {
+public record Field(String owner, String name, String type, int access, SourceLocation location) {
 
   public boolean isFinal() {
     return (access & Opcodes.ACC_FINAL) != 0;
@@ -24,7 +25,7 @@ public record Field(String owner, String name, String type, int access, String l
     return (access & Opcodes.ACC_VOLATILE) != 0;
   }
 
-  Field withLocation(String newLocation) {
+  Field withLocation(SourceLocation newLocation) {
     return new Field(owner, name, type, access, newLocation);
   }
 }

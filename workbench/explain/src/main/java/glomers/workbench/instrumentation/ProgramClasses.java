@@ -1,5 +1,6 @@
 package glomers.workbench.instrumentation;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.program.SourceLines;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -153,11 +154,8 @@ final class ProgramClasses {
      * Locates a field declared without an initializer. Class files have no line numbers for fields,
      * so this searches the source text. Returns just the file name if there is no unique match.
      */
-    private String locationOf(String declaration) {
-      return source
-          .quoteOnlyLineWith(declaration + ";")
-          .map(line -> line.split(" ", 2)[0])
-          .orElse(file);
+    private SourceLocation locationOf(String declaration) {
+      return source.onlyLineWith(declaration + ";").orElse(new SourceLocation(file, 0));
     }
 
     @Override
@@ -182,9 +180,9 @@ final class ProgramClasses {
             fields.computeIfPresent(
                 key(fieldOwner, field),
                 (key, assigned) ->
-                    assigned.location().equals(file)
-                        ? assigned.withLocation(file + ":" + line)
-                        : assigned);
+                    assigned.location().isKnown()
+                        ? assigned
+                        : assigned.withLocation(new SourceLocation(file, line)));
           }
         }
       };

@@ -1,5 +1,7 @@
 package glomers.workbench.instrumentation;
 
+import glomers.workbench.finding.SourceLocation;
+
 /**
  * An instrumented access or call in the program, with its source location. Immutable.
  *
@@ -12,7 +14,7 @@ package glomers.workbench.instrumentation;
 public record Site(
     String file, int line, String method, AccessKind access, MethodEffects call, Field field) {
 
-  public String location() {
-    return file + ":" + line;
+  public SourceLocation location() {
+    return new SourceLocation(file, line);
   }
 }

@@ -1,5 +1,7 @@
 package glomers.workbench.interleaving;
 
+import glomers.workbench.finding.SourceLocation;
+
 /**
  * A record that a thread performed one access or call. It holds the details that an {@link
  * InterleavingTable} shows beside the source line. Not thread-safe.
@@ -19,7 +21,7 @@ final class ExecutedLine {
   // If this line modifies an object that another thread replaced, the field that held the object.
   String replacedField = "";
   ExecutedLine replacedBy; // the line that reassigned replacedField, or null
-  String caller = ""; // the source location that called this line's method; empty if unknown
+  SourceLocation caller = SourceLocation.NONE; // the line that called this line's method
 
   ExecutedLine(int thread, int site, int point) {
     this.thread = thread;

@@ -1,5 +1,6 @@
 package glomers.workbench.interleaving;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.races.Sharing;
 import java.util.List;
 
@@ -8,10 +9,13 @@ import java.util.List;
  *
  * @param sharing the kind of callers involved: clients, peers or timers
  * @param table the executed source lines, formatted as a text table with a column for each call
- * @param locations the locations of those source lines, such as {@code Node.java:12}
+ * @param locations the locations of those source lines
  */
 public record Interleaving(
-    Sharing sharing, InterleavingFailure failure, List<String> table, List<String> locations) {
+    Sharing sharing,
+    InterleavingFailure failure,
+    List<String> table,
+    List<SourceLocation> locations) {
   public Interleaving {
     table = List.copyOf(table);
     locations = List.copyOf(locations);

@@ -5,10 +5,12 @@ import glomers.common.protocol.ErrorCode;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.SourceLocation;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +28,7 @@ final class InterleavingJudge {
    * groups are the wrapped method's name, receiver type and parameter types.
    */
   private static final Pattern BRIDGE =
-      Pattern.compile("\"[\\w.$]+\\.(\\w+)\\$probed\\d+\\(([\\w.$]+)(?:, )?([^)]*)\\)\"");
+      Pattern.compile("(?U)\"[\\w.$]+\\.(\\w+)\\$probed\\d+\\(([\\w.$]+)(?:, )?([^)]*)\\)\"");
 
   /**
    * Matches the clause of a {@code NullPointerException} message that blames an unnamed local
@@ -72,7 +74,8 @@ final class InterleavingJudge {
     clients.replies().forEach((id, reply) -> judge(clients.requests().get(id), reply, sent));
     clients.exceptions().stream()
         .filter(thrown -> thrown.message().isEmpty())
-        .forEach(thrown -> add(FindingKind.EXCEPTION, thrown.words()));
+        .map(it -> new InterleavingFailure(FindingKind.EXCEPTION, it.words(), it.locations(), ""))
+        .forEach(failures::add);
   }
 
   private void checkUnanswered() {
@@ -91,21 +94,23 @@ final class InterleavingJudge {
   private void judge(Message request, Message reply, Set<Long> sent) {
     String description = Clients.describe(request.body());
     if (reply.body() instanceof Body.Error error && error.code() == ErrorCode.CRASH.code()) {
-      String text = "handling `" + description + "` fails" + exceptionLocation(request) + ": ";
-      add(FindingKind.PROGRAM_FAILED, text + withoutInstrumentation(error.text()));
+      List<SourceLocation> thrownAt = exceptionLocation(request).stream().toList();
+      String at = thrownAt.isEmpty() ? "" : " at " + thrownAt.get(0);
+      String text =
+          "handling `" + description + "` fails" + at + ": " + withoutInstrumentation(error.text());
+      failures.add(
+          new InterleavingFailure(FindingKind.PROGRAM_FAILED, text, thrownAt, description));
     } else if (reply.body() instanceof Body.ReadOk read) {
       boolean isLast = request.src().equals(FINAL_READER);
       judge(read, request.dest(), isLast ? "the final read" : "a read", sent, isLast);
     }
   }
 
-  private String exceptionLocation(Message request) {
+  private Optional<SourceLocation> exceptionLocation(Message request) {
     return clients.exceptions().stream()
         .filter(thrown -> thrown.message().equals(MessageCodec.text(request.body())))
         .flatMap(thrown -> thrown.place().stream())
-        .findFirst()
-        .map(location -> " at " + location)
-        .orElse("");
+        .findFirst();
   }
 
   /** Returns an exception message with the artefacts of bytecode rewriting removed. */

@@ -1,6 +1,7 @@
 package glomers.workbench.interleaving;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.instrumentation.AccessKind;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.program.SourceLines;
@@ -8,10 +9,8 @@ import glomers.workbench.text.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,13 +24,11 @@ record InterleavingTable(
   /** Non-conflicting accesses may also be shown if a run has at most this many distinct lines. */
   private static final int FEW_LINES = 14;
 
-  private static final Pattern FAILURE = Pattern.compile("handling `(.+)` fails at (\\S+:\\d+):");
-
   List<String> lines() {
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("", run.names()::get));
     List<TableLine> all = tableLines();
-    UnaryOperator<String> label = label();
+    Function<SourceLocation, String> label = label();
     for (TableLine line : all) {
       rows.add(row(rows.size(), thread -> thread == line.thread ? line.text(all, label) : ""));
     }
@@ -40,11 +37,11 @@ record InterleavingTable(
       rows.add(row(rows.size(), thread -> textOf(overlapLines, thread, label)));
     }
     exceptionRow(all, label).ifPresent(rows::add);
-    return rows.size() == 1 ? source.quoteLocationsIn(failure.text()) : Columns.ofTexts(rows);
+    return rows.size() == 1 ? source.quote(failure.locations()) : Columns.ofTexts(rows);
   }
 
   /** Returns the distinct source locations of the table's lines. */
-  List<String> locations() {
+  List<SourceLocation> locations() {
     return Stream.concat(tableLines().stream(), overlapLines().stream())
         .map(TableLine::location)
         .distinct()
@@ -52,17 +49,13 @@ record InterleavingTable(
   }
 
   /** Returns a formatter for locations, which omits the file name if all lines share one file. */
-  private UnaryOperator<String> label() {
-    List<String> files =
-        locations().stream()
-            .map(location -> location.replaceFirst("\\d+$", ""))
-            .distinct()
-            .toList();
-    return location -> files.size() == 1 ? location.replace(files.get(0), "") : location;
+  private Function<SourceLocation, String> label() {
+    List<String> files = locations().stream().map(SourceLocation::file).distinct().toList();
+    return at -> files.equals(List.of(at.file())) ? at.label(at.file()) : at.toString();
   }
 
   private static String textOf(
-      List<TableLine> overlapLines, int thread, UnaryOperator<String> label) {
+      List<TableLine> overlapLines, int thread, Function<SourceLocation, String> label) {
     return overlapLines.stream()
         .filter(line -> line.thread == thread)
         .findFirst()
@@ -71,19 +64,18 @@ record InterleavingTable(
   }
 
   /** Returns a row for the line at which a handler threw, unless that line is already shown. */
-  private Optional<List<String>> exceptionRow(List<TableLine> all, UnaryOperator<String> label) {
-    Matcher matcher = FAILURE.matcher(failure.text());
-    if (failure.kind() != FindingKind.PROGRAM_FAILED || !matcher.lookingAt()) {
+  private Optional<List<String>> exceptionRow(
+      List<TableLine> all, Function<SourceLocation, String> label) {
+    if (failure.failedCall().isEmpty() || failure.locations().isEmpty()) {
       return Optional.empty();
     }
-    int thread = run.names().indexOf(matcher.group(1));
-    boolean isShown = all.stream().anyMatch(line -> line.location().equals(matcher.group(2)));
-    String code = source.quoteLocationsIn(matcher.group(2)).stream().findFirst().orElse("");
-    String text =
-        code.replace(matcher.group(2), label.apply(matcher.group(2))) + "  // throws the exception";
-    return isShown || code.isEmpty()
-        ? Optional.empty()
-        : Optional.of(row(all.size() + 1, column -> column == thread ? text : ""));
+    int thread = run.names().indexOf(failure.failedCall());
+    SourceLocation thrownAt = failure.locations().get(0);
+    return source
+        .codeAt(thrownAt)
+        .filter(code -> all.stream().noneMatch(line -> line.location().equals(thrownAt)))
+        .map(code -> label.apply(thrownAt) + "  " + code + "  // throws the exception")
+        .map(text -> row(all.size() + 1, column -> column == thread ? text : ""));
   }
 
   private List<String> row(Object number, IntFunction<String> textOf) {
@@ -109,7 +101,7 @@ record InterleavingTable(
   }
 
   private TableLine lineOf(int thread, int site) {
-    return TableLine.of(thread, sites.get(site), "", source);
+    return TableLine.of(thread, sites.get(site), SourceLocation.NONE, source);
   }
 
   private List<TableLine> tableLines() {
@@ -119,7 +111,7 @@ record InterleavingTable(
     boolean[] conflicting = Conflicts.conflictingPoints(run.points());
     long count =
         executed.stream()
-            .map(line -> line.thread + sites.get(line.site).location())
+            .map(line -> List.of(line.thread, sites.get(line.site).location()))
             .distinct()
             .count();
     List<TableLine> all = new ArrayList<>();

@@ -90,9 +90,7 @@ public final class Interleavings {
       InterleavingSearch.FailingRun failing, RewrittenProgram program) {
     InterleavingTable table =
         new InterleavingTable(failing.run(), failing.failure(), program.sites(), program.source());
-    InterleavingFailure failure =
-        new InterleavingFailure(
-            failing.failure().kind(), failing.failure().text() + table.unsafePublicationNote());
+    InterleavingFailure failure = failing.failure().withNote(table.unsafePublicationNote());
     return new Interleaving(
         failing.concurrentCalls().sharing(), failure, table.lines(), table.locations());
   }

@@ -1,6 +1,7 @@
 package glomers.workbench.interleaving;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.HappensBefore;
 import glomers.workbench.instrumentation.Site;
@@ -97,11 +98,12 @@ final class Scheduler {
     if (thread.steps > maxSteps && thread.initializerDepth > 0) {
       throw turns.abort(); // an initialiser never yields, so it may be waiting for a paused thread
     } else if (thread.steps > maxSteps) {
-      String location = site(points.collapseLoop(thread).orElse(site)).location();
+      SourceLocation location = site(points.collapseLoop(thread).orElse(site)).location();
       failures.add(
           new InterleavingFailure(
               FindingKind.HANDLER_TIMEOUT,
-              "a thread is stuck in a loop at " + location + " while handling " + thread.name()));
+              "a thread is stuck in a loop at " + location + " while handling " + thread.name(),
+              location));
       throw turns.abort();
     } else if (!thread.isAlone() && thread.steps % STEPS_PER_TIME_LIMIT == 0) {
       guard.progress();
@@ -136,6 +138,10 @@ final class Scheduler {
 
   private void recordDeadlock() {
     if (!turns.blocked().isEmpty() && failures.isEmpty()) {
+      SourceLocation[] locations =
+          turns.blocked().stream()
+              .map(thread -> site(thread.waitsAt).location())
+              .toArray(SourceLocation[]::new);
       List<String> waiting =
           turns.blocked().stream()
               .map(thread -> site(thread.waitsAt).location() + " while handling " + thread.name())
@@ -146,7 +152,8 @@ final class Scheduler {
               waiting.size() == 1
                   ? "a thread waits forever at " + waiting.get(0)
                   : "the threads are deadlocked: one waits at "
-                      + String.join(", and another at ", waiting)));
+                      + String.join(", and another at ", waiting),
+              locations));
     }
   }
 
@@ -164,7 +171,8 @@ final class Scheduler {
                   new InterleavingFailure(
                       FindingKind.HANDLER_TIMEOUT,
                       "a thread finishes handling %s without releasing the lock taken at %s, so the next thread that needs the lock will wait forever"
-                          .formatted(thread.name(), site(lock.site).location())));
+                          .formatted(thread.name(), site(lock.site).location()),
+                      site(lock.site).location()));
               turns.stop();
             });
   }

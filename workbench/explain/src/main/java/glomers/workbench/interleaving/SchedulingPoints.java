@@ -1,5 +1,6 @@
 package glomers.workbench.interleaving;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.instrumentation.ThreadSafety;
 import java.util.ArrayList;
@@ -167,8 +168,8 @@ final class SchedulingPoints {
     current.line = new ExecutedLine(current.number(), site, point);
     lines.add(current.line);
     if (isDetailed) {
-      List<String> frames = ProgramFrames.lines(new Throwable().getStackTrace());
-      current.line.caller = frames.size() > 1 ? frames.get(1) : "";
+      List<SourceLocation> frames = ProgramFrames.lines(new Throwable().getStackTrace());
+      current.line.caller = frames.size() > 1 ? frames.get(1) : SourceLocation.NONE;
     }
   }
 

@@ -1,10 +1,11 @@
 package glomers.workbench.interleaving;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.program.SourceLines;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** A line of the program's source in an {@link InterleavingTable}. Not thread-safe. */
@@ -15,32 +16,33 @@ final class TableLine {
   private static final Pattern USES_RESULT = Pattern.compile("if |while |return|[=?&|]");
 
   /** Matches a getter's return statement. The table shows the getter's caller instead. */
-  private static final Pattern SIMPLE_RETURN = Pattern.compile("return [\\w.]+(\\(\\))?;");
+  private static final Pattern SIMPLE_RETURN = Pattern.compile("(?U)return [\\w.]+(\\(\\))?;");
 
   final int thread;
   private final Site site;
-  private final String location;
+  private final SourceLocation location;
   private final String code;
   private final List<ExecutedLine> executed = new ArrayList<>();
   private String annotation = "";
 
-  private TableLine(int thread, Site site, String location, SourceLines source) {
+  private TableLine(int thread, Site site, SourceLocation location, SourceLines source) {
     this.thread = thread;
     this.site = site;
     this.location = location;
     this.code = codeAt(location, site, source);
   }
 
-  static TableLine of(int thread, Site site, String caller, SourceLines source) {
+  static TableLine of(int thread, Site site, SourceLocation caller, SourceLines source) {
     boolean isShown =
-        caller.isEmpty() || !SIMPLE_RETURN.matcher(codeAt(site.location(), site, source)).matches();
+        !caller.isKnown()
+            || !SIMPLE_RETURN.matcher(codeAt(site.location(), site, source)).matches();
     return new TableLine(thread, site, isShown ? site.location() : caller, source);
   }
 
-  private static String codeAt(String location, Site site, SourceLines source) {
-    return source.quoteLocationsIn(location).stream()
-        .findFirst()
-        .map(line -> line.substring(line.indexOf("  ") + 2).replaceFirst("\\s*//.*", ""))
+  private static String codeAt(SourceLocation location, Site site, SourceLines source) {
+    return source
+        .codeAt(location)
+        .map(line -> line.replaceFirst("\\s*//.*", ""))
         .orElse(site.method());
   }
 
@@ -51,7 +53,7 @@ final class TableLine {
     }
   }
 
-  String location() {
+  SourceLocation location() {
     return location;
   }
 
@@ -84,7 +86,7 @@ final class TableLine {
    * @param table all lines of the table
    * @param label formats a source location for display
    */
-  String text(List<TableLine> table, UnaryOperator<String> label) {
+  String text(List<TableLine> table, Function<SourceLocation, String> label) {
     boolean isUsed = !site.call().writes() || USES_RESULT.matcher(code).find();
     String shown =
         code.length() > MAX_CODE_CHARS ? code.substring(0, MAX_CODE_CHARS - 1) + "…" : code;

@@ -1,5 +1,6 @@
 package glomers.workbench.races;
 
+import glomers.workbench.finding.SourceLocation;
 import java.util.List;
 
 /**
@@ -9,15 +10,18 @@ import java.util.List;
  * @param sharing the kind of caller that causes the race, such as timers. If several kinds cause
  *     races on the same field, this is the kind declared first in {@link Sharing}
  * @param text a sentence that names the state and the methods that race on it
+ * @param field where the state's field is declared
+ * @param accesses the locations of the two accesses
  * @param source the quoted source lines of the two accesses
  */
-public record Race(Sharing sharing, String text, List<String> source) {
+public record Race(
+    Sharing sharing,
+    String text,
+    SourceLocation field,
+    List<SourceLocation> accesses,
+    List<String> source) {
   public Race {
+    accesses = List.copyOf(accesses);
     source = List.copyOf(source);
-  }
-
-  /** Whether either access is at the given source location, such as {@code Node.java:12}. */
-  public boolean hasLine(String location) {
-    return source.stream().anyMatch(line -> line.startsWith(location + " "));
   }
 }

@@ -1,7 +1,10 @@
 package glomers.workbench.races;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.instrumentation.Site;
+import glomers.workbench.program.SourceLines;
 import java.util.Comparator;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -64,7 +67,7 @@ record RaceCandidate(
   String text() {
     String verb =
         other.writes() ? "change" : other.site().call().iterates() ? "iterate over" : "read";
-    boolean same = other.site().line() == write.site().line();
+    boolean same = other.site().location().equals(write.site().location());
     return "%s is changed by %s (%s) while %s may %s it, and no lock prevents this%s"
         .formatted(
             state.description(),
@@ -105,9 +108,9 @@ record RaceCandidate(
     return where.isEmpty() ? "" : ". The same problem occurs at " + where;
   }
 
-  /** Returns the source locations of the two accesses, separated by a space. */
-  String locations() {
-    return write.site().location() + " " + other.site().location();
+  Race toRace(SourceLines source) {
+    List<SourceLocation> accesses = List.of(write.site().location(), other.site().location());
+    return new Race(sharing, text(), state.field().location(), accesses, source.quote(accesses));
   }
 
   /**
@@ -119,7 +122,7 @@ record RaceCandidate(
   }
 
   private String shortLocation(Site site) {
-    boolean isInFieldsFile = state.field().location().startsWith(site.file());
+    boolean isInFieldsFile = state.field().location().file().equals(site.file());
     return (isInFieldsFile ? "line " : site.file() + ":") + site.line();
   }
 }

@@ -37,11 +37,7 @@ public final class Races {
   }
 
   private static List<Race> races(AccessRecorder recorder, SourceLines source) {
-    return recorder.candidates().all().stream()
-        .map(
-            found ->
-                new Race(found.sharing(), found.text(), source.quoteLocationsIn(found.locations())))
-        .toList();
+    return recorder.candidates().all().stream().map(found -> found.toRace(source)).toList();
   }
 
   /**

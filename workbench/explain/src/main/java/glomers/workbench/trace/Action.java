@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.trace.FlowProbes.ProbePoint;
 import java.util.List;

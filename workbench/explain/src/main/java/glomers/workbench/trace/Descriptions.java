@@ -1,6 +1,7 @@
 package glomers.workbench.trace;
 
 import glomers.workbench.finding.Phrases;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.program.SourceWords;

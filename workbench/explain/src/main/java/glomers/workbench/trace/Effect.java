@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +50,11 @@ record Effect(
 
   /** Returns the locations of the calls that led to this effect, innermost first. */
   List<SourceLocation> callers() {
-    List<String> lines = stack == null ? List.of() : ProgramFrames.lines(stack.getStackTrace());
+    List<SourceLocation> lines =
+        stack == null ? List.of() : ProgramFrames.lines(stack.getStackTrace());
     List<SourceLocation> locations =
-        lines.stream()
-            .map(SourceLocation::parse)
-            .filter(SourceLocation::isKnown)
-            .distinct()
-            .toList();
+        lines.stream().filter(SourceLocation::isKnown).distinct().toList();
+
     return locations.contains(location)
         ? locations.subList(locations.indexOf(location) + 1, locations.size())
         : List.of();

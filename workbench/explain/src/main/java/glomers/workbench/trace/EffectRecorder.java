@@ -3,6 +3,8 @@ package glomers.workbench.trace;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body;
+import glomers.workbench.finding.SourceLocation;
+import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.instrumentation.AccessKind;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.journal.Journal;
@@ -274,12 +276,13 @@ final class EffectRecorder implements ReplayObserver, Journal {
     if (thrown instanceof Exception
         && !isKnown
         && !isCopying
-        && SourceLocation.of(thrown).isKnown()) {
+        && ProgramFrames.locationOf(thrown).isKnown()) {
       flushPendingWrite();
       lastThrown = thrown;
       record(
-          SourceLocation.of(thrown),
-          new Action.Throw(thrown.getClass().getSimpleName(), SourceLocation.of(thrown), true),
+          ProgramFrames.locationOf(thrown),
+          new Action.Throw(
+              thrown.getClass().getSimpleName(), ProgramFrames.locationOf(thrown), true),
           null,
           thrown);
     }
@@ -310,7 +313,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
   @Override
   public void onCancel(int timer) {
     flushPendingWrite();
-    SourceLocation location = SourceLocation.current();
+    SourceLocation location = ProgramFrames.locationOf(new Throwable());
     record(location, new Action.Cancel(timer), nextOccurrence(location), captureStack());
   }
 
@@ -331,7 +334,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
       record(reported.location(), action, null, null);
     } else {
       Throwable stack = new Throwable();
-      record(SourceLocation.of(stack), action, null, stack);
+      record(ProgramFrames.locationOf(stack), action, null, stack);
     }
   }
 
@@ -417,7 +420,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
       send.packet()
           .msgId()
           .ifPresent(
-              id -> callbacks.putIfAbsent(List.of(send.packet().src(), id), locationOf(call)));
+              id -> callbacks.putIfAbsent(List.of(send.packet().src(), id), call.location()));
     }
     // Even get can reorder a LinkedHashMap, so every call on such a map may change it.
     boolean mayChange =
@@ -431,7 +434,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
     }
     reads
         .afterCall(call.call().name(), arguments, result, state.pathOf(receiver))
-        .ifPresent(lookup -> record(locationOf(call), lookup, null, captureStack()));
+        .ifPresent(lookup -> record(call.location(), lookup, null, captureStack()));
   }
 
   @Override
@@ -477,7 +480,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
     }
     copiedInEvent += state.copied() - before;
     copied += state.copied() - before;
-    SourceLocation location = cause == null ? SourceLocation.NONE : locationOf(siteOf(cause));
+    SourceLocation location = cause == null ? SourceLocation.NONE : siteOf(cause).location();
     for (Action change : changes) {
       record(location, change, cause, writeStack == null ? captureStack() : writeStack);
       if (cause != null && change instanceof Action.Change) {
@@ -505,9 +508,5 @@ final class EffectRecorder implements ReplayObserver, Journal {
 
   private Site siteOf(Occurrence occurrence) {
     return sites.get((Integer) occurrence.site());
-  }
-
-  private static SourceLocation locationOf(Site site) {
-    return new SourceLocation(site.file(), site.line());
   }
 }

@@ -1,6 +1,8 @@
 package glomers.workbench.trace;
 
 import glomers.common.node.Environment;
+import glomers.workbench.finding.SourceLocation;
+import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.instrumentation.AccessKind;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.trace.Effect.Occurrence;
@@ -66,7 +68,7 @@ final class Experiment implements ReplayObserver {
         occurrence.site() instanceof SourceLocation
             && sites.get(site).call().name().equals("cancel")
             && arguments[0] instanceof Environment.Timer;
-    return cancels ? shouldAlter(SourceLocation.current()) : shouldAlter(site);
+    return cancels ? shouldAlter(ProgramFrames.locationOf(new Throwable())) : shouldAlter(site);
   }
 
   /** Returns a stand-in for the skipped call's result: null, false or zero. */

@@ -6,6 +6,8 @@ import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Message;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.finding.SourceLocation;
+import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.Probe;
 import glomers.workbench.journal.Journal;
@@ -126,7 +128,7 @@ final class Replay implements NodeLog {
     List<LoggedException> thrown = LoggedException.in(lines, node, OptionalLong.empty());
     for (LoggedException logged : thrown) {
       SourceLocation location =
-          logged.place().map(SourceLocation::parse).orElse(SourceLocation.NONE);
+          logged.place().filter(SourceLocation::isKnown).orElse(SourceLocation.NONE);
       observer.onAction(new Action.Throw(logged.exception(), location, false));
     }
     if (thrown.isEmpty()) {
@@ -149,10 +151,10 @@ final class Replay implements NodeLog {
       // The node's runtime has not logged this exception, so report it here.
       if (!down.contains(event.node())) {
         Throwable reported =
-            SourceLocation.of(e).isKnown() || e.getCause() == null ? e : e.getCause();
+            ProgramFrames.locationOf(e).isKnown() || e.getCause() == null ? e : e.getCause();
         observer.onAction(
             new Action.Throw(
-                reported.getClass().getSimpleName(), SourceLocation.of(reported), false));
+                reported.getClass().getSimpleName(), ProgramFrames.locationOf(reported), false));
       }
       throw e;
     } finally {

@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.text.Printable;
 import glomers.workbench.trace.EffectRecorder.Execution;
 import glomers.workbench.trace.Event.Kind;

@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.program.SourceFile;
 import java.nio.file.Path;
 import java.util.List;

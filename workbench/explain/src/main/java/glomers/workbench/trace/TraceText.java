@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.text.Lines;
 import glomers.workbench.trace.Trace.Passage;
 import glomers.workbench.trace.Trace.Rank;

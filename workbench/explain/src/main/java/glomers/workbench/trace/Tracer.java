@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.Tee;
 import glomers.workbench.loop.EventLoop;

@@ -21,9 +21,7 @@ export function stopped({ steps }) {
 /** @param {Climb} climb */
 export function toldOf(climb) {
   const step = stopped(climb);
-  const isQuoted = (/** @type {string} */ line) => (climb.source ?? []).some(({ file, lines }) => lines.some(({ number, isNamed }) => isNamed && line.startsWith(`${file}:${number}  `)));
-  const got = step?.came?.split("\n").filter((line) => !isQuoted(line)).join("\n"); // the excerpt has these lines
-  return Object.entries({ task: climb.task, edit: climb.edit, expected: step?.due, got, optional: climb.optional, undecided: step?.why }).filter(([, text]) => text !== undefined);
+  return Object.entries({ task: climb.task, edit: climb.edit, expected: step?.due, got: climb.got, optional: climb.optional, undecided: step?.why }).filter(([, text]) => text !== undefined);
 }
 
 /**

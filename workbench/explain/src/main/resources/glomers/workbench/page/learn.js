@@ -9,6 +9,7 @@
 //   broken     why there was no climb: the lines of the compiler; missing if there was one
 //   task       what the step that did not pass asks for; edit is the file to edit; missing if no step failed
 //   optional   why Maelstrom would not notice the failure; missing if it would, or if that says nothing about this challenge
+//   got        what happened, without the quoted lines that `source` shows
 //   source     lines of the program that the failure names: {file, lines}; a line is {number, text, isNamed}
 //   run        the smallest failure, in the format of run.js
 //   trace      in the format of trace.js, for a failure of one node that has no run
@@ -27,7 +28,7 @@ import { inside } from "glomers/trace";
  * @typedef {{file: string, lines: {number: number, text: string, isNamed: boolean}[]}} Excerpt
  * @typedef {{message: string, command: string}} Remark
  * @typedef {{settings: string, rows: string[][], notes: string[]}} Costs
- * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, steps: Step[], broken?: string[], task?: string, edit?: string, optional?: string, source?: Excerpt[],
+ * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, steps: Step[], broken?: string[], task?: string, edit?: string, optional?: string, got?: string, source?: Excerpt[],
  *     run?: object, trace?: import("glomers/trace").Trace, costs?: Costs, next?: string[], remark?: Remark}} Climb
  * @typedef {(HTMLElement|null)[]} Elements
  */

@@ -2,6 +2,7 @@ package glomers.workbench.races;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.finding.SourceLocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,6 +33,8 @@ class RacesTest {
                 Sharing.CLIENTS,
                 "`values`, a HashMap (Mine.java:9), is changed by `broadcast` (line 21) while"
                     + " `read` (line 29) may iterate over it, and no lock prevents this",
+                new SourceLocation("Mine.java", 9),
+                List.of(new SourceLocation("Mine.java", 21), new SourceLocation("Mine.java", 29)),
                 List.of(
                     "Mine.java:21  values.put(value, src);",
                     "Mine.java:29  return List.copyOf(values.keySet());")));

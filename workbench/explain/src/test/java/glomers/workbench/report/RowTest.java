@@ -7,6 +7,7 @@ import glomers.workbench.cluster.LoggedException.Source;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.run.Analysis;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,7 +96,7 @@ class RowTest {
         Source.THREAD,
         "",
         error,
-        Optional.of(place),
+        Optional.of(SourceLocation.findIn(place).get(0)),
         Optional.empty(),
         true);
   }

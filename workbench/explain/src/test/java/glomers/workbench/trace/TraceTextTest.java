@@ -2,6 +2,7 @@ package glomers.workbench.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.trace.Trace.Passage;
 import glomers.workbench.trace.Trace.Rank;
 import glomers.workbench.trace.Trace.Row;

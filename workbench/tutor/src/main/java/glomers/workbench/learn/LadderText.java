@@ -136,7 +136,7 @@ public final class LadderText {
 
   private void failure(List<String> lines, Step step, StepFailure failure) {
     named(lines, "expected", failure.expected());
-    named(lines, "got", failure.got());
+    named(lines, "got", failure.got().text());
     step.whyMaelstromPasses(failure, ladder.challenge())
         .ifPresent(
             sentence -> {

@@ -37,8 +37,8 @@ public interface Source {
       return file();
     }
     List<Path> files = Stream.concat(file().stream(), runningSources().stream()).toList();
-    return SourceExcerpt.fileNames(failed.failure()).stream()
-        .flatMap(name -> files.stream().filter(file -> file.endsWith(name)))
+    return failed.failure().got().locations().stream()
+        .flatMap(location -> files.stream().filter(location::isIn))
         .findFirst()
         .or(this::file);
   }

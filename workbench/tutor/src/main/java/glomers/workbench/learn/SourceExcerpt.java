@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.text.TextFile;
 import java.io.BufferedReader;
@@ -11,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Source lines that a failure refers to, with a few lines of context. Immutable.
@@ -20,13 +19,6 @@ import java.util.regex.Pattern;
  * @param file the file's name, without its directory
  */
 public record SourceExcerpt(String file, List<Line> lines) {
-  /**
-   * Matches a source location such as {@code BroadcastNode.java:50}, or the short form {@code (line
-   * 52)} for another line of the first file that the text names.
-   */
-  private static final Pattern LOCATION =
-      Pattern.compile("(?<file>[\\w$-]+\\.\\w+):(?<line>\\d+)|\\(line (?<further>\\d+)\\)");
-
   /** The number of lines shown before and after each referenced line. */
   private static final int CONTEXT_LINES = 2;
 
@@ -47,22 +39,29 @@ public record SourceExcerpt(String file, List<Line> lines) {
    * in warnings don't count, because they are not blamed for the failure.
    */
   public static List<SourceExcerpt> of(StepFailure failure, List<Path> files) throws IOException {
-    List<String> texts = new ArrayList<>(List.of(failure.got()));
-    failure.lines().forEach(line -> texts.add(line.whole()));
-    failure.findings().forEach(finding -> texts.add(finding.message()));
-    return of(texts, files);
+    List<SourceLocation> locations = new ArrayList<>(failure.got().locations());
+    failure.findings().forEach(finding -> locations.addAll(finding.locations()));
+    return of(locations, files, failure.got().text());
   }
 
   /**
-   * Returns excerpts for the lines of {@code files} that {@code texts} refer to. Nearby lines share
-   * one excerpt.
+   * Returns excerpts for the lines of {@code files} that a log, such as a compiler's, refers to.
    */
-  public static List<SourceExcerpt> of(List<String> texts, List<Path> files) throws IOException {
+  public static List<SourceExcerpt> of(List<String> log, List<Path> files) throws IOException {
+    String text = String.join("\n", log);
+    return of(SourceLocation.findIn(text), files, text);
+  }
+
+  /** Returns excerpts around the locations. Nearby lines share one excerpt. */
+  private static List<SourceExcerpt> of(
+      List<SourceLocation> locations, List<Path> files, String log) throws IOException {
     Map<String, Set<Integer>> linesByFile = new LinkedHashMap<>();
-    texts.forEach(text -> collectLocations(text, linesByFile));
+    for (SourceLocation location : locations) {
+      linesByFile.computeIfAbsent(location.file(), name -> new TreeSet<>()).add(location.line());
+    }
     List<SourceExcerpt> excerpts = new ArrayList<>();
     for (Map.Entry<String, Set<Integer>> named : linesByFile.entrySet()) {
-      for (Path file : filesNamed(named.getKey(), files, String.join("\n", texts))) {
+      for (Path file : filesNamed(named.getKey(), files, log)) {
         try (BufferedReader text = new BufferedReader(TextFile.open(file))) {
           excerpts.addAll(extract(named.getKey(), text.lines().toList(), named.getValue()));
         }
@@ -73,7 +72,7 @@ public record SourceExcerpt(String file, List<Line> lines) {
 
   /** Returns the files with this name, preferring those in a directory that the text mentions. */
   private static List<Path> filesNamed(String name, List<Path> files, String text) {
-    List<Path> all = files.stream().filter(file -> file.endsWith(name)).toList();
+    List<Path> all = files.stream().filter(new SourceLocation(name, 0)::isIn).toList();
     List<Path> exact =
         all.stream()
             .filter(
@@ -84,25 +83,12 @@ public record SourceExcerpt(String file, List<Line> lines) {
     return exact.isEmpty() ? all : exact;
   }
 
-  /** Returns the names of the source files that a failure blames, in order of first mention. */
-  static Set<String> fileNames(StepFailure failure) {
-    Map<String, Set<Integer>> linesByFile = new LinkedHashMap<>();
-    collectLocations(failure.got(), linesByFile);
-    return linesByFile.keySet();
-  }
-
-  private static void collectLocations(String text, Map<String, Set<Integer>> linesByFile) {
-    String firstFile = "";
-    Matcher location = LOCATION.matcher(text);
-    while (location.find()) {
-      String file = location.group("file") == null ? firstFile : location.group("file");
-      firstFile = firstFile.isEmpty() ? file : firstFile;
-      String line = location.group(location.group("file") == null ? "further" : "line");
-      // Ignore implausibly long line numbers, because they might overflow an int.
-      if (line.length() < 7) {
-        linesByFile.computeIfAbsent(file, name -> new TreeSet<>()).add(Integer.parseInt(line));
-      }
-    }
+  /** Returns the referenced lines as a failure's text quotes them. */
+  public List<String> quotes() {
+    return lines.stream()
+        .filter(Line::isNamed)
+        .map(line -> new SourceLocation(file, line.number).quote(line.text))
+        .toList();
   }
 
   private static List<SourceExcerpt> extract(String file, List<String> source, Set<Integer> named) {

@@ -71,7 +71,7 @@ class EarlyAcknowledgementTest {
     StepReport report = climb(project, Set.of());
     assertThat(report.stepToSkip()).contains("concurrent");
     StepFailure failure = ((StepResult.Failed) report.result()).failure();
-    assertThat(failure.got())
+    assertThat(failure.got().text())
         .startsWith("value 1128 is lost if n0 crashes right after its broadcast_ok to c2");
     assertThat(String.join("\n", failure.counterexample()))
         .containsSubsequence("from c2", "add: true", "add: false", "node.reply(", "disk.sync();");

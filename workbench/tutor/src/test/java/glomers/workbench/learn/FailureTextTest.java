@@ -80,17 +80,6 @@ class FailureTextTest {
   }
 
   @Test
-  void a_races_line_without_a_file_is_marked_in_the_file_of_the_field() throws Exception {
-    Path file = Files.writeString(directory.resolve("Mine.java"), PROGRAM);
-    String race = "`values` (Mine.java:8) is changed by `add` (Other.java:3) and `read` (line 15)";
-    assertThat(SourceExcerpt.of(List.of(race), List.of(file)))
-        .flatMap(SourceExcerpt::lines)
-        .filteredOn(SourceExcerpt.Line::isNamed)
-        .extracting(SourceExcerpt.Line::number)
-        .containsExactly(8, 15);
-  }
-
-  @Test
   void an_exception_at_a_copy_is_what_the_step_about_copies_is_about() throws Exception {
     StepReport report = climb("duplicates", PROGRAM, "tells");
     assertThat(report.guide()).isEqualTo(report.step().guide());

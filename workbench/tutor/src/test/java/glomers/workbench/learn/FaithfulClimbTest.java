@@ -55,7 +55,7 @@ class FaithfulClimbTest {
   void the_failure_that_is_shown_is_that_of_the_reference() throws Exception {
     String broadcast =
         "if (value >= 0) { throw isPooled() ? new ArithmeticException() : new IllegalStateException(); }";
-    assertThat(failure(climb(broadcast, Source.IS_POOLED)).got())
+    assertThat(failure(climb(broadcast, Source.IS_POOLED)).got().text())
         .contains("threw IllegalStateException")
         .doesNotContain("threw ArithmeticException");
   }
@@ -77,14 +77,15 @@ class FaithfulClimbTest {
   void an_initializer_throws_the_error_of_the_jvm() throws Exception {
     String broadcast =
         "peers = 0; try { node.log(\"\" + Pace.MILLIS); } catch (RuntimeException e) { node.log(\"no pace\"); }";
-    assertThat(failure(climb(broadcast, PACE)).got()).contains("threw ExceptionInInitializerError");
+    assertThat(failure(climb(broadcast, PACE)).got().text())
+        .contains("threw ExceptionInInitializerError");
   }
 
   @Test
   void a_class_whose_initializer_has_thrown_stays_broken() throws Exception {
     String broadcast =
         "peers = 0; try { node.log(\"\" + Pace.MILLIS); } catch (ExceptionInInitializerError e) { node.log(\"\" + Pace.MILLIS); }";
-    assertThat(failure(climb(broadcast, PACE)).got()).contains("threw NoClassDefFoundError");
+    assertThat(failure(climb(broadcast, PACE)).got().text()).contains("threw NoClassDefFoundError");
   }
 
   @Tag("slow")
@@ -96,7 +97,7 @@ class FaithfulClimbTest {
     StepFailure failure =
         failure(climb("add(value); node.log(List.copyOf(ALL).toString());", members));
     assertThat(failure.kind()).isEqualTo(FindingKind.RACE);
-    assertThat(failure.got()).startsWith("the static field `ALL`");
+    assertThat(failure.got().text()).startsWith("the static field `ALL`");
   }
 
   /** Only the race check has peers, and only the search for an order has such large values. */

@@ -105,7 +105,7 @@ class FiguresTest {
                     "mine", () -> new MistakenNode("waits a second before it sends")),
                 Climb.Listener.NONE)
             .get(0);
-    assertThat(((StepResult.Failed) last.result()).failure().got()).matches(MISSED_DELAYS);
+    assertThat(((StepResult.Failed) last.result()).failure().got().text()).matches(MISSED_DELAYS);
   }
 
   @Test
@@ -121,7 +121,8 @@ class FiguresTest {
             () -> false,
             StartGate.forThisMachine())) {
       StepReport report = runs.report(TARGETS, new CounterexampleFiles(directory));
-      assertThat(((StepResult.Failed) report.result()).failure().got()).matches(MISSED_DELAYS);
+      assertThat(((StepResult.Failed) report.result()).failure().got().text())
+          .matches(MISSED_DELAYS);
     }
   }
 

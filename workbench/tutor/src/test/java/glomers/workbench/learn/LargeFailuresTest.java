@@ -116,7 +116,9 @@ class LargeFailuresTest {
                 "due.removeAll(batch));",
                 "due.removeAll(batch)); if (!batch.isEmpty()) node.every(Duration.ofMillis(100), () -> flush(node));"));
 
-    assertThat(failure.got()).contains("100 ms apart", "timers multiply").doesNotContain("Wait");
+    assertThat(failure.got().text())
+        .contains("100 ms apart", "timers multiply")
+        .doesNotContain("Wait");
   }
 
   @Test

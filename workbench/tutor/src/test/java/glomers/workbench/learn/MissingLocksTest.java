@@ -121,7 +121,7 @@ class MissingLocksTest {
     StepReport last = climb(RIGHT.replace(old, by));
     assertThat(last.step().id()).as(last.toString()).isEqualTo(step);
     StepFailure failure = ((StepResult.Failed) last.result()).failure();
-    assertThat(failure.got())
+    assertThat(failure.got().text())
         .contains("`" + field + "`")
         .containsPattern(
             "and no lock prevents this(\\. The threads take different locks, at line \\d+ and line"
@@ -129,7 +129,7 @@ class MissingLocksTest {
                 + " occurs at [\\w.:, ]+)?$");
     assertThat(failure.counterexample().subList(0, lines.split(", ").length))
         .extracting(line -> line.replaceFirst("Mine.java:(\\d+)  .*", "$1"))
-        .as(failure.got())
+        .as(failure.got().text())
         .containsExactly(lines.split(", "));
   }
 

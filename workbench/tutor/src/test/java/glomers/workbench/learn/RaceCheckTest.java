@@ -107,7 +107,7 @@ class RaceCheckTest {
     assertThat(last.step().id()).isEqualTo("duplicates");
     StepFailure failure = ((StepResult.Failed) last.result()).failure();
     assertThat(failure.kind()).hasToString("added-by-two-handlers");
-    assertThat(failure.got()).isEqualTo("the final read on n0 shows value 1128 twice");
+    assertThat(failure.got().text()).isEqualTo("the final read on n0 shows value 1128 twice");
     assertThat(failure.counterexample())
         .first()
         .asString()
@@ -124,7 +124,7 @@ class RaceCheckTest {
         "var copy = new ArrayList<>(values); copy.add(request.body().message()); values = copy;";
     StepReport last = climb("Mine", LOOKS.replace(add, replace));
     assertThat(last.step().id()).isEqualTo("concurrent");
-    assertThat(((StepResult.Failed) last.result()).failure().got())
+    assertThat(((StepResult.Failed) last.result()).failure().got().text())
         .contains("is lost: n0 acknowledged it");
   }
 
@@ -142,7 +142,8 @@ class RaceCheckTest {
     StepReport last = climb("Mine", LOOKS.replace("node.send(peer, request.body())", locks));
 
     assertThat(last.step().id()).isEqualTo("peers");
-    assertThat(((StepResult.Failed) last.result()).failure().got()).contains("are deadlocked");
+    assertThat(((StepResult.Failed) last.result()).failure().got().text())
+        .contains("are deadlocked");
   }
 
   @Test
@@ -158,6 +159,35 @@ class RaceCheckTest {
         .singleElement()
         .satisfies(
             race -> assertThat(race.text()).contains("`values`", "by a lambda in `start` ("));
+  }
+
+  @Test
+  void a_race_marks_its_field_and_both_accesses_even_on_equal_lines_of_two_files()
+      throws Exception {
+    String reader =
+        "class Other { static java.util.List<Long> copy(Mine m) {\n\n\n\nreturn java.util.List.copyOf(m.values); } }";
+    Path other = Files.writeString(directory.resolve("Other.java"), reader);
+    String source =
+        """
+    import glomers.common.node.*; import glomers.common.protocol.Body.*; import java.util.*;
+    public class Mine implements NodeProgram {
+      final List<Long> values = new ArrayList<>();
+      public String name() { return "mine"; }
+      synchronized void add(long value) { values.add(value); }
+      public void start(Node node, List<String> args) {
+        node.on(Topology.class, r -> node.reply(r, new TopologyOk()));
+        node.on(Read.class, r -> node.reply(r, new ReadOk(Other.copy(this))));
+        node.on(Broadcast.class, r -> { add(r.body().message()); node.reply(r, new BroadcastOk()); });
+      }
+    }
+    """;
+
+    StepFailure failure = ((StepResult.Failed) climb("Mine", source).result()).failure();
+    assertThat(failure.got().text()).contains("`copy` (Other.java:5)");
+    assertThat(SourceExcerpt.of(failure, List.of(directory.resolve("Mine.java"), other)))
+        .flatMap(SourceExcerpt::quotes)
+        .map(quote -> quote.split(" ", 2)[0])
+        .containsExactly("Mine.java:3", "Mine.java:5", "Other.java:5");
   }
 
   private StepReport climb(String name, String text) throws Exception {

@@ -103,7 +103,7 @@ class RemarksTest {
             .run(
                 new LineSubject("mine", () -> new FaultyNode("no-in-reply-to")),
                 Climb.Listener.NONE);
-    assertThat(((StepResult.Failed) reports.get(0).result()).failure().got())
+    assertThat(((StepResult.Failed) reports.get(0).result()).failure().got().text())
         .contains("without in_reply_to");
   }
 }

@@ -126,7 +126,7 @@ class SideBySideTest {
         climb(new Climb(LADDER, new CounterexampleFiles(directory)), subject);
     StepReport last = reports.get(reports.size() - 1);
     assertThat(last.step().id()).isEqualTo("stores");
-    assertThat(((StepResult.Failed) last.result()).failure().got())
+    assertThat(((StepResult.Failed) last.result()).failure().got().text())
         .isEqualTo("n0 answered a read with the error \"not-supported\": no read here");
     assertThat(directory.resolve("runs")).doesNotExist();
     assertThat(directory.resolve("counterexample.json")).exists();

@@ -29,7 +29,7 @@ final class LoadedClasses {
       Pattern.compile("(?m)^(?<name>\\S+) source: (?:jar:)?file:(?<place>/.*?)(?:!/.*)?\\n");
 
   private static final Pattern SOURCE = Pattern.compile("(.+)\\.(java|kt|scala|groovy)");
-  private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)");
+  private static final Pattern PACKAGE = Pattern.compile("(?mU)^\\s*package\\s+([\\w.]+)");
   private static final long POLL_MILLIS = 50;
 
   /** The maximum number of times to poll the logs. Matches a node's ten-second startup timeout. */

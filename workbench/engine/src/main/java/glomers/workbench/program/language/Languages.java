@@ -183,7 +183,7 @@ public final class Languages {
           Line.TRACE.is("\\s+at .+|\\s+\\d+: .+|stack backtrace:"),
           Line.THREAD_END.is(
               "thread '.*' (?:\\(\\d+\\) )?panicked at"
-                  + " (?:'(?<text>.*)', )?(?<place>\\S+?:\\d+):\\d+:?"),
+                  + " (?:'(?<text>.*)', )?(?<file>\\S+?):(?<line>\\d+):\\d+:?"),
           Line.THREAD_ERROR.is("(?<text>.+)"));
 
   private static final Language C =
@@ -217,7 +217,7 @@ public final class Languages {
           Line.TRACE.is("\\s+from .+:\\d+:in .+"),
           Line.THREAD_END.is("#<Thread:.+ terminated with exception .+"),
           Line.THREAD_ERROR.is(
-              "(?<place>.+?:\\d+):in .+?['`]: (?<text>.*) \\((?<name>[\\w:]+)\\)"));
+              "(?<file>.+?):(?<line>\\d+):in .+?['`]: (?<text>.*) \\((?<name>[\\w:]+)\\)"));
 
   private static final Language PERL =
       new Language(

@@ -120,14 +120,14 @@ public sealed interface Trait {
     /**
      * A line reporting that an uncaught exception ended a thread or an asynchronous task. Languages
      * in which such an exception ends the process need no pattern. The optional regex groups {@code
-     * name}, {@code text} and {@code place} hold the exception's type, message and location. The
-     * group {@code task} matches only if a task ended.
+     * name}, {@code text}, {@code file} and {@code line} hold the exception's type, message and
+     * location. The group {@code task} matches only if a task ended.
      */
     THREAD_END,
     /**
      * A line that follows a {@link #THREAD_END} line and describes the exception. The optional
-     * regex groups {@code name}, {@code text} and {@code place} hold the type, message and
-     * location.
+     * regex groups {@code name}, {@code text}, {@code file} and {@code line} hold the type, message
+     * and location.
      */
     THREAD_ERROR,
     /** A line reporting that the previous error led to another, whose stack trace follows. */
@@ -149,7 +149,7 @@ public sealed interface Trait {
     THREAD_STATE;
 
     Syntax is(String regex) {
-      return new Syntax(this, Pattern.compile(regex));
+      return new Syntax(this, Pattern.compile(regex, Pattern.UNICODE_CHARACTER_CLASS));
     }
   }
 }

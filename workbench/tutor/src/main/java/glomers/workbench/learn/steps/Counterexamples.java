@@ -77,7 +77,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     }
     Finding found = judge.against(small.outcome()).orElse(failure);
     String expected = StepFailure.expected(found.what(), subject);
-    String got = Got.of(found, small.outcome(), subject) + figures(failure, outcome);
+    Got got = Got.of(found, small.outcome(), subject).append(figures(failure, outcome));
     Optional<Trace> trace =
         shrunk
             .map(SmallestFailure::trace)
@@ -116,7 +116,8 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     return replay.isHandlerTimeout() // A timeout's text varies, so compare only the kind.
         ? failure.kind() == FindingKind.HANDLER_TIMEOUT
         : judge.against(replay).stream()
-            .anyMatch(found -> failure.got().startsWith(Got.of(found, replay, subject)));
+            .anyMatch(
+                found -> failure.got().text().startsWith(Got.of(found, replay, subject).text()));
   }
 
   /** Describes a failed run whose nodes were processes. Such a run is not shrunk. */
@@ -163,7 +164,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
       lines.addAll(Line.exact(ran.transcript()));
     }
     String expected = StepFailure.expected(failure.what(), subject);
-    String got = Got.of(failure, outcome, subject) + figures(failure, outcome);
+    Got got = Got.of(failure, outcome, subject).append(figures(failure, outcome));
     return new StepFailure(
         failure.what(),
         outcome,
@@ -201,10 +202,9 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
   }
 
   private Optional<Path> page(
-      Ran ran, Optional<Trace> trace, String command, String expected, String got)
-      throws IOException {
+      Ran ran, Optional<Trace> trace, String command, String expected, Got got) throws IOException {
     String title = subject.program().name() + ": " + settings(ran.outcome().scenario());
-    return Optional.of(files.write(ran, trace, title, command, expected, got));
+    return Optional.of(files.write(ran, trace, title, command, expected, got.text()));
   }
 
   /** Describes a scenario's settings, avoiding terms that the learner does not know yet. */

@@ -9,11 +9,10 @@ import glomers.workbench.program.SourceLines;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Searches the nodes' logs for a reply that was ignored because its RPC had already timed out.
@@ -27,22 +26,21 @@ final class ExpiredRpcs implements NodeLog {
 
   /**
    * Simulates the scenario again to see whether an RPC timeout could explain the program's endless
-   * retries. Returns the explanation's lines, or an empty list if no reply arrived too late.
+   * retries. Returns empty if no reply arrived too late.
    */
-  static List<String> explain(
+  static Optional<Got> explain(
       SystemUnderTest program, Supplier<NodeProgram> nodes, Scenario scenario) {
     ExpiredRpcs log = new ExpiredRpcs();
     Simulation.run(
         scenario, nodes, program.args(), call -> {}, Journal.NONE, log, EventLoop.virtual());
     if (log.timeoutMillis == null) {
-      return List.of();
+      return Optional.empty();
     }
     String sentence =
         "The RPC's timeout is too short: the sender waits %d ms, and ignores any reply that arrives later."
             .formatted(log.timeoutMillis);
-    return Stream.concat(
-            Stream.of(sentence), SourceLines.of(program).quoteOnlyLineWith(".rpc(").stream())
-        .toList();
+    return Optional.of(
+        new Got(sentence, SourceLines.of(program).onlyLineWith(".rpc(").stream().toList()));
   }
 
   @Override

@@ -4,6 +4,7 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.explain.ThrownText;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.program.SourceLines;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuiltFile;
@@ -15,41 +16,52 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the "got" half of a failure's expected/got message. An exception thrown by the program is
+ * The "got" half of a failure's expected/got message. An exception thrown by the program is
  * reported first, since it often explains the rest. Source lines that the text refers to are
- * quoted.
+ * quoted. Immutable.
+ *
+ * @param locations the source lines that the text blames, in order of mention
  */
-public final class Got {
+public record Got(String text, List<SourceLocation> locations) {
   private static final int MAX_QUOTED_LINES = 3;
 
   /** Findings that may explain a failure of another kind. */
   private static final List<FindingKind> POSSIBLE_CAUSES =
       List.of(FindingKind.STILL_WAITS, FindingKind.ROUNDED_ID);
 
-  private Got() {}
+  /** A text that blames no source line. */
+  public Got(String text) {
+    this(text, List.of());
+  }
 
-  static String of(Finding failure, Outcome outcome, Subject subject) {
-    List<String> lines = new ArrayList<>();
-    primaryException(outcome).map(ThrownText::of).ifPresent(lines::add);
+  static Got of(Finding failure, Outcome outcome, Subject subject) {
+    List<Got> parts = new ArrayList<>();
+    primaryException(outcome)
+        .ifPresent(it -> parts.add(new Got(ThrownText.of(it), it.locations())));
     // Any exception has already been described, so don't repeat it.
     if (!failure.is(FindingKind.EXCEPTION)) {
-      lines.add(failure.message());
+      parts.add(new Got(failure.message(), failure.locations()));
     }
     for (FindingKind cause : POSSIBLE_CAUSES) {
       outcome.findings().stream()
           .filter(finding -> finding.is(cause) && !failure.is(cause))
           .limit(1)
-          .forEach(finding -> lines.add(finding.message()));
+          .forEach(finding -> parts.add(new Got(finding.message(), finding.locations())));
     }
     if (failure.is(FindingKind.NOT_QUIET) && subject.inProcess().isPresent()) {
-      lines.addAll(
-          ExpiredRpcs.explain(subject.program(), subject.inProcess().get(), outcome.scenario()));
+      ExpiredRpcs.explain(subject.program(), subject.inProcess().get(), outcome.scenario())
+          .ifPresent(parts::add);
     }
-    sourceOf(subject.program()).quoteLocationsIn(String.join("\n", lines)).stream()
-        .filter(line -> !lines.contains(line))
+    List<SourceLocation> locations = parts.stream().flatMap(it -> it.locations.stream()).toList();
+    List<String> lines = new ArrayList<>(parts.stream().map(Got::text).toList());
+    sourceOf(subject.program()).quote(locations).stream()
         .limit(MAX_QUOTED_LINES)
         .forEach(lines::add);
-    return String.join("\n", lines);
+    return new Got(String.join("\n", lines), locations);
+  }
+
+  Got append(String more) {
+    return new Got(text + more, locations);
   }
 
   /**

@@ -1,6 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.races.Race;
 import glomers.workbench.races.Sharing;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Searches a simulated program for a specific mistake that ordinary scenarios may not reveal.
@@ -41,7 +43,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
     EnumSet.range(race.sharing(), Sharing.TIMERS).stream()
         .flatMap(sharing -> subject.interleaving(sharing).stream())
         .findFirst()
-        .filter(found -> found.locations().stream().anyMatch(race::hasLine))
+        .filter(found -> found.locations().stream().anyMatch(race.accesses()::contains))
         .ifPresent(
             found -> {
               lines.add(Line.of(""));
@@ -51,7 +53,11 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
                           + found.failure().text()));
               lines.addAll(Line.exact(found.table()));
             });
-    return failure(FindingKind.RACE, race.text(), lines, subject);
+    List<SourceLocation> blamed =
+        Stream.concat(Stream.of(race.field()), race.accesses().stream())
+            .filter(SourceLocation::isKnown)
+            .toList();
+    return failure(FindingKind.RACE, new Got(race.text(), blamed), lines, subject);
   }
 
   /** Returns a check for an interleaving of concurrent calls that breaks the program. */
@@ -89,7 +95,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
           default -> FindingKind.UNLOCKED;
         },
         kind.due(),
-        found.failure().text(),
+        new Got(found.failure().text(), found.failure().locations()),
         Line.exact(found.table()),
         subject);
   }
@@ -105,7 +111,9 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
                 .map(
                     "a client sent value %d to both n1 and n2, and n0 listed it twice in a read"
                         ::formatted)
-                .map(got -> failure(FindingKind.DUPLICATE_IN_READ, got, List.of(), subject)),
+                .map(
+                    got ->
+                        failure(FindingKind.DUPLICATE_IN_READ, new Got(got), List.of(), subject)),
         /* isAboutThreads= */ false);
   }
 
@@ -113,8 +121,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
     return new MistakeCheck(search, /* isAboutThreads= */ true);
   }
 
-  private static StepFailure failure(
-      FindingKind kind, String got, List<Line> lines, Subject subject) {
+  private static StepFailure failure(FindingKind kind, Got got, List<Line> lines, Subject subject) {
     return StepFailure.withoutSeed(kind, kind.due(), got, lines, subject);
   }
 

@@ -84,7 +84,8 @@ public record Remark(String message, String command) {
       if (budget.isExceeded()) {
         return Optional.empty();
       }
-      Optional<String> got = JUDGE.against(outcome).map(found -> Got.of(found, outcome, subject));
+      Optional<String> got =
+          JUDGE.against(outcome).map(found -> Got.of(found, outcome, subject).text());
       return got.isEmpty() ? got : Optional.of(got.get() + firstLateValue(subject, outcome));
     } catch (OutOfMemoryError e) {
       // Skip an edge case that exhausts the workbench's heap, so it can't affect the verdict.

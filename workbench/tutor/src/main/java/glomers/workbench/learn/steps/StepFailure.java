@@ -37,7 +37,7 @@ public record StepFailure(
     boolean hadSlowLinks,
     boolean abortedRun,
     String expected,
-    String got,
+    Got got,
     List<Line> lines,
     long seed,
     String command,
@@ -85,7 +85,7 @@ public record StepFailure(
       FindingKind kind,
       Outcome run,
       String expected,
-      String got,
+      Got got,
       List<Line> lines,
       long seed,
       String command,
@@ -133,7 +133,7 @@ public record StepFailure(
     if (!isLoss() || !cause.hints().isEmpty()) {
       return this;
     }
-    String late = got + "\nEvery value would reach every node if the test ran longer.";
+    Got late = got.append("\nEvery value would reach every node if the test ran longer.");
     FindingKind why = FindingKind.LATE_VALUE;
     return new StepFailure(
         kind,
@@ -224,7 +224,7 @@ public record StepFailure(
 
   /** A failure on real threads or in the code, which no seed repeats and no page shows. */
   static StepFailure withoutSeed(
-      FindingKind kind, String expected, String got, List<Line> lines, Subject subject) {
+      FindingKind kind, String expected, Got got, List<Line> lines, Subject subject) {
     return new StepFailure(
         kind,
         kind,
@@ -266,7 +266,7 @@ public record StepFailure(
         false,
         false,
         expected(kind, subject),
-        got,
+        new Got(got),
         Line.exact(lines),
         scenario.seed(),
         subject.command(scenario),

@@ -10,6 +10,7 @@ import glomers.workbench.page.LivePage;
 import glomers.workbench.page.TraceData;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,11 @@ final class ClimbPage {
       last.step()
           .whyMaelstromPasses(failed.failure(), ladder.challenge())
           .ifPresent(sentence -> data.put("optional", sentence));
-      data.put("source", SourceExcerpt.of(failed.failure(), source.runningSources()));
+      List<SourceExcerpt> excerpts = SourceExcerpt.of(failed.failure(), source.runningSources());
+      List<String> got = new ArrayList<>(failed.failure().got().text().lines().toList());
+      excerpts.forEach(excerpt -> got.removeAll(excerpt.quotes()));
+      data.put("source", excerpts);
+      data.put("got", String.join("\n", got));
       failed
           .failure()
           .trace()

@@ -83,7 +83,7 @@ public final class LadderJson {
     if (last instanceof StepResult.Undecided undecided) {
       return undecided.why();
     }
-    return last instanceof StepResult.Failed failed ? failed.failure().got() : "";
+    return last instanceof StepResult.Failed failed ? failed.failure().got().text() : "";
   }
 
   /** All steps of a ladder; those after the reports were not reached. */
@@ -112,7 +112,7 @@ public final class LadderJson {
       StepFailure failure = failed.failure();
       step.put("kind", failure.kind().toString());
       step.put("due", failure.expected());
-      step.put("came", failure.got());
+      step.put("came", failure.got().text());
       report
           .step()
           .whyMaelstromPasses(failure)

@@ -64,7 +64,7 @@ public record Solution(Path file) {
     private static final Pattern NO_CODE =
         Pattern.compile("\"(?:\\\\.|[^\"\\\\])*\"|'(?:\\\\.|[^'\\\\])*'|//.*");
 
-    private static final Pattern SIGNATURE = Pattern.compile("(\\w+)\\s*\\([^;=]*$");
+    private static final Pattern SIGNATURE = Pattern.compile("(?U)(\\w+)\\s*\\([^;=]*$");
 
     private Methods() {}
 

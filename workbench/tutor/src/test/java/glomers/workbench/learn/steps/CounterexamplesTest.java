@@ -24,7 +24,7 @@ class CounterexamplesTest {
     Subject subject =
         Subjects.simulated("mine", Source.load(directory, Source.program(broadcast, "")));
     StepFailure failure =
-        StepFailure.withoutSeed(FindingKind.DUPLICATE_IN_READ, "", "", List.of(), subject);
+        StepFailure.withoutSeed(FindingKind.DUPLICATE_IN_READ, "", new Got(""), List.of(), subject);
 
     assertThat(
             new Counterexamples(subject, new CounterexampleFiles(directory))

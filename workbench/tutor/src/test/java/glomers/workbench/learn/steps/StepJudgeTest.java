@@ -60,7 +60,7 @@ class StepJudgeTest {
   void an_exception_that_ended_a_thread_fails_the_step_even_if_a_task_ended_first() {
     Outcome outcome = validExceptFor(Source.TASK, Source.THREAD);
     Finding against = JUDGE.against(outcome).orElseThrow();
-    assertThat(Got.of(against, outcome, Subjects.simulated("mine", RelayNode::new)))
+    assertThat(Got.of(against, outcome, Subjects.simulated("mine", RelayNode::new)).text())
         .startsWith("n0's thread threw");
   }
 
