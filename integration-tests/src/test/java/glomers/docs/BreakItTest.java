@@ -99,7 +99,10 @@ class BreakItTest {
     assertThat(output.length()).as("characters of output").isLessThanOrEqualTo(60_000);
   }
 
-  /** Copies what Maven needs to test a part, without the other modules and the tests of common. */
+  /**
+   * Copies what Maven needs to test a part, without the other modules and the tests of common.
+   * Common is copied as classes, so that no test compiles it again.
+   */
   private void copyBuild(String part) throws IOException {
     Files.writeString(
         directory.resolve("pom.xml"),
@@ -109,7 +112,7 @@ class BreakItTest {
         List.of(
             ".mvn",
             "common/pom.xml",
-            "common/src/main",
+            "common/target/classes",
             part + "/pom.xml",
             part + "/node",
             part + "/src")) {
