@@ -30,6 +30,12 @@
     </dependency>
     <dependency>
       <groupId>glomers</groupId>
+      <artifactId>workbench-engine</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
       <artifactId>part-3a</artifactId>
       <scope>test</scope>
     </dependency>

@@ -38,6 +38,7 @@
         <include>part-3b/src/test/resources/lost-value.json</include>
         <include>docs/experiments/*.json</include>
         <include>docs/experiments/waiting/src/**</include>
+        <include>docs/mistakes/*/*.*</include>
         <include>docs/pictures/**</include>
         <include>docs/practice/src/**</include>
         <include>docs/stores/**</include>

@@ -1,5 +1,6 @@
 package glomers.acceptance;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A comparison over several challenges prints one grid, and one table of costs. */
 @Tag("slow")
+@Tag("golden")
 class CompareGridTest {
   @TempDir private Path directory;
 
@@ -24,14 +26,7 @@ class CompareGridTest {
     CommandRun run = CommandRun.of(directory, "compare");
 
     assertThat(run.output().lines()).hasSizeLessThanOrEqualTo(31).allMatch(it -> it.length() <= 80);
-    assertThat(run.output().replaceAll("\\s+", " "))
-        .contains(
-            "3b valid valid 35 missing valid 3c flood",
-            "3b fails challenge 3c as intended: 53 messages were dropped and never resent",
-            "3c flood 30 of 30 70.6 0 ms 6212 ms 3c origin 30 of 30 22.7 1889 ms 10934 ms",
-            "Each program passes the challenge that it is written for.")
-        .containsOnlyOnce("3a fails")
-        .doesNotContain("vary by seed", "targets", "3d");
+    assertGolden("first-command", run.output());
     assertThat(run.status()).isZero();
   }
 

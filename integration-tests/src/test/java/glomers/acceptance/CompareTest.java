@@ -1,5 +1,6 @@
 package glomers.acceptance;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.docs.BrokenPart;
@@ -17,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The command {@code compare}, with any scenario and any program. */
+@Tag("golden")
 class CompareTest {
   @TempDir Path directory;
 
@@ -50,15 +52,7 @@ class CompareTest {
             """);
     CommandRun run = compare("--scenario", file.toString());
     assertThat(run.status()).isEqualTo(1);
-    assertThat(run.output())
-        .startsWith("cut.json: 2 nodes, ")
-        .contains("2 scheduled operations, 1 scheduled fault, seed 0")
-        .contains("value 0 is missing: the nodes never send messages to each other")
-        .contains("value 0 is missing: 1 message was dropped and never resent")
-        .contains("verdict  values operation  value median  longest retries quiet\n")
-        .doesNotContain("targets")
-        .containsPattern("\n3b +invalid +1 +\\S+ +1\\.0 +for ever ")
-        .containsPattern("3c flood +valid +0 ");
+    assertGolden("scenario-file", run.output());
     assertThat(run.output().lines()).allMatch(line -> line.length() <= 100);
     CommandRun json = compare("--json", "--scenario", file.toString(), "--latency", "1");
     assertThat(new JsonMapper().readTree(json.output()).get(3).at("/results/command").asString())
@@ -68,20 +62,10 @@ class CompareTest {
   @Test
   void the_last_line_sums_up_all_rows_of_the_users_scenario_and_the_seed_is_1() throws Exception {
     CommandRun run = compare("--time-limit", "2", "--topology", "line", "--concurrency", "2n");
-    assertThat(run.output())
-        .startsWith("Custom scenario: 5 nodes, 2 s, rate 5, 10 clients, topology line, seed 1\n")
-        .contains("Verdict for all programs: 3 of 4 runs valid (not valid: 3a)\n")
-        .containsPattern("--seeds 100\\.\nThe report is in ")
-        .endsWith(
-            "comparison.html\nNext, open the report and read chapter 1: ./glomers manual setup\n"
-                + "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
+    assertGolden("custom-scenario", run.output());
     assertThat(run.status()).isEqualTo(1);
     CommandRun good = compare("--challenge", "3a", "--time-limit", "1", "--no-report");
-    assertThat(good.output())
-        .startsWith("Challenge 3a: 1 node, ")
-        .contains(
-            "Verdict for all programs: 4 of 4 runs valid\n",
-            "add --seeds 100.\nNext, read chapter 1: ");
+    assertGolden("challenge-3a", good.output());
     assertThat(good.status()).isZero();
   }
 
@@ -103,15 +87,7 @@ class CompareTest {
     Path copy = Files.createDirectories(directory.resolve("mine/3a"));
     Files.copy(BrokenPart.source(Path.of("part-3a.md")), copy.resolve("SingleNodeBroadcast.java"));
     CommandRun run = compare("--program", "mine/3a", "--time-limit", "2", "--no-report");
-    assertThat(run.output())
-        .contains(
-            """
-            3a        one node: a list behind a lock   fails as intended
-            3b        send to each peer only once      passes
-            3c flood  relay; retry until acknowledged  passes
-            3c origin retry until acknowledged         passes
-            3a        your program                     fails
-            """);
+    assertGolden("as-intended", run.output());
     assertThat(run.output().lines()).allMatch(line -> line.length() <= 80);
   }
 
@@ -160,14 +136,7 @@ class CompareTest {
             project("b", "3b", "3b"),
             "--seed",
             "2");
-    assertThat(run.output())
-        .contains(
-            "\na fails in 3b, 3c and \"25 nodes, no faults\". The verdict ignores this",
-            "\nb fails in 3c. The verdict ignores this",
-            "Costs in challenge 3b (5 nodes), with seed 2:",
-            "Verdict for your programs: 4 of 4 runs valid\n")
-        .containsPattern("\n  a +valid( +\\d+ missing){3}\n  b +valid +valid +\\d+ missing +valid")
-        .doesNotContain("chapter 1");
+    assertGolden("own-challenges", run.output());
     assertThat(run.status()).isZero();
   }
 
@@ -184,9 +153,7 @@ class CompareTest {
             project("c", "3c", "3b"),
             "--program",
             project("unnamed", "", "3b"));
-    assertThat(run.output())
-        .containsIgnoringWhitespaces(
-            "7 of 11 runs valid (not valid: b in 3b, c in 3c, unnamed in 3c, b in \"25 nodes, no faults\").");
+    assertGolden("failing-projects", run.output());
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -197,9 +164,7 @@ class CompareTest {
         directory.resolve("two.json"), "{\"node-count\": 2, \"time-limit\": \"2 s\"}");
     for (String flag : List.of("--challenge=3b", "--time-limit=2", "--scenario=two.json")) {
       CommandRun run = compare("--program", project, "--no-report", flag);
-      assertThat(run.output())
-          .contains("0 of 1 run valid")
-          .doesNotContain("The verdict ignores", "chapter 1");
+      assertGolden("chosen" + flag, run.output());
       assertThat(run.status()).isEqualTo(1);
     }
   }
@@ -239,13 +204,7 @@ class CompareTest {
   void a_word_decides_where_its_program_counts_and_one_for_crash_adds_that_challenge()
       throws Exception {
     CommandRun run = compare("3b-topology", "crash-group", "--no-report");
-    assertThat(run.output())
-        .contains(
-            "\nCosts in challenge crash ",
-            "\n3b-topology fails challenge 3c as intended: ",
-            "8 of 8 runs valid")
-        .containsPattern("3b-topology\\s+valid +valid +\\d+ missing +valid +\\d+ missing\n")
-        .doesNotContain("your", "disk", "pom.xml");
+    assertGolden("exercises", run.output());
     assertThat(run.status()).isZero();
   }
 
@@ -254,24 +213,19 @@ class CompareTest {
   void a_project_that_fails_a_run_that_does_not_count_is_told_why_and_how_to_judge_it()
       throws Exception {
     CommandRun run = compare(project("a", "3a", "3b"), "3c-origin", "--no-report");
-    assertThat(run.output())
-        .containsIgnoringWhitespaces(
-            "a valid valid 35 missing valid",
-            "a fails in 3c. The verdict ignores this, because the program's pom.xml is set to challenge"
-                + " 3a. For a verdict on 3c, add --challenge 3c.\n",
-            "1 of 1 run valid")
-        .doesNotContain("Costs");
+    assertGolden("run-that-does-not-count", run.output());
     assertThat(run.status()).isZero();
   }
 
   @Test
   void a_valid_run_that_strict_would_fail_names_its_finding() throws Exception {
     CommandRun run = compare("3a", "3b", "--node-count", "1", "--repeat-values");
-    assertThat(run.output())
-        .contains("lock   passes (findings: duplicate-in-read)\n", "once      passes\n");
+    assertGolden("finding", run.output());
+    assertThat(run.output()).contains("duplicate-in-read");
     assertThat(run.status()).isZero();
-    assertThat(compare("3a", "3b", "--node-count", "1", "--repeat-values", "--strict").output())
-        .contains("lock   fails\n");
+    assertGolden(
+        "finding-strict",
+        compare("3a", "3b", "--node-count", "1", "--repeat-values", "--strict").output());
   }
 
   @Test
@@ -304,10 +258,7 @@ class CompareTest {
     }
     CommandRun run =
         compare("--program", "anna/my-3b", "--program", "ben/my-3b", "--challenge", "3b");
-    assertThat(run.output())
-        .containsPattern("\nanna/my-3b\\s+valid +0 ")
-        .containsPattern("\nben/my-3b\\s+invalid ")
-        .contains("Verdict for your programs: 1 of 2 runs valid (not valid: ben/my-3b)\n");
+    assertGolden("same-name", run.output());
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -326,11 +277,7 @@ class CompareTest {
     Path copy = Files.createDirectories(directory.resolve("mine/disk"));
     Files.copy(BrokenPart.source(Path.of("part-3b.md")), copy.resolve("MultiNodeBroadcast.java"));
     CommandRun run = compare("--program", "mine/disk", "--challenge", "crash", "--node-count", "3");
-    assertThat(run.output())
-        .containsPattern("\ndisk +valid +0 ")
-        .contains("\ndisk      retry, and keep values on a disk passes\n")
-        .containsPattern("\nmine/disk\\s+invalid ")
-        .contains("Verdict for your program: 0 of 1 run valid");
+    assertGolden("disk", run.output());
   }
 
   @Test

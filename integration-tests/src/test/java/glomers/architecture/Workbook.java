@@ -19,6 +19,7 @@ final class Workbook {
   static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(location -> !location.contains("-tests.jar"))
           .importPackages(ROOT);
 
   private static final JavaClasses PLANTED = new ClassFileImporter().importPackages(PLANTED_ROOT);

@@ -1,5 +1,6 @@
 package glomers.docs;
 
+import static glomers.workbench.golden.GoldenFile.REWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,17 +17,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The output of commands on the pages is what those commands print: exactly for simulations, except
- * for numbers with real processes. If a change of the code changes the output,
- *
- * <pre>{@code
- * mvn -pl integration-tests -am test -Dtest=OutputsTest -Dsurefire.failIfNoSpecifiedTests=false -Dglomers.docs.rewrite=true
- * }</pre>
- *
- * updates the pages; {@code -Dglomers.docs.page=part-3a} limits both to the pages with this in
- * their names.
+ * for numbers with real processes. CONTRIBUTING.md has the command that rewrites them. {@code
+ * -Dglomers.docs.page=part-3a} limits this test to the pages with this in their names.
  */
+@Tag("golden")
 class OutputsTest {
-  private static final boolean REWRITE = Boolean.getBoolean("glomers.docs.rewrite");
 
   private static final String PAGE = System.getProperty("glomers.docs.page", "");
 

@@ -1,5 +1,6 @@
 package glomers.docs;
 
+import static glomers.workbench.golden.GoldenFile.REWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
@@ -26,8 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * picture is the command with {@code --svg} and its path. The property that updates the outputs of
  * the pages ({@link OutputsTest}) updates the pictures, too.
  */
+@Tag("golden")
 class PicturesTest {
-  private static final boolean REWRITE = Boolean.getBoolean("glomers.docs.rewrite");
+
   private static final Path PICTURES = PagesTest.HOME.resolve("docs/pictures");
 
   /** They illustrate an idea instead of a run, so no command draws them. */

@@ -1,5 +1,6 @@
 package glomers.docs;
 
+import static glomers.workbench.golden.GoldenFile.REWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -12,8 +13,9 @@ import org.junit.jupiter.api.Test;
  * The tables and the chart of the chapter that compares programs are those of real runs. The
  * property that updates the outputs of the pages ({@link OutputsTest}) updates them, too.
  */
+@Tag("golden")
 class SideBySideTest {
-  private static final boolean REWRITE = Boolean.getBoolean("glomers.docs.rewrite");
+
   private static final Path PAGE = PagesTest.HOME.resolve("docs/side-by-side.md");
   static final Path CHART = PagesTest.HOME.resolve("docs/pictures/topologies.svg");
 

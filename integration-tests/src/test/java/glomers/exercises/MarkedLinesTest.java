@@ -21,23 +21,20 @@ class MarkedLinesTest {
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({
-    "captured-countdown, 3c, another",
-    "dirty-flag, 3c, faulty",
-    "expires-by-age, 3c, faulty",
-    "poll-wrong-end, 3c, none",
-    "pull-by-maximum, 3c, faulty",
-    "replays-all-but-last, crash, faulty",
-    "ring-buffer, 3c, none",
-    "sequence-gap, 3c, faulty",
-    "short-circuit-merge, 3c, faulty",
-    "suspects-for-ever, 3c, another",
+    "captured-countdown, another",
+    "expires-by-age, faulty",
+    "poll-wrong-end, none",
+    "pull-by-maximum, faulty",
+    "ring-buffer, none",
+    "sequence-gap, faulty",
+    "suspects-for-ever, another",
   })
   void the_trace_shows_the_faulty_line_and_marks_it_or_another_or_none(
-      String name, String challenge, String marked, @TempDir Path directory) throws Exception {
+      String name, String marked, @TempDir Path directory) throws Exception {
     Path source =
         Files.copy(Path.of("src/test/resources/wrong", name, FILE), directory.resolve(FILE));
     CommandRun run =
-        CommandRun.of(directory, "learn", ".", "--challenge", challenge, "--once", "--json");
+        CommandRun.of(directory, "learn", ".", "--challenge", "3c", "--once", "--json");
     JsonNode result = JsonMapper.shared().readTree(run.output());
     JsonNode mark = result.findPath("marked");
     List<String> lines = Files.readAllLines(source);

@@ -1,5 +1,6 @@
 package glomers.workbench.bench;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.bench.ScalingTable.Column;
@@ -8,10 +9,12 @@ import glomers.workbench.report.Results;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("golden")
 class BenchResultTest {
   private static final List<SystemUnderTest> TWO = List.of(system("one"), system("other"));
 
@@ -22,19 +25,7 @@ class BenchResultTest {
     measurements.add(Metric.INIT_OK, "one", 100);
     measurements.add(Metric.INIT_OK, "other", 150);
     measurements.add(Metric.IDLE, "one", 1234.5);
-    assertThat(result(true).text())
-        .startsWith(
-            """
-            start
-                     init_ok ms  ratio
-              one         100.0   1.00
-              other       150.0   1.50
-
-            resident memory
-                     idle MB  ratio
-              one    1,234.5   1.00
-              other        -      -
-            """);
+    assertGolden("ratios", result(true).text());
   }
 
   @Test
@@ -95,15 +86,7 @@ class BenchResultTest {
                 new Column<>("ms", "half-ms", 0, false, figures -> figures[1])));
     table.add("flood", 5, new double[] {25, 3});
     table.add("flood", 100, new double[] {10_000, Double.NaN});
-    assertThat(table.text())
-        .isEqualTo(
-            """
-            title
-                                nodes  per node\u00b2  ms
-              flood                 5       25.0   3
-                                  100   10,000.0   -
-                power of nodes              2.00
-            """);
+    assertGolden("scaling", table.text());
     assertThat(Results.json(Map.of("key", table.toList())))
         .contains("\"program\" : \"flood\"", "\"per-node2\" : 25.0", "\"half-ms\" : null");
   }

@@ -1,11 +1,13 @@
 package glomers.workbench.cli;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.runner.UserException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("golden")
 class AnalyzeCommandTest {
   private static final String GOOD =
       """
@@ -40,15 +43,7 @@ class AnalyzeCommandTest {
   void a_valid_history_exits_with_0() throws Exception {
     CommandLineRun run = analyze(GOOD);
     assertThat(run.err()).isEmpty();
-    assertThat(run.out().replaceAll("(?<=store/analyzed/)[^/]+", "TIME"))
-        .isEqualTo(
-            """
-              operations    2: 2 ok, 0 failed, 0 unknown
-              values        1 broadcast: 1 stable (0 of them stale), 0 lost, 0 never read
-              stable after  0 ms for half of the values, 0 for 95%, 0 for 99%, 0 for all
-              report        store/analyzed/TIME/report.html
-            Everything looks good! ヽ(‘ー`)ノ
-            """);
+    assertGolden("valid", run.out());
     assertThat(run.status()).isZero();
   }
 
@@ -72,18 +67,7 @@ class AnalyzeCommandTest {
   @Test
   void a_lost_value_is_named_and_exits_with_1() throws Exception {
     CommandLineRun run = analyze(GOOD + LOST);
-    assertThat(run.out())
-        .contains("lost          value 3\n")
-        .endsWith("Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
-    assertThat(run.out())
-        .contains("why was       value 3 lost?")
-        .contains(
-            "The node of client process 0 was asked to broadcast it at 0.000 s, and acknowledged"
-                + " it")
-        .contains("It was last seen in a read from the node of client process 0 at 0.000 s.")
-        .contains(
-            "The last successful read, from the node of client process 0 at 0.007 s, did not show"
-                + " it");
+    assertGolden("lost", run.out());
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -91,9 +75,8 @@ class AnalyzeCommandTest {
   void half_a_history_is_not_called_good() throws Exception {
     CommandLineRun run =
         analyze(GOOD + "{:type :invoke, :f :broadcast, :value 4, :time 4, :process 0}\n");
-    assertThat(run.out())
-        .contains("  unfinished    1 operation started but never finished")
-        .doesNotContain("looks good");
+    assertGolden("half-a-history", run.out());
+    assertThat(run.out()).contains("  unfinished ");
     assertThat(run.status()).isEqualTo(2);
   }
 
@@ -106,10 +89,8 @@ class AnalyzeCommandTest {
         {:type :fail, :f :read, :value nil, :time 5200000000, :process %1$d, :error :net-timeout}
         """;
     CommandLineRun run = analyze(GOOD + silent.formatted(0) + silent.formatted(1));
-    assertThat(run.out())
-        .contains(
-            "  no-answer     nodes seems to have stopped replying after 0.000 s: 2 operations timed"
-                + " out\n");
+    assertGolden("no-answer", run.out());
+    assertThat(run.out()).contains("  no-answer ");
     assertThat(run.status()).isZero();
     assertThat(analyze(GOOD + silent.formatted(0) + GOOD).out()).doesNotContain("no-answer");
   }
@@ -122,10 +103,8 @@ class AnalyzeCommandTest {
             + ":type :node-crashed\n"
             + "Node n0 crashed with exit status 142. Before crashing, it wrote to STDOUT:\n");
     CommandLineRun run = analyze(GOOD);
-    assertThat(run.out())
-        .contains(
-            "  unfinished    the test ended without a verdict (results.edn is missing). jepsen.log"
-                + " says that n0 crashed with exit status 142\n");
+    assertGolden("node-crashed", run.out());
+    assertThat(run.out()).contains("  unfinished ");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -133,8 +112,7 @@ class AnalyzeCommandTest {
   void a_test_that_crashed_after_its_operations_says_why_and_has_no_verdict() throws Exception {
     Files.writeString(directory.resolve("jepsen.log"), CRASH + "java.io.IOException: disk full\n");
     CommandLineRun run = analyze(GOOD);
-    assertThat(run.out())
-        .contains("is missing). jepsen.log says that the test crashed: disk full\n");
+    assertGolden("test-crashed", run.out());
     assertThat(run.status()).isEqualTo(2);
   }
 
@@ -142,9 +120,7 @@ class AnalyzeCommandTest {
   void odd_reads_are_findings_about_processes_and_count_only_if_strict() throws Exception {
     String odd = GOOD.replace("[3]", "[3 3 9]");
     CommandLineRun run = analyze(odd);
-    assertThat(run.out())
-        .contains("the node of client process 0 showed value 3 more than once")
-        .contains("the node of client process 0 showed value 9, which nobody had broadcast");
+    assertGolden("odd-reads", run.out());
     assertThat(run.status()).isZero();
     assertThat(analyze(odd, "--strict").status()).isEqualTo(1);
     assertThat(analyze(GOOD, "--strict").status()).isZero();
@@ -157,17 +133,17 @@ class AnalyzeCommandTest {
         """
         {"valid?": false, "stats": {"count": 3, "ok-count": 3},
          "workload": {"attempt-count": 1, "stable-count": 0, "stale-count": 0, "lost": [3]},
-         "explanations": [{"value": 3, "outcome": "lost", "text": ["Nobody sent it to n1."]}]}
+         "explanations": [{"value": 3, "outcome": "lost", "text": ["A stored sentence."]}]}
         """);
     Files.writeString(directory.resolve("report.html"), "");
     Files.writeString(directory.resolve("history.jsonl"), GOOD + LOST);
     assertThat(CommandLineRun.of(directory, "analyze", "history.jsonl").out())
         .contains(
-            "value 3 lost?\n                Nobody sent it to n1.\n  report        report.html\n")
+            "value 3 lost?\n                A stored sentence.\n  report        report.html\n")
         .doesNotContain("forgotten-value", "no-messages", "warning");
     assertThat(directory.resolve("store")).doesNotExist();
     Files.writeString(directory.resolve("history.jsonl"), GOOD);
-    assertThat(CommandLineRun.of(directory, "analyze", ".").out()).doesNotContain("Nobody");
+    assertThat(CommandLineRun.of(directory, "analyze", ".").out()).doesNotContain("A stored");
   }
 
   /** The first part of the log of a test that came to no operation. */
@@ -217,7 +193,7 @@ class AnalyzeCommandTest {
     Files.writeString(directory.resolve("jepsen.log"), "2026 INFO jepsen.core: Test version\n");
     Files.createFile(directory.resolve("history.edn"));
     CommandLineRun run = CommandLineRun.of(directory, "analyze", ".");
-    assertThat(run.out()).contains("There is no history, and jepsen.log reports no crash");
+    assertGolden("stopped", run.out());
     assertThat(run.status()).isEqualTo(2);
   }
 
@@ -258,21 +234,16 @@ class AnalyzeCommandTest {
   void a_malformed_reply_in_a_valid_history_is_named() throws Exception {
     String errors = "{:messages missing-required-key, :values disallowed-key}";
     CommandLineRun run = analyze(GOOD + MALFORMED.formatted("read", "nil", 0, "read_ok", errors));
-    assertThat(run.out().replaceAll("\\s+", " "))
-        .contains(
-            "malformed-reply nodes replied with a read_ok that Maelstrom rejects because it lacks"
-                + " the key \"messages\" and has the unexpected key \"values\" (once)");
+    assertGolden("malformed-read", run.out());
+    assertThat(run.out()).contains("  malformed-reply");
     assertThat(run.status()).isZero();
   }
 
   @Test
   void a_value_that_was_never_read_is_named_and_exits_with_2() throws Exception {
     CommandLineRun run = analyze(NEVER_READ);
-    assertThat(run.out()).contains("never read    value 3\n").contains("no anomalies found");
-    assertThat(run.out())
-        .contains(
-            "nothing-stable the test can't tell whether a value was lost. No successful read began"
-                + " late enough to check value 3");
+    assertGolden("never-read", run.out());
+    assertThat(run.out()).contains("  nothing-stable ");
     assertThat(run.status()).isEqualTo(2);
   }
 
@@ -283,7 +254,7 @@ class AnalyzeCommandTest {
     assertThat(results.propertyNames())
         .containsExactly(
             "stats", "availability", "workload", "valid?", "command", "findings", "explanations");
-    assertThat(results.at("/explanations/0/text/0").asString()).contains("asked to broadcast");
+    assertThat(results.at("/explanations/0/text/0").asString()).contains("process 0");
     assertThat(results.at("/workload/lost/0").asLong()).isEqualTo(3);
     assertThat(run.status()).isEqualTo(1);
   }
@@ -291,7 +262,7 @@ class AnalyzeCommandTest {
   @Test
   void a_malformed_line_is_named_and_exits_with_254() throws Exception {
     CommandLineRun run = analyze(GOOD + "{:type :ok}\n");
-    assertThat(run.err()).startsWith("glomers: history.edn:5: \"process\" is missing; expected");
+    assertGolden("malformed-line", run.err());
     assertThat(run.out()).isEmpty();
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
@@ -306,9 +277,7 @@ class AnalyzeCommandTest {
     Files.writeString(directory.resolve("history.edn"), GOOD);
     Files.writeString(directory.resolve(name), text + "\n");
     CommandLineRun run = CommandLineRun.of(directory, "analyze", name);
-    assertThat(run.err())
-        .startsWith(
-            "glomers: " + name + " is not a history file. That test's history is in history.edn");
+    assertGolden("not-a-history-" + name, run.err());
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 

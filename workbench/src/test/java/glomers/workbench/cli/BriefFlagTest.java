@@ -1,30 +1,25 @@
 package glomers.workbench.cli;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("golden")
 class BriefFlagTest {
   @TempDir private Path directory;
 
   @Test
   void brief_results_say_what_was_lost_and_why() throws Exception {
     CommandLineRun run = simulate("--seed", "2", "--brief");
-    assertThat(run.out().lines().map(line -> line.strip().split("  ", -1)[0]).toList())
-        .startsWith(
-            "relay: 5 nodes, 10 s, rate 5, topology total, partition every 10 s or so, seed 2")
-        .contains("values", "stable after", "messages", "lost", "why was")
-        .doesNotContain("operations", "nodes quiet", "stored in", "report", "to repeat it");
-    assertThat(run.out())
-        .containsOnlyOnce("why was")
-        .contains("Nobody sent it to")
-        .endsWith("┻━┻\n");
+    assertGolden("lost", run.out());
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -46,8 +41,7 @@ class BriefFlagTest {
             "--seed",
             "3",
             "--brief");
-    assertThat(run.out())
-        .contains(", 0 lost, ", "value 0 missing?", "restarted without the value.");
+    assertGolden("missing", run.out());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** This program's retry arrives at the very moment of the final reads, so nothing can be shrunk. */
 @Tag("slow")
+@Tag("golden")
 class LateValueTest {
   private static final String RETRIES_AFTER_TEN_SECONDS =
       """
@@ -51,14 +53,8 @@ class LateValueTest {
   void a_failure_that_is_not_shrunk_is_explained(@TempDir Path directory) throws Exception {
     Path program = Files.createDirectories(directory.resolve("mine"));
     Files.writeString(program.resolve("Mine.java"), RETRIES_AFTER_TEN_SECONDS);
-    assertThat(CommandLineRun.of(directory, "learn", "mine", "--once").out())
-        .doesNotContain("Smallest case")
-        .contains(
-            "Every value would reach every node if the test ran longer.",
-            "5 nodes, 4.1 s, rate 10",
-            "why was value 21 lost?",
-            "before the final reads: until then, it got no further than n1.",
-            "It reached n0, n2 only after that.",
-            "The value is just late: given more time, it would have reached n3, n4 a moment later.");
+    CommandLineRun run = CommandLineRun.of(directory, "learn", "mine", "--once");
+    assertThat(run.status()).isOne();
+    assertGolden("late", run.out().replaceAll(" +\\d+\\.\\d\\d s\n", "\n"));
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.text.Directories;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code analyze} names the mistake in a store of the real Maelstrom as {@code test} would. */
+@Tag("golden")
 class MaelstromCausesTest {
   private static final Path DEBUG_PRINT = MaelstromStoreTest.LOST.resolveSibling("debug-print");
   private static final String HEAD = "2026-01-02 10:00:01,000{GMT}\tWARN\t[%s] maelstrom.process: ";
@@ -73,10 +76,7 @@ class MaelstromCausesTest {
   @Test
   void only_the_nodes_that_stopped_replying_are_named() throws Exception {
     unpack("silenced-one-node");
-    assertThat(
-            analyze().out().lines().filter(line -> line.matches(".*(replied|replies|replying).*")))
-        .containsExactly(
-            "  no-answer     n1 seems to have stopped replying after 2.505 s: 7 operations timed out");
+    assertGolden("one-node-silenced", analyze().out());
   }
 
   @Test
@@ -106,16 +106,13 @@ class MaelstromCausesTest {
   @Test
   void one_sentence_tells_of_all_losses_of_a_fan_out() throws Exception {
     unpack("eleven-nodes");
-    assertThat(analyze().out())
-        .contains("n2 sent it to n1, n3, n4, n5, n6, n8, n9, n10 between 0.276 s and 0.288 s")
-        .contains("Nobody sent it to n1, n3, n4, n5, n6, n8, n9, n10 again.");
+    assertGolden("fan-out", analyze().out());
   }
 
   @Test
   void an_exception_is_part_of_the_explanation() throws Exception {
     unpack("java-exception");
-    assertThat(results().at("/explanations/0/text").toString())
-        .contains("n0's timer task threw NullPointerException at BroadcastNode.java:72");
+    assertGolden("exception", analyze().out());
   }
 
   @Test
@@ -129,12 +126,8 @@ class MaelstromCausesTest {
   void nothing_is_claimed_about_what_a_node_sent_after_maelstrom_stopped_reading_it()
       throws Exception {
     unpack("java-exception");
-    assertThat(results().at("/explanations/0/text").toString())
-        .contains("n0 did not send it to any other");
     writeLog(HEAD.formatted("n0 stdout") + "Error!\njava.lang.Error: odd\n");
-    assertThat(results().at("/explanations/0/text").toString())
-        .contains("n0 had the value, but Maelstrom stopped reading the output of that node.")
-        .doesNotContain("any other node", "Nobody sent");
+    assertGolden("origin-unread", analyze().out());
   }
 
   @ParameterizedTest

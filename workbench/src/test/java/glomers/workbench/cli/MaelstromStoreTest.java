@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.text.Directories;
@@ -20,10 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code analyze} on whole stores of the real Maelstrom. Their README says where they are from. */
+@Tag("golden")
 class MaelstromStoreTest {
   static final Path LOST = Path.of("../docs/stores/3b-partition").toAbsolutePath().normalize();
   private static final Path STORES = Path.of("src/test/resources/journals");
@@ -34,13 +37,7 @@ class MaelstromStoreTest {
   void a_loss_is_explained_with_its_nodes_its_message_and_its_partition() throws Exception {
     copy(LOST, run());
     CommandLineRun run = CommandLineRun.of(directory, "analyze", "run");
-    assertThat(run.out())
-        .contains("  messages      160 between nodes (1.6 per operation), 218 with clients\n")
-        .contains("  partition     3 in total, affecting 54 messages\n")
-        .contains(
-            "n2 sent it to n1 at 0.327 s (message 26, type broadcast), but partition 1 stopped it"
-                + " (majority: n0 n2 n3 | n1 n4, from 0.272 s to 4.471 s).")
-        .doesNotContain("node of client", "process", "seed");
+    assertGolden("partition", run.out());
     assertThat(run.status()).isEqualTo(1);
     Path page = directory.resolve(run.out().replaceFirst("(?s).*report +(\\S+).*", "$1"));
     assertThat(page).content().contains("\"messages\":{").doesNotContain("\"seed\"");
@@ -61,9 +58,7 @@ class MaelstromStoreTest {
 
   @Test
   void a_value_that_nobody_sent_to_a_node_is_not_blamed_on_the_network() throws Exception {
-    assertThat(analyze("practice").out())
-        .contains("Nobody sent it to n0: it got no further than n1, n2.")
-        .doesNotContain("partition");
+    assertGolden("never-sent", analyze("practice").out());
     assertThat(directory.resolve("store")).doesNotExist();
   }
 
@@ -89,20 +84,12 @@ class MaelstromStoreTest {
   @Test
   void a_run_that_is_valid_by_luck_gets_a_finding_which_counts_if_strict() throws Exception {
     CommandLineRun run = analyze("first-peer-only");
-    assertThat(run.out())
-        .contains(
-            "not-everywhere in the read at 13.219 s, n1 lacked values that other nodes had at the"
-                + " end: [1, 4, 5, 6, 7] and 6 more",
-            "Other nodes with this finding: n2, n3, n4")
-        .contains("With --strict, the test would be invalid.")
-        .contains("test would call it invalid (finding: not-everywhere).");
+    assertGolden("valid-by-luck", run.out());
+    assertThat(run.out()).contains("  not-everywhere ");
     assertThat(run.status()).isZero();
     assertThat(again("--strict").status()).isEqualTo(1);
     Directories.delete(run().resolve("net-journal"));
-    assertThat(again().out())
-        .contains(
-            "not-everywhere in the read at 13.219 s, the node of client process 1 lacked values",
-            "the node of client process 3");
+    assertGolden("valid-by-luck-without-journal", again().out());
   }
 
   @Test
@@ -116,17 +103,10 @@ class MaelstromStoreTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          malformed-reply | n0 answered topology with a topology_ok that Maelstrom rejects because it has the unexpected key "note". The reply was {:type "topology_ok", :in_reply_to 1, :note "hello"}, and Maelstrom reported {:note disallowed-key}
-          dead-node       | n1 crashed with exit status 1: cannot handle this message
-          error-text      | the error "crash" (once). The first error message was "cannot cast Integer to Long"
-          """)
-  void a_run_that_crashed_is_invalid_and_says_why(String store, String why) throws Exception {
+  @ValueSource(strings = {"malformed-reply", "dead-node", "error-text"})
+  void a_run_that_crashed_is_invalid_and_says_why(String store) throws Exception {
     CommandLineRun run = analyze(store);
-    assertThat(run.out()).contains(why).contains("Analysis invalid!");
+    assertGolden(store, run.out());
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -152,8 +132,7 @@ class MaelstromStoreTest {
         .asString()
         .startsWith("  no-messages   messages can't be shown: ")
         .contains(why);
-    assertThat(run.out())
-        .contains("19 lost", "The node of client process 2 was asked to broadcast it");
+    assertThat(run.out()).contains("19 lost", "client process 2");
     assertThat(run.err()).isEmpty();
     assertThat(run.status()).isEqualTo(1);
   }

@@ -1,17 +1,20 @@
 package glomers.workbench.cli;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code analyze} quotes the log of a node that went silent, if it ends with an error. */
+@Tag("golden")
 class QuotedLogsTest {
   private static final String PANIC =
       "panic: index %d out of range\n\ngoroutine 6 [running]:\nmain.read()\n\t/src/main.go:%d +0x1a\n";
@@ -53,10 +56,7 @@ class QuotedLogsTest {
     unpack("relay-crashes");
     Files.writeString(run().resolve("jepsen.log"), "");
     log("n0", PANIC.formatted(1, 7));
-    assertThat(analyze().out())
-        .containsPattern("  no-answer .*\n +The log of n1 ends with an error:\n")
-        .containsOnlyOnce("IndexError")
-        .doesNotContain("panic", "crashed", "no cause");
+    assertGolden("only-silent-node", analyze().out());
   }
 
   @Test
@@ -69,12 +69,9 @@ class QuotedLogsTest {
   @Test
   void nodes_with_the_error_of_the_crashed_node_share_its_quote() throws Exception {
     unpack("go-no-handler");
-    assertThat(analyze().out())
-        .containsOnlyOnce("No handler for")
-        .contains("timed out\n                The error in n1's log also occurred on n0, n2\n");
+    assertGolden("shared-quote", analyze().out());
     Files.delete(run().resolve("net-journal/0.fressian"));
-    assertThat(analyze().out())
-        .contains("no-messages", "error in n1's log also occurred on n0, n2\n");
+    assertGolden("shared-quote-without-journal", analyze().out());
   }
 
   @Test
@@ -83,10 +80,7 @@ class QuotedLogsTest {
     Files.writeString(run().resolve("node-logs/n0.log"), "I have a plan\n" + PANIC.formatted(1, 7));
     Files.writeString(run().resolve("node-logs/n1.log"), PANIC.formatted(1, 8));
     Files.writeString(run().resolve("node-logs/n2.log"), PANIC.formatted(25, 7));
-    assertThat(analyze().out())
-        .containsSubsequence(
-            "log of n0", "main.go:7", "log of n1", "main.go:8", "n0's log also occurred on n2\n")
-        .doesNotContain("index 25");
+    assertGolden("same-line", analyze().out());
   }
 
   @Test
@@ -103,20 +97,13 @@ class QuotedLogsTest {
     Files.writeString(logs.resolve("n0.log"), wrapped.formatted("ArithmeticException"));
     Files.writeString(logs.resolve("n1.log"), wrapped.formatted("NullPointerException"));
     Files.writeString(logs.resolve("n2.log"), wrapped.formatted("ArithmeticException"));
-    assertThat(analyze().out())
-        .containsSubsequence("n0", "ArithmeticException", "n1", "NullPointerException")
-        .contains("error in n0's log also occurred on n2\n");
+    assertGolden("same-cause", analyze().out());
   }
 
   @Test
   void an_explanation_says_that_a_node_on_the_way_had_stopped_replying() throws Exception {
     unpack("relay-crashes");
-    assertThat(analyze().out())
-        .containsSubsequence(
-            "value 13 lost?",
-            "Nobody sent it to n2: it got no further than n0.\n",
-            "n1 had stopped replying before the value arrived: it sent nothing after 1.79",
-            "value 17 lost?");
+    assertGolden("relay-stopped", analyze().out());
   }
 
   @Test

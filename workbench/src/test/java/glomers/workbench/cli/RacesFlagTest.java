@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.runner.UserException;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("golden")
 class RacesFlagTest {
   private static final String MAP = "unacked = new HashMap<>()";
 
@@ -32,18 +34,7 @@ class RacesFlagTest {
   @Test
   void a_missing_lock_is_shown_with_its_lines_and_nothing_is_stored() throws Exception {
     CommandLineRun run = races("--program", "mine");
-    assertThat(run.out())
-        .startsWith(
-            """
-            mine: 1 race
-              `unacked`, a HashMap (BroadcastNode.java:28), is changed by `broadcast` (line 50) while \
-            `resend` (line 57) may iterate over it, and no lock prevents this. \
-            The same problem occurs at lines 49, 51, 58, 65
-                BroadcastNode.java:50  unacked.put(value, targets);
-                BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet()) {
-            mine: this thread interleaving breaks the program
-            """)
-        .endsWith("  two threads use one HashMap at the same time, and no lock protects it\n");
+    assertGolden("missing-lock", run.out());
     assertThat(run.status()).isEqualTo(1);
     assertThat(directory.resolve("store")).doesNotExist();
   }

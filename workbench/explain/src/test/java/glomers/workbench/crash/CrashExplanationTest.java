@@ -1,5 +1,6 @@
 package glomers.workbench.crash;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body.Broadcast;
@@ -20,12 +21,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two nodes, and value 7 at 0 s. */
+@Tag("golden")
 class CrashExplanationTest {
   private static final String CUT =
       "{\"fault\": \"partition\", \"from\": \"0 s\", \"to\": \"2 s\", \"cut\": [\"n0 <-> n1\"]}";
@@ -34,92 +37,69 @@ class CrashExplanationTest {
 
   @Test
   void a_node_lost_what_another_still_has() throws Exception {
-    assertThat(why(Mistake.WITHOUT_SYNC, "n1", crash("crash", "1 s", "1.2 s", "\"n0\"")))
-        .containsExactly(
-            "n0 crashed at 1.000 s (crash 1), and restarted without the value.",
-            "n0 had appended data to its disk without syncing: 7.",
-            "n1 had the value at the time of the crash.",
-            "Nobody sent it to n0 again.");
+    assertGolden(
+        "peer-has-it", why(Mistake.WITHOUT_SYNC, "n1", crash("crash", "1 s", "1.2 s", "\"n0\"")));
   }
 
   @Test
   void all_nodes_lost_it() throws Exception {
-    assertThat(why(Mistake.WITHOUT_SYNC, "n0", crash("blackout", "1 s", "1.2 s", "\"n0\", \"n1\"")))
-        .containsExactly(
-            "n0, n1 crashed at 1.000 s (blackout 1), and restarted without the value.",
-            "n0 had appended data to its disk without syncing: 7.",
-            "n1 had appended data to its disk without syncing: 7.");
+    assertGolden(
+        "blackout",
+        why(Mistake.WITHOUT_SYNC, "n0", crash("blackout", "1 s", "1.2 s", "\"n0\", \"n1\"")));
   }
 
   /** n1 got it, but nothing shows that it still had it at 1 s. */
   @Test
   void one_node_after_the_other_lost_it() throws Exception {
-    assertThat(
-            why(
-                Mistake.WITHOUT_SYNC,
-                "n0",
-                crash("crash", "0.5 s", "0.6 s", "\"n1\""),
-                crash("crash", "1 s", "1.2 s", "\"n0\"")))
-        .containsExactly(
-            "n1 crashed at 0.500 s (crash 1), and restarted without the value.",
-            "n1 had appended data to its disk without syncing: 7.",
-            "n0 had the value at the time of the crash.",
-            "Nobody sent it to n1 again.",
-            "n0 crashed at 1.000 s (crash 2), and restarted without the value.",
-            "n0 had appended data to its disk without syncing: 7.",
-            "Nobody sent it to n0 again.");
+    assertGolden(
+        "one-after-another",
+        why(
+            Mistake.WITHOUT_SYNC,
+            "n0",
+            crash("crash", "0.5 s", "0.6 s", "\"n1\""),
+            crash("crash", "1 s", "1.2 s", "\"n0\"")));
   }
 
   @Test
   void the_only_node_that_had_it_lost_it() throws Exception {
-    assertThat(why(Mistake.WITHOUT_SYNC, "n0", CUT, crash("crash", "1 s", "1.2 s", "\"n0\"")))
-        .startsWith(
-            "n0 crashed at 1.000 s (crash 1), and restarted without the value.",
-            "n0 had appended data to its disk without syncing: 7.",
-            "No other node had the value at the time of the crash.");
+    assertGolden(
+        "only-copy",
+        why(Mistake.WITHOUT_SYNC, "n0", CUT, crash("crash", "1 s", "1.2 s", "\"n0\"")));
   }
 
   /** Output 1 is the reply, and 2 the sync. */
   @Test
   void it_was_lost_in_the_handler_that_acknowledged_it() throws Exception {
     String crash = crash("crash", "0 s", "0.2 s", "\"n0\"").replace("}", ", \"at-output\": 2}");
-    assertThat(why(Mistake.REPLIES_FIRST, "n0", crash))
-        .containsExactly(
-            "n0 crashed at 0.000 s, in the middle of a handler (crash 1), and restarted without the"
-                + " value.",
-            "n0 had appended data to its disk without syncing: 7.",
-            "No other node had the value at the time of the crash.",
-            "Nobody sent it to n1: it got no further than n0.",
-            "n0 did not send it to any other node.");
+    assertGolden("in-handler", why(Mistake.REPLIES_FIRST, "n0", crash));
   }
 
   /** n1 has the value, but its reply is lost: so n0 sends the value again, and crashes then. */
   @Test
   void only_the_first_node_of_a_crash_was_in_a_handler() throws Exception {
     String both = crash("blackout", "0.4 s", "0.8 s", "\"n0\", \"n1\"");
-    assertThat(
-            why(
-                Mistake.WITHOUT_SYNC,
-                "n0",
-                CUT.replace("n0 <-> n1", "n1 -> n0"),
-                both.replace("}", ", \"at-output\": 1}")))
-        .first()
-        .isEqualTo(
-            "n0, n1 crashed at 0.500 s, in the middle of a handler on n0 (blackout 1), and"
-                + " restarted without the value.");
+    assertGolden(
+        "first-in-handler",
+        why(
+            Mistake.WITHOUT_SYNC,
+            "n0",
+            CUT.replace("n0 <-> n1", "n1 -> n0"),
+            both.replace("}", ", \"at-output\": 1}")));
   }
 
   @Test
   void a_node_that_still_had_to_send_it_did_not_after_its_crash() throws Exception {
-    assertThat(why(Mistake.OFFERS_ONCE, "n0", CUT, crash("crash", "1 s", "1.2 s", "\"n0\"")))
-        .endsWith("Nobody sent it to n1 again.", "n0 crashed at 1.000 s (crash 1).");
+    assertGolden(
+        "not-resent",
+        why(Mistake.OFFERS_ONCE, "n0", CUT, crash("crash", "1 s", "1.2 s", "\"n0\"")));
   }
 
   /** It had sent the value four times, which are too many to be told one by one. */
   @Test
   void a_node_that_had_sent_it_again_and_again_did_not_after_its_crash() throws Exception {
-    assertThat(why(Mistake.OFFERS_ONCE, "n0", CUT, crash("crash", "1.9 s", "1.95 s", "\"n0\"")))
-        .endsWith("n0 crashed at 1.900 s (crash 1).");
+    assertGolden(
+        "many-tries",
+        why(Mistake.OFFERS_ONCE, "n0", CUT, crash("crash", "1.9 s", "1.95 s", "\"n0\"")));
   }
 
   @Test
@@ -127,15 +107,13 @@ class CrashExplanationTest {
     assertThat(why(Mistake.OFFERS_ONCE, "n0", crash("crash", "0 s", "0.2 s", "\"n1\"")))
         .as("it is sent again")
         .isEmpty();
-    assertThat(
-            why(
-                Mistake.OFFERS_ONCE,
-                "n0",
-                crash("crash", "0 s", "1 s", "\"n1\""),
-                crash("crash", "0.1 s", "0.2 s", "\"n0\"")))
-        .startsWith(
-            "n0 sent it to n1 at 0.000 s (message 9, type broadcast), but n1 was down from 0.000 s"
-                + " to 1.000 s (crash 1).");
+    assertGolden(
+        "receiver-down",
+        why(
+            Mistake.OFFERS_ONCE,
+            "n0",
+            crash("crash", "0 s", "1 s", "\"n1\""),
+            crash("crash", "0.1 s", "0.2 s", "\"n0\"")));
   }
 
   /** The client asks n0 at 2 s, and waits until 7 s. */
@@ -170,8 +148,7 @@ class CrashExplanationTest {
         scenario(
             broadcast("0 s", "n0") + ", " + broadcast("1.5 s", "n1"),
             crash("blackout", "1 s", "2 s", "\"n0\", \"n1\""));
-    assertThat(explanations(Mistake.WITHOUT_SYNC, scenario).get(0).seen())
-        .contains("n1 was asked to broadcast it again at 1.500 s, but was down.");
+    assertGolden("asked-while-down", explanations(Mistake.WITHOUT_SYNC, scenario).get(0).seen());
   }
 
   private static String broadcast(String at, String node) {

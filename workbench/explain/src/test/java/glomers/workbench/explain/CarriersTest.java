@@ -1,17 +1,18 @@
 package glomers.workbench.explain;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which numbers in a message are values, and which only look like values. */
+@Tag("golden")
 class CarriersTest {
-  private static final String NOBODY = "Nobody sent it to n1: it got no further than n0.";
 
   @TempDir Path directory;
 
@@ -48,49 +49,48 @@ class CarriersTest {
   void a_number_that_happens_to_be_a_value_does_not_carry_it(String field) throws Exception {
     // Other fields are rejected, because the same path also holds a number that is no value.
     String other = field.replace("3", "1234567");
-    assertThat(
-            whyLost(
-                "{'type':'gossip','values':[5,6],%s}".formatted(field),
-                "{'type':'gossip','values':[5,6,9],%s}".formatted(other)))
-        .startsWith(NOBODY);
+    assertGolden(
+        "not-sent",
+        whyLost(
+            "{'type':'gossip','values':[5,6],%s}".formatted(field),
+            "{'type':'gossip','values':[5,6,9],%s}".formatted(other)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"round", "seq", "msg_id", "seqNum", "in-reply-to"})
   void some_fields_never_carry_a_value_whatever_they_hold(String field) throws Exception {
     String values = "{'type':'gossip','values':[5,6,9]}";
-    assertThat(whyLost(values, "{'type':'tick','%s':3}".formatted(field))).startsWith(NOBODY);
-    assertThat(whyLost(values, "{'type':'tick','%s-k':3}".formatted(field)))
-        .as("any other field does, if nothing speaks against it")
-        .startsWith(
-            "n0 sent it to n1 at 2.000 s (message 1, type tick), and it was delivered at 2.000 s.");
+    assertGolden("not-sent", whyLost(values, "{'type':'tick','%s':3}".formatted(field)));
+    assertGolden(
+        "sent-in-other-field", whyLost(values, "{'type':'tick','%s-k':3}".formatted(field)));
   }
 
   @Test
   void a_counter_is_rejected_at_the_first_number_that_its_sender_did_not_have_as_a_value()
       throws Exception {
-    assertThat(
-            whyLost(
-                "{'type':'gossip','value':5,'k':1}",
-                "{'type':'gossip','value':6,'k':2}",
-                "{'type':'gossip','value':9,'k':3}"))
-        .startsWith(NOBODY);
+    assertGolden(
+        "not-sent",
+        whyLost(
+            "{'type':'gossip','value':5,'k':1}",
+            "{'type':'gossip','value':6,'k':2}",
+            "{'type':'gossip','value':9,'k':3}"));
   }
 
   @Test
   void a_number_that_never_changes_beside_values_that_do_is_no_value() throws Exception {
-    assertThat(
-            whyLost(
-                "{'type':'gossip','value':5,'k':3}",
-                "{'type':'gossip','value':6,'k':3}",
-                "{'type':'gossip','value':9,'k':3}"))
-        .startsWith(NOBODY);
+    assertGolden(
+        "not-sent",
+        whyLost(
+            "{'type':'gossip','value':5,'k':3}",
+            "{'type':'gossip','value':6,'k':3}",
+            "{'type':'gossip','value':9,'k':3}"));
   }
 
   @Test
   void a_flag_beside_each_of_several_values_is_no_value() throws Exception {
-    assertThat(whyLost("{'type':'gossip','log':[[5,3],[6,3]]}", "{'type':'gossip','log':[[9,3]]}"))
-        .startsWith(NOBODY);
+    assertGolden(
+        "not-sent",
+        whyLost("{'type':'gossip','log':[[5,3],[6,3]]}", "{'type':'gossip','log':[[9,3]]}"));
   }
 
   @Test
@@ -105,10 +105,7 @@ class CarriersTest {
             .end()
             .read("n0", 9000, 5L, 6L, 3L)
             .read("n1", 9000, 5L);
-    assertThat(test.why(3, directory))
-        .startsWith(
-            "n0 sent it to n1 at 3.000 s (message 1, type delta), but the message was lost (loss"
-                + " 1).");
+    assertGolden("rare-place", test.why(3, directory));
   }
 
   @ParameterizedTest
@@ -135,13 +132,8 @@ class CarriersTest {
             .end()
             .read("n0", 9000, 5L, 6L, 3L)
             .read("n1", 9000);
-    String type = body.contains("type") ? ", type " + body.split("'")[3] : "";
-    assertThat(test.why(3, directory))
-        .containsExactly(
-            "n0 sent it to n1 at 2.000 s (message 0"
-                + type
-                + "), but the message was lost (loss 1).",
-            "Nobody sent it to n1 again.");
+    String type = body.contains("type") ? body.split("'")[3] : "no-type";
+    assertGolden("lost-in-" + type, test.why(3, directory));
   }
 
   @Test
@@ -158,8 +150,7 @@ class CarriersTest {
             .read("n0", 9000, 3L, 5L)
             .read("n1", 9000)
             .read("n2", 9000);
-    assertThat(test.why(3, directory))
-        .startsWith("Nobody sent it to n1, n2: it got no further than n0.");
+    assertGolden("rejected-path", test.why(3, directory));
   }
 
   @Test
@@ -174,14 +165,8 @@ class CarriersTest {
             .read("n0", 9000, 3L, 5L)
             .read("n1", 9000, 3L, 5L)
             .read("n2", 9000);
-    assertThat(test.why(3, directory))
-        .containsExactly(
-            "No message is known to have carried it to n2. But nodes also got values in ways that"
-                + " the workbench can't trace, so it is unclear how far this value spread.");
-    assertThat(test.why(5, directory))
-        .containsExactly(
-            "n0 sent it to n2 at 2.000 s (message 1, type broadcast), but the message was lost"
-                + " (loss 1).");
+    assertGolden("spread-unseen", test.why(3, directory));
+    assertGolden("lost-beside-unseen", test.why(5, directory));
   }
 
   /** n1 shows 3 and 5 without a message that brought 3, as the zeros of a list with a length. */
@@ -196,9 +181,8 @@ class CarriersTest {
             .read("n0", 9000, 3L, 5L)
             .read("n1", 9000, 3L, 5L)
             .read("n2", 9000);
-    assertThat(test.why(5, directory))
-        .startsWith("Nobody sent it to n2: it got no further than n0, n1.");
-    assertThat(test.why(3, directory)).singleElement().asString().contains("is unclear");
+    assertGolden("no-doubt", test.why(5, directory));
+    assertGolden("doubt-about-one", test.why(3, directory));
   }
 
   @Test
@@ -212,6 +196,6 @@ class CarriersTest {
             .read("n0", 9000, 3L, 5L)
             .read("n1", 9000, 3L)
             .read("n2", 9000);
-    assertThat(test.why(5, directory)).singleElement().asString().contains("is unclear");
+    assertGolden("doubt-about-all", test.why(5, directory));
   }
 }

@@ -1,21 +1,23 @@
 package glomers.workbench.explain;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only the final reads count as the end of a test, not earlier reads. */
+@Tag("golden")
 class EndOfTestTest {
   /** What reads show says more than usual causes. */
   @ParameterizedTest
-  @CsvSource({"text, '[\"7\"]'", "repeated, '[0, 0, 0]'", "unknown, [70]"})
+  @ValueSource(strings = {"text", "repeated", "unknown"})
   void reads_with_what_nobody_had_broadcast_are_shown_instead_of_usual_causes(
-      String how, String shown, @TempDir Path place) throws Exception {
+      String how, @TempDir Path place) throws Exception {
     Object[] values =
         switch (how) {
           case "text" -> new Object[] {"7"};
@@ -28,10 +30,7 @@ class EndOfTestTest {
             .broadcast(7, "n0", 1000, 1001)
             .end()
             .read("n0", 9000, values);
-    assertThat(test.why(7, place))
-        .containsExactly(
-            "n0 acknowledged it, but no read ever showed it.",
-            "The read from n0 at 9.000 s showed " + shown + ".");
+    assertGolden("odd-read-" + how, test.why(7, place));
   }
 
   private static final String BROADCAST = "{'type':'broadcast','message':7}";
@@ -51,12 +50,7 @@ class EndOfTestTest {
             .read("n0", 9000, 7L)
             .unansweredRead("n1", 9000)
             .read("n2", 9000);
-    assertThat(test.sentences(7, directory))
-        .containsExactly(
-            "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, n0 showed it, but n2 did not. n1 did not answer its final read. No client"
-                + " read from n3.",
-            "Nobody sent it to n2: it got no further than n0, n1, n3.");
+    assertGolden("failed-final-read", test.sentences(7, directory));
   }
 
   @Test
@@ -69,13 +63,7 @@ class EndOfTestTest {
             .end()
             .unansweredRead("n0", 9000)
             .unansweredRead("n1", 9000);
-    assertThat(test.sentences(7, directory))
-        .containsExactly(
-            "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, no read succeeded. n0, n1 did not answer their final reads.",
-            "The last successful read, from n1 at 3.000 s, did not show it.",
-            "Nobody sent it to n1 before 3.000 s: it got no further than n0.",
-            "n0 did not send it to any other node before 3.000 s.");
+    assertGolden("no-final-read", test.sentences(7, directory));
   }
 
   @Test
@@ -87,14 +75,7 @@ class EndOfTestTest {
             .read("n0", 9000, 7L)
             .read("n1", 9000)
             .delivered("n0", "n1", 9002, 9002, BROADCAST);
-    assertThat(test.sentences(7, directory))
-        .containsExactly(
-            "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, n0 showed it, but n1 did not.",
-            "Nobody sent it to n1 before 9.000 s: it got no further than n0.",
-            "n0 did not send it to any other node before 9.000 s.",
-            "n0 did not send it to n1 until 9.002 s, after the final reads had begun. Perhaps n0"
-                + " passes values on only when a message arrives.");
+    assertGolden("sent-after-final-read", test.sentences(7, directory));
   }
 
   /** In either order: which read of a node with two clients ends first is chance. */
@@ -111,7 +92,7 @@ class EndOfTestTest {
             .read("n1", 15_000, 7L)
             .read("n2", 9000)
             .unansweredRead("n2", 9000);
-    assertThat(test.seen(7, directory)).contains("At the end, n0, n1 showed it, but n2 did not.");
+    assertGolden("two-final-reads", test.seen(7, directory));
   }
 
   @Test
@@ -122,9 +103,6 @@ class EndOfTestTest {
             .end()
             .failedRead("n0", 9000, List.of("temporarily-unavailable", "busy"))
             .read("n1", 9000);
-    assertThat(test.seen(7, directory))
-        .contains(
-            "At the end, no node showed it. n0 failed its final read (it replied with the error"
-                + " \"temporarily-unavailable\").");
+    assertGolden("error-reply", test.seen(7, directory));
   }
 }

@@ -1,16 +1,19 @@
 package glomers.workbench.explain;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.history.Operation;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A value that reached a node, and that the node did not keep. */
+@Tag("golden")
 class ForgottenValueTest {
   private static final String BROADCAST = "{'type':'broadcast','message':7}";
 
@@ -19,12 +22,7 @@ class ForgottenValueTest {
   @Test
   void a_node_that_acknowledged_it_and_never_stored_it_is_reported() throws Exception {
     HandMade test = HandMade.nodes(1).broadcast(7, "n0", 1000, 1001).end().read("n0", 9000);
-    assertThat(test.sentences(7, directory))
-        .containsExactly(
-            "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, no node showed it.",
-            "n0 acknowledged it, but no read ever showed it.",
-            "n0 never showed any value.");
+    assertGolden("never-stored", test.sentences(7, directory));
   }
 
   @ParameterizedTest
@@ -42,10 +40,7 @@ class ForgottenValueTest {
     }
     List<String> why = test.end().read("n0", 9000, 8L).why(7, directory);
     assertThat(why).hasSize(overlap ? 2 : 1);
-    assertThat(
-            why.get(why.size() - 1)
-                .endsWith("handlers without a lock can overwrite each other's values."))
-        .isEqualTo(overlap);
+    assertGolden("overlap-" + overlap + "-shown-" + wasShown, why);
   }
 
   @Test
@@ -59,8 +54,7 @@ class ForgottenValueTest {
             .end()
             .read("n0", 9000, 7L)
             .read("n1", 9000, 7L);
-    assertThat(test.why(7, directory))
-        .containsExactly("n0 first showed it in the read at 9.000 s.");
+    assertGolden("never-acknowledged", test.why(7, directory));
   }
 
   @Test
@@ -72,8 +66,7 @@ class ForgottenValueTest {
             .end()
             .read("n1", 9000, 7L)
             .read("n0", 9000);
-    assertThat(test.why(7, directory))
-        .startsWith("n0 acknowledged it, but no read from n0 ever showed it.");
+    assertGolden("others-show-it", test.why(7, directory));
   }
 
   @Test
@@ -87,10 +80,7 @@ class ForgottenValueTest {
             .read("n0", 4000)
             .end()
             .read("n0", 9000);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "n0 showed it in the read at 3.000 s, but not in the later read at 4.000 s.",
-            "A common cause is code that resets the node's state or clears its list of values.");
+    assertGolden("forgotten", test.why(7, directory));
   }
 
   @Test
@@ -101,10 +91,7 @@ class ForgottenValueTest {
             .overlappingReads("n0", 2000, 2020, 7)
             .end()
             .read("n0", 9000, 7L);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "n0 showed it in the read at 2.000 s. The read at 2.001 s did not show it, but the two"
-                + " reads overlapped, so n0 may have handled them in reverse order.");
+    assertGolden("overlapping-reads", test.why(7, directory));
   }
 
   @Test
@@ -117,13 +104,7 @@ class ForgottenValueTest {
             .end()
             .read("n0", 9000, 7L)
             .read("n1", 9000);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 1.002"
-                + " s.",
-            "No read from n1 ever showed it.",
-            "Check when the broadcast message was sent, what it contained, and how it was"
-                + " handled.");
+    assertGolden("delivered-not-shown", test.why(7, directory));
   }
 
   @Test
@@ -136,13 +117,7 @@ class ForgottenValueTest {
             .read("n0", 3000, 7L)
             .end()
             .read("n0", 9000, 7L);
-    assertThat(test.sentences(7, directory))
-        .containsExactly(
-            "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "n0 still did not show it in the read at 2.000 s.",
-            "n0 first showed it in the read at 3.000 s.",
-            "The node may be acknowledging values before it stores them, or answering reads from an"
-                + " old copy.");
+    assertGolden("shown-late", test.sentences(7, directory));
   }
 
   /** A read right after the message proves no mistake; a later one does. */

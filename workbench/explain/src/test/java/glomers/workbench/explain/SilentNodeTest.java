@@ -1,14 +1,17 @@
 package glomers.workbench.explain;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.journal.Journal;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An explanation does not blame a node that could not act, or that nobody heard. */
+@Tag("golden")
 class SilentNodeTest {
   private static final String VALUE = "{'type':'broadcast','message':7}";
 
@@ -26,17 +29,14 @@ class SilentNodeTest {
             .end()
             .read("n1", 9000, 7L);
 
-    assertThat(String.join(" ", run.why(7, directory)))
-        .contains("Nobody sent it to n1")
-        .doesNotContain("stopped reading");
+    assertGolden("unread-later", run.why(7, directory));
   }
 
   @Test
   void a_node_that_stopped_after_it_got_the_value_still_counts_as_reached() throws Exception {
-    assertThat(atRelay().end().unansweredRead("n1", 9000).read("n2", 9001).why(7, directory))
-        .containsExactly(
-            "Nobody sent it to n2: it got no further than n0, n1.",
-            "n1 stopped replying: it sent nothing after 0.200 s, despite requests from clients.");
+    assertGolden(
+        "stopped-later",
+        atRelay().end().unansweredRead("n1", 9000).read("n2", 9001).why(7, directory));
   }
 
   @Test
@@ -51,10 +51,7 @@ class SilentNodeTest {
             .unansweredRead("n1", 9000)
             .read("n2", 9001);
 
-    assertThat(run.why(7, directory))
-        .endsWith(
-            "n1 had stopped replying before the value arrived: it sent nothing after 0.050 s,"
-                + " despite requests from clients.");
+    assertGolden("stopped-earlier", run.why(7, directory));
   }
 
   @Test
@@ -67,9 +64,7 @@ class SilentNodeTest {
             .unansweredRead("n0", 9000)
             .read("n1", 9001);
 
-    assertThat(run.why(7, directory))
-        .endsWith(
-            "n0 stopped replying: it sent nothing after 0.110 s, despite requests from clients.");
+    assertGolden("origin-stopped", run.why(7, directory));
   }
 
   @Test
@@ -97,12 +92,9 @@ class SilentNodeTest {
             .end()
             .read("n1", 9000)
             .read("n2", 9001);
-    String[] guesses = {"Nobody sent it to n1 again", "was still waiting for a reply"};
 
-    assertThat(String.join(" ", run.silenced("n1").why(7, directory))).contains(guesses);
-    assertThat(String.join(" ", run.silenced("n0").why(7, directory)))
-        .contains("had stopped reading n0's output")
-        .doesNotContain(guesses);
+    assertGolden("receiver-silenced", run.silenced("n1").why(7, directory));
+    assertGolden("sender-silenced", run.silenced("n0").why(7, directory));
   }
 
   /** The value reaches n1, whose last message acknowledges it. */

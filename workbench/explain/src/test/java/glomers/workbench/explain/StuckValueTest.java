@@ -1,16 +1,19 @@
 package glomers.workbench.explain;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.scenario.FaultKind;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value that did not reach a node: which nodes had it, which sent it, and what stopped it. */
+@Tag("golden")
 class StuckValueTest {
   private static final String PASS = "{'type':'pass','value':7}";
   private static final String BROADCAST = "{'type':'broadcast','message':7}";
@@ -34,17 +37,7 @@ class StuckValueTest {
             .read("n0", 3500)
             .end()
             .read("n0", 9000, 7L);
-    assertThat(test.sentences(7, directory))
-        .containsExactly(
-            "n3 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "n0 still did not show it in the read at 3.500 s.",
-            "Nobody sent it to n0 before 3.500 s: it got no further than n2, n3.",
-            "n2 sent it to n1 at 1.001 s (message 1, type pass), but partition 1 stopped it"
-                + " (majority: n0 n1 | n2 n3, from 0.500 s to 5.000 s).",
-            "n2 sent it to n1 another 2 times (most recently at 3.001 s), but partition 1 stopped"
-                + " them all.",
-            "It finally reached n0 by this route: n3 -> n2 at 1.001 s, n2 -> n1 at 5.001 s, n1 ->"
-                + " n0 at 5.002 s.");
+    assertGolden("stuck-hops-away", test.sentences(7, directory));
   }
 
   @ParameterizedTest
@@ -57,8 +50,9 @@ class StuckValueTest {
     for (int i = 0; i < messages; i++) {
       test.lost("n0", "n1", 1001 + i, "partition 1", PASS);
     }
-    assertThat(test.end().read("n0", 9000, 7L).read("n1", 9000).why(7, directory))
-        .endsWith("Nobody sent it to n1 again.");
+    assertGolden(
+        "lost-messages-" + messages,
+        test.end().read("n0", 9000, 7L).read("n1", 9000).why(7, directory));
   }
 
   @ParameterizedTest
@@ -76,8 +70,7 @@ class StuckValueTest {
             .end()
             .read("n1", 9000, 7L);
 
-    assertThat(test.why(7, directory).contains("Nobody sent it to n1 again before 3.500 s."))
-        .isEqualTo(sender.equals("n2"));
+    assertGolden("later-sent-by-" + sender, test.why(7, directory));
   }
 
   @Test
@@ -92,10 +85,7 @@ class StuckValueTest {
             .read("n0", 9000, 7L)
             .read("n1", 9000);
 
-    assertThat(test.why(7, directory))
-        .endsWith(
-            "The value reached n1 in a reply, 220 ms after n1 had sent the request.",
-            Advice.TIMED_OUT.text());
+    assertGolden("ignored-reply", test.why(7, directory));
   }
 
   @Test
@@ -116,11 +106,7 @@ class StuckValueTest {
               .end()
               .read("n0", 9000, value)
               .read("n1", 9000);
-      assertThat(String.join("\n", test.why(value, directory)))
-          .matches(
-              value == 0
-                  ? "The value 0 had not appeared in any message .* omitempty.*\nn0 sent it to n1 at 1.001 s.*"
-                  : "Nobody sent it to n1.*\nn0 did not send it to any other node.");
+      assertGolden("omitted-value-" + value, test.why(value, directory));
     }
   }
 
@@ -135,10 +121,7 @@ class StuckValueTest {
             .end()
             .read("n0", 9000, 0L)
             .read("n1", 9000);
-    assertThat(test.why(0, directory))
-        .containsExactly(
-            "Nobody sent it to n1: it got no further than n0.",
-            "n0 did not send it to any other node.");
+    assertGolden("heartbeat", test.why(0, directory));
   }
 
   /** The read comes between the hops: the last message is in flight, and was not the cause. */
@@ -155,21 +138,16 @@ class StuckValueTest {
             .read("n0", 5003)
             .end()
             .read("n0", 9000, 7L);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "n2 sent it to n1 at 1.001 s (message 0, type pass), but partition 1 stopped it"
-                + " (one: n2 | n0 n1, from 0.500 s to 5.000 s).",
-            "n1 sent it to n0 at 5.002 s (message 2, type pass), and it was delivered at 5.004 s.",
-            "It finally reached n0 by this route: n2 -> n1 at 5.002 s, n1 -> n0 at 5.004 s.");
+    assertGolden("just-crossed-the-cut", test.why(7, directory));
   }
 
   @Test
   void whether_a_node_was_not_read_again_or_its_later_reads_failed_is_told_apart()
       throws Exception {
-    assertThat(stuck().end().read("n0", 9000, 7L).why(7, directory))
-        .endsWith("No client read from n1 again.");
-    assertThat(stuck().failedRead("n1", 8000, 11).end().read("n0", 9000, 7L).why(7, directory))
-        .endsWith("No later read from n1 succeeded.");
+    assertGolden("not-read-again", stuck().end().read("n0", 9000, 7L).why(7, directory));
+    assertGolden(
+        "later-read-failed",
+        stuck().failedRead("n1", 8000, 11).end().read("n0", 9000, 7L).why(7, directory));
   }
 
   /** The lost message need not carry the value. */
@@ -188,14 +166,7 @@ class StuckValueTest {
             .delivered("n1", "n0", 3401, 3401, PASS)
             .end()
             .read("n0", 9000, 7L);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "Nobody sent it to n0 before 3.000 s: it got no further than n2.",
-            "n2 did not send it to any other node before 3.000 s.",
-            "One of n2's last messages to n1 before 3.000 s was sent at 0.400 s (message 1, type sync), but"
-                + " partition 1 stopped it (one: n2 | n0 n1, from 0.100 s to 5.000 s). Perhaps n2"
-                + " was still waiting for a reply.",
-            "It finally reached n0 by this route: n2 -> n1 at 3.400 s, n1 -> n0 at 3.401 s.");
+    assertGolden("silent-sender", test.why(7, directory));
   }
 
   /** The answer of n2 has the id that the lost message to n1 had. */
@@ -213,10 +184,8 @@ class StuckValueTest {
                   "n2", "n0", 1002, 1003, "{'type':'pass_ok','in_reply_to':" + ofAnother + "}")
               .end()
               .read("n1", 9000);
-      String shared =
-          "n0's messages to n1 and n2 had the same msg_id, 1, and n2 replied. Perhaps n0 counted"
-              + " that as a reply from n1, too.";
-      assertThat(test.why(7, directory).contains(shared)).isEqualTo(isShared);
+
+      assertGolden("id-shared-with-peer-" + isShared, test.why(7, directory));
     }
   }
 
@@ -238,8 +207,7 @@ class StuckValueTest {
                   "{'type':'ok'," + earlier.replace("msg_id", "in_reply_to"))
               .end()
               .read("n1", 9000);
-      assertThat(test.why(7, directory).stream().anyMatch(line -> line.contains("same msg_id, 1")))
-          .isEqualTo(isShared);
+      assertGolden("id-shared-with-earlier-" + isShared, test.why(7, directory));
     }
   }
 
@@ -254,10 +222,7 @@ class StuckValueTest {
       test.lost("n0", "n1", 1000 + id, "loss 1", "{'type':'pass','value':7,'msg_id':" + id + "}");
     }
     test.delivered("n1", "n0", 1100, 1101, "{'type':'ok','in_reply_to':1}").end().read("n1", 9000);
-    assertThat(test.why(7, directory))
-        .last()
-        .asString()
-        .contains("the same msg_id, 1, and n1 replied to it.");
+    assertGolden("id-shared-attempts-" + attempts, test.why(7, directory));
   }
 
   /** The workbench reads the last line of a process only after it has killed the process. */
@@ -271,7 +236,7 @@ class StuckValueTest {
             .end()
             .read("n0", 9000, 7L)
             .read("n1", 9000);
-    assertThat(test.why(7, directory)).endsWith("n0 crashed at 2.000 s (crash 1).");
+    assertGolden("read-during-crash", test.why(7, directory));
   }
 
   /** A read of n1 lacks the value, which never comes there. */
@@ -296,17 +261,7 @@ class StuckValueTest {
             .read("n5", 3000)
             .end()
             .read("n5", 9000, 7L);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "Nobody sent it to n5 before 3.000 s: it got no further than n0.",
-            "n0 sent it to n4 at 1.001 s (message 3, type pass), but the message was lost (loss"
-                + " 1).",
-            "n0 sent it to n1 at 1.001 s (message 0, type pass), but the message was lost (loss"
-                + " 1).",
-            "n0 sent it to n2 at 1.001 s (message 1, type pass), but the message was lost (loss"
-                + " 1).",
-            "It was also sent over 1 other link, but did not arrive before 3.000 s.",
-            "It finally reached n5 by this route: n0 -> n4 at 5.001 s, n4 -> n5 at 5.002 s.");
+    assertGolden("many-links", test.why(7, directory));
   }
 
   @Test
@@ -315,11 +270,7 @@ class StuckValueTest {
     for (int hop = 1; hop <= 26; hop++) {
       test.delivered("n" + (hop - 1), "n" + hop, 2000 + hop, 2000 + hop, PASS);
     }
-    assertThat(test.end().read("n26", 9000, 7L).why(7, directory))
-        .last()
-        .asString()
-        .startsWith("It finally reached n26 by this route: n2 -> n3 at 2.003 s, n3 -> n4 at")
-        .endsWith(", n25 -> n26 at 2.026 s (the last 24 of 26 hops).");
+    assertGolden("long-route", test.end().read("n26", 9000, 7L).why(7, directory));
   }
 
   @Test
@@ -334,11 +285,7 @@ class StuckValueTest {
             .read("n1", 9000, 7L)
             .read("n2", 9000)
             .read("n3", 9000);
-    assertThat(test.sentences(7, directory))
-        .containsExactly(
-            "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "At the end, n0, n1 showed it, but n2, n3 did not.",
-            "Nobody sent it to n2, n3: it got no further than n0, n1.");
+    assertGolden("not-forwarded", test.sentences(7, directory));
   }
 
   @Test
@@ -353,12 +300,7 @@ class StuckValueTest {
             .read("n0", 9000, 7L)
             .read("n1", 9000)
             .read("n2", 9000);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "n0 sent it to n1 at 1.001 s (message 0, type broadcast), but one-way 1 stopped it (n0"
-                + " -> n1, from 0.500 s to 2.000 s).",
-            "Nobody sent it to n1 again.",
-            "Nobody sent it to n2: it got no further than n0.");
+    assertGolden("nodes-behind", test.why(7, directory));
   }
 
   @Test
@@ -373,13 +315,7 @@ class StuckValueTest {
             .end()
             .read("n0", 9000, 7L)
             .read("n1", 9000);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but the network lost it (loss"
-                + " 1: 20% of the messages, from 0.500 s to 2.000 s).",
-            "n0 sent it to n1 at 1.200 s (message 1, type broadcast), but it was dropped at 1.200 s because n1's STDIN was full or closed.",
-            "n0 sent it to n1 at 8.999 s (message 2, type broadcast), and it was still in flight"
-                + " when the test ended.");
+    assertGolden("kinds-of-fault", test.why(7, directory));
   }
 
   @Test
@@ -394,11 +330,7 @@ class StuckValueTest {
             .delivered("n1", "n2", 6000, 6100, BROADCAST)
             .end()
             .read("n2", 9000, 7L);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "Nobody sent it to n2 before 3.000 s: it got no further than n0, n1.",
-            "n1 was paused from 0.900 s to 6.000 s (pause 1).",
-            "It finally reached n2 by this route: n0 -> n1 at 1.101 s, n1 -> n2 at 6.100 s.");
+    assertGolden("paused-relay", test.why(7, directory));
   }
 
   @Test
@@ -411,11 +343,7 @@ class StuckValueTest {
             .read("n1", 2000)
             .end()
             .read("n1", 9000, 7L);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 3.001"
-                + " s, delayed by a slow network (slow 1, from 1.000 s to 2.000 s).",
-            "n1 got it at 3.001 s, from n0.");
+    assertGolden("in-flight", test.why(7, directory));
   }
 
   @Test
@@ -435,13 +363,7 @@ class StuckValueTest {
             .read("n1", 3000)
             .end()
             .read("n1", 9000, 7L);
-    assertThat(test.why(7, directory))
-        .containsExactly(
-            "n0 sent it to n1 at 1.001 s (message 0, type broadcast), and it was delivered at 4.001"
-                + " s.",
-            "n0 sent it to n1 at 1.500 s (message 1, type broadcast), but the network lost it (loss 1: 50% of"
-                + " the messages, from 0.500 s to 2.000 s).",
-            "n1 got it at 4.001 s, from n0.");
+    assertGolden("duplicates", test.why(7, directory));
   }
 
   @Test
@@ -454,12 +376,6 @@ class StuckValueTest {
             .delivered("n1", "n2", 4000, 4000, BROADCAST)
             .end()
             .read("n2", 9000, 7L);
-    assertThat(test.sentences(7, directory))
-        .containsExactly(
-            "n0 was asked to broadcast it at 1.000 s, and acknowledged it at 1.001 s.",
-            "n1 was asked to broadcast it again at 2.000 s, but did not reply in time.",
-            "n2 still did not show it in the read at 3.000 s.",
-            "Nobody sent it to n2 before 3.000 s: it got no further than n0, n1.",
-            "n2 got it at 4.000 s, from n1.");
+    assertGolden("two-origins", test.sentences(7, directory));
   }
 }

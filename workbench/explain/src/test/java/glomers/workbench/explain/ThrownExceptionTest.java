@@ -1,5 +1,6 @@
 package glomers.workbench.explain;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
@@ -30,10 +31,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An exception that the program threw is part of the explanation of what it caused. */
+@Tag("golden")
 class ThrownExceptionTest {
   private static final String LOST = "{'type':'broadcast','message':7}";
 
@@ -161,14 +164,7 @@ class ThrownExceptionTest {
     node.runLater(Duration.ofMillis(2), ThrownExceptionTest::fail);
     environment.advance(Duration.ofMillis(2));
 
-    assertThat(why(log(environment.log()), 7))
-        .containsExactly(
-            "n0 sent it to n1 at 1.100 s (message 0, type broadcast), but the message was lost"
-                + " (loss 1).",
-            "Nobody sent it to n1 again.",
-            "n0's timer task threw UnsupportedOperationException at ThrownExceptionTest.java:N, and"
-                + " never ran again.",
-            "n0's handler threw UnsupportedOperationException at ThrownExceptionTest.java:N.");
+    assertGolden("from-log", why(log(environment.log()), 7));
     assertThat(why(log(environment.log().subList(0, 2)), 8)).hasSize(3);
   }
 

@@ -1,5 +1,6 @@
 package glomers.workbench.explore;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Toy programs whose schedules can be counted by hand, and some that fail under only one schedule.
  */
+@Tag("golden")
 class ExplorationTest {
   private static final Duration RETRY = Duration.ofMillis(500);
 
@@ -108,12 +111,7 @@ class ExplorationTest {
   void a_failure_that_no_fair_schedule_has_is_described_step_by_step() {
     ExplorationResult explored =
         Exploration.of(() -> new Toy(ExplorationTest::broadcastsOnce)).nodes(2).run();
-    assertThat(explored.counterexample().orElseThrow().steps())
-        .containsExactly(
-            "n0 is asked to broadcast 0, acknowledges it, and sends broadcast 0 to n1 (message 1)",
-            "a partition cuts the network: n0 | n1",
-            "the partition stops broadcast 0 from n0 to n1 (message 1)",
-            "the partition ends");
+    assertGolden("steps", explored.counterexample().orElseThrow().steps());
     assertThat(explored.counterexample().orElseThrow().end())
         .containsExactly("n0 shows [0]", "n1 shows []");
   }

@@ -1,5 +1,6 @@
 package glomers.workbench.report;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
@@ -21,26 +22,18 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("golden")
 class VerdictTextTest {
   @Tag("slow")
   @Test
   void targets_that_are_met_are_listed_and_those_that_are_missed_with_the_difference() {
-    assertThat(targets(settings().topology(Topology.TREE4)))
-        .containsExactly(
-            "met: under 30 messages per operation, median delay under 400 ms, longest under 600"
-                + " ms");
-    assertThat(targets(settings().topology(Topology.TOTAL)))
-        .singleElement()
-        .asString()
-        .matches("missed: [\\d.]+ messages per operation, but the target is under 30");
+    assertGolden("targets-met", targets(settings().topology(Topology.TREE4)));
+    assertGolden("targets-missed", targets(settings().topology(Topology.TOTAL)));
   }
 
   @Test
   void targets_are_not_judged_at_other_settings_and_these_are_named() {
-    assertThat(targets(settings().nodes(3).latency(0).seconds(4)))
-        .containsExactly(
-            "not judged, because these are not the challenge's settings: --node-count is 3, not 25;"
-                + " --time-limit is 4, not 20; --latency is 0, not 100");
+    assertGolden("targets-not-judged", targets(settings().nodes(3).latency(0).seconds(4)));
   }
 
   /** Keeps values in a list, and tells nobody. */
@@ -62,26 +55,18 @@ class VerdictTextTest {
 
   @Test
   void what_the_last_line_of_a_valid_test_leaves_out_is_said_below_the_findings() {
-    assertThat(ownList(1, 7, 7))
-        .containsPattern(
-            "in the read at [\\d.]+ s, n0 showed value 7 more than once"
-                + " With --strict, the test would be invalid\\.");
+    assertGolden("duplicate", ownList(1, 7, 7));
     assertThat(ownList(1, 7)).doesNotContain("--strict");
   }
 
   @Test
   void stable_values_that_a_node_lacks_at_the_end_are_counted() {
-    assertThat(ownList(2, 7)).contains("1 stable", "values 1 missing; Maelstrom counts ");
+    assertGolden("missing-on-one", ownList(2, 7));
   }
 
   @Test
   void a_finding_of_several_nodes_is_shown_once_with_the_names_of_the_others() {
-    assertThat(ownList(4, 7))
-        .containsOnlyOnce("not-everywhere")
-        .containsPattern(
-            "not-everywhere in the read at [\\d.]+ s, n0 lacked .*] Other nodes with this finding:"
-                + " n1, n2 ");
-    assertThat(ownList(2, 7)).contains("not-everywhere").doesNotContain("Other nodes");
+    assertGolden("missing-on-several", ownList(4, 7));
   }
 
   /** The values go to the node that is read last. */
@@ -97,7 +82,7 @@ class VerdictTextTest {
             .build();
     Outcome outcome = Simulation.run(scenario, OwnList::new, List.of());
     assertThat(outcome.workload().verdict()).isEqualTo(Verdict.VALID);
-    return VerdictText.block(outcome, List.of()).replaceAll("\\s+", " ");
+    return VerdictText.block(outcome, List.of());
   }
 
   private static ScenarioBuilder settings() {

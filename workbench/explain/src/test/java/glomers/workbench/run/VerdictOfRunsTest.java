@@ -1,5 +1,6 @@
 package glomers.workbench.run;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The verdicts on a relay without acknowledgements, with and without faults. */
+@Tag("golden")
 class VerdictOfRunsTest {
   @Test
   void without_faults_the_test_is_valid() {
@@ -90,17 +92,7 @@ class VerdictOfRunsTest {
     Explanation explanation = Explainer.explain(outcome, file).get(0);
     assertThat(explanation.outcome()).isEqualTo("lost");
     assertThat(explanation.value()).isEqualTo(outcome.workload().lost().get(0));
-    List<String> first = explanation.sentences();
-    assertThat(first.get(0)).contains("was asked to broadcast it").contains("acknowledged");
-    assertThat(first.get(1)).startsWith("At the end, ").endsWith(" did not.");
-    assertThat(first)
-        .anyMatch(
-            text ->
-                text.matches(
-                    "n\\d sent it to n\\d(, n\\d)+ at .*\\(messages \\d+(, \\d+)+, type"
-                        + " broadcast\\), but partition 1 stopped them \\(.*, from \\d+\\.\\d+ s to"
-                        + " \\d+\\.\\d+ s\\)\\."));
-    assertThat(first).anyMatch(text -> text.matches("Nobody sent it to n\\d(, n\\d)+ again\\."));
+    assertGolden("lost-in-partition", explanation.sentences());
   }
 
   @Test

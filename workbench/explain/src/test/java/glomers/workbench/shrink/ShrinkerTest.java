@@ -1,5 +1,6 @@
 package glomers.workbench.shrink;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -18,9 +19,7 @@ import glomers.workbench.run.RelayNode;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.FaultKind;
-import glomers.workbench.scenario.Link;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Schedule;
@@ -35,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A relay without acknowledgements fails under faults; the smallest scenario shows how few are
  * enough.
  */
+@Tag("golden")
 class ShrinkerTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 5, 6})
@@ -210,23 +211,8 @@ class ShrinkerTest {
     try (JournalWriter journal = new JournalWriter(messages)) {
       run(shrunk.scenario(), journal);
     }
-    Fault cut = shrunk.scenario().schedule().scheduledFaults().get(0).fault();
-    Link link = cut.links().iterator().next();
-    List<String> story =
-        FailureNarrative.of(shrunk, Explainer.explain(shrunk.outcome(), messages)).stream()
-            .map(Line::whole)
-            .map(String::strip)
-            .toList();
-    assertThat(story)
-        .hasSizeLessThan(10)
-        .contains("0.000 s       partition 1 (" + link + ") begins")
-        .contains(
-            "0.000 s       " + link.from() + " is asked to broadcast 100, and acknowledges it")
-        .contains("0.000 s       " + link.to() + " is asked to read, and shows []")
-        .contains("0.100 s       partition 1 (" + link + ") ends")
-        .contains("Nobody sent it to " + link.to() + " again.");
-    assertThat(story.get(0)).contains("(lost)").contains("2 nodes, 1 broadcast, 1 read, 1 fault");
-    assertThat(story).anyMatch(line -> line.matches("at the end +n0 shows .*, n1 shows .*"));
+    List<Line> story = FailureNarrative.of(shrunk, Explainer.explain(shrunk.outcome(), messages));
+    assertGolden("narrative", story.stream().map(Line::whole).toList());
   }
 
   @Test

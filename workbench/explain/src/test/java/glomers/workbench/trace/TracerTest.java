@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Traces of one program, whose arguments choose its mistake. */
+@Tag("golden")
 class TracerTest {
   private static final String PROGRAM =
       """
@@ -183,35 +185,13 @@ class TracerTest {
 
   @Test
   void the_terminal_tells_where_the_value_went_and_where_it_stopped() throws Exception {
-    assertThat(text("clears"))
-        .isEqualTo(
-            """
-            Inside the program (line numbers refer to Mine.java):
-            0.000 s  n0: broadcast 100 from a client
-                        39  values: [] -> [100]
-                        40  true: !node.peers().contains(request.src())
-                        41  outbox.values: [] -> [100]
-            0.300 s  n0: timer tick
-                        85  true: !isClosed
-                        87  sends broadcast 100 to n1 (lost)
-                > Outbox:5  outbox.values: [100] -> [] (via line 90)
-            0.600 s  n0: timer tick (33 times); value 100 is not sent to n1
-                        85  true: !isClosed
-                        86  the loop has nothing to iterate over
-            > Outbox:5  values.clear(); // clears
-              If this line is skipped just this once, n1 gets value 100. The bug may be
-              here, in earlier code, or in code that is missing.\
-            """);
+    assertGolden("cleared-outbox", text("clears"));
+    assertThat(trace("clears", "cut 0.4").orElseThrow().mark().orElseThrow().line()).isEqualTo(5);
   }
 
   @Test
   void tests_read_as_they_were_written_with_their_outcomes() throws Exception {
-    assertThat(rows(trace("tests", "cut 0.4").orElseThrow()))
-        .contains(
-            "true: !(2 * value < 100) (200 vs 100)",
-            "true: recent.size() > 1 (2 vs 1)",
-            "true: value / 3.0 < 50",
-            "false: key.length() == (isClosed ? 7 : 8) (1 vs 8)");
+    assertGolden("conditions", rows(trace("tests", "cut 0.4").orElseThrow()));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static glomers.workbench.scenario.ScheduledOperation.broadcast;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Help.Ansi;
 
 /** Each mistake about crashes stops a program at a step that names it. */
+@Tag("golden")
 class CrashMistakesTest {
   /** Without the steps to 3c. */
   private static final Ladder LADDER =
@@ -46,41 +48,28 @@ class CrashMistakesTest {
       delimiter = '|',
       textBlock =
           """
-          keeps its values in memory               | restart  | n0 crashed at 0.100 s (crash 1), and restarted without the value.
-          never syncs                              | restart  | n0 had appended data to its disk without syncing: 100.
-          stores only what clients send            | received | n1 had the value at the time of the crash.
-          syncs only what clients send             | received | n0 had appended data to its disk without syncing: 100.
-          sends nothing again after a crash        | resend   | n1 crashed at 0.100 s (crash 1).
-          sends its values once after a crash      | resend   | Nobody sent it to n0 again.
-          syncs after a while                      | safe     | n0 had appended data to its disk without syncing: 100.
-          replies before it syncs                  | safe     | in the middle of a handler (crash 1), and restarted without the value.
-          replies before it tells anybody, and asks its peers | safe | No other node had the value at the time of the crash.
-          numbers its requests from 1              | replies  | Nobody sent it to n0 again.
-          numbers the requests to each peer from 1 | replies  | Nobody sent it to n0 again.
-          asks its peers                           | blackout | n0, n1 crashed
-          never reads its disk, and asks its peers | blackout | n0, n1 crashed
-          syncs every ten seconds, and asks its peers | safe     | to its disk without syncing:
+          keeps its values in memory               | restart
+          never syncs                              | restart
+          stores only what clients send            | received
+          syncs only what clients send             | received
+          sends nothing again after a crash        | resend
+          sends its values once after a crash      | resend
+          syncs after a while                      | safe
+          replies before it syncs                  | safe
+          replies before it tells anybody, and asks its peers | safe
+          numbers its requests from 1              | replies
+          numbers the requests to each peer from 1 | replies
+          asks its peers                           | blackout
+          never reads its disk, and asks its peers | blackout
+          syncs every ten seconds, and asks its peers | safe
+          stores only fifty values                 | challenge-crash
+          finds only fifty values                  | challenge-crash
           """)
-  void a_mistake_stops_a_program_at_its_step(String mistake, String step, String words)
-      throws Exception {
+  void a_mistake_stops_a_program_at_its_step(String mistake, String step) throws Exception {
     StepReport last = last(LADDER, mistake);
     String text = text(last);
     assertThat(last.step().id()).as(text).isEqualTo(step);
-    assertThat(text).contains(words);
-  }
-
-  @Tag("slow") // the failure is large, and is shrunk
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          stores only fifty values | challenge-crash | restarted without the value.
-          finds only fifty values  | challenge-crash | restarted without the value.
-          """)
-  void so_does_a_mistake_that_needs_many_values(String mistake, String step, String words)
-      throws Exception {
-    a_mistake_stops_a_program_at_its_step(mistake, step, words);
+    assertGolden(mistake, text);
   }
 
   @Test
@@ -93,22 +82,7 @@ class CrashMistakesTest {
   @Test
   void a_message_whose_handler_crashed_is_told_before_the_crash() throws Exception {
     StepReport last = last(LADDER, "replies to nodes before it syncs");
-    assertThat(text(last))
-        .containsSubsequence("n1 sent it to n0", "n0 crashed", "Nobody sent it to n0 again.");
-  }
-
-  @Test
-  void a_request_whose_handler_crashed_is_told_before_the_crash() throws Exception {
-    assertThat(text(last(LADDER, "replies before it syncs")))
-        .containsSubsequence("and acknowledges it", "n0 crashes (crash 1)", "n0 restarts");
-  }
-
-  /** Its read to a peer has no value, but neither has the read of the peer, which never had one. */
-  @Test
-  void a_request_for_values_is_not_taken_for_a_0_that_was_left_out() throws Exception {
-    assertThat(text(last(LADDER, "replies before it tells anybody, and asks its peers")))
-        .contains("Nobody sent it to n1: it got no further than n0.")
-        .doesNotContain("omitempty");
+    assertGolden("handler-of-message-crashed", text(last));
   }
 
   @ParameterizedTest
@@ -116,12 +90,7 @@ class CrashMistakesTest {
   void a_value_that_waits_for_its_sync_must_not_be_shown(int millis) throws Exception {
     StepReport last = last(Mistake.SHOWS_IT, millis);
     assertThat(last.step().id()).isEqualTo("safe");
-    assertThat(text(last))
-        .containsSubsequence(
-            "final reads that include every value from earlier reads",
-            "n0 had shown it in the read at",
-            "n0 had appended data to its disk without syncing: 100.")
-        .doesNotContain("every acknowledged value");
+    assertGolden("shown-before-sync-" + millis, text(last));
   }
 
   @ParameterizedTest
@@ -130,20 +99,14 @@ class CrashMistakesTest {
       throws Exception {
     StepReport last = last(Mistake.ACKNOWLEDGES_A_REPEAT, millis);
     assertThat(last.step().id()).isEqualTo("safe");
-    assertThat(text(last))
-        .containsSubsequence(
-            "every acknowledged value",
-            "2 broadcasts",
-            "n0 had appended data to its disk without syncing: 100.");
+    assertGolden("acknowledged-before-sync-" + millis, text(last));
   }
 
   @Test
   void a_value_that_waits_for_its_sync_must_not_be_passed_on() throws Exception {
     StepReport last = last(Mistake.PASSES_IT_ON, 100);
     assertThat(last.step().id()).isEqualTo("safe");
-    assertThat(text(last))
-        .containsSubsequence(
-            "n0 sent it to n1", "n0 crashed", "to its disk without syncing:", "n1 had the value");
+    assertGolden("passed-on-before-sync", text(last));
   }
 
   @Tag("slow")
@@ -196,8 +159,10 @@ class CrashMistakesTest {
     assertThat(last.step().id()).isEqualTo("challenge-crash");
   }
 
-  private static String text(StepReport report) {
-    return String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(report));
+  private String text(StepReport report) {
+    return String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(report))
+            .replace(directory + "/", "")
+        + "\n";
   }
 
   private StepReport last(Mistake mistake, int millis) throws Exception {

@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.instrumentation.RewrittenProgram;
@@ -16,10 +17,12 @@ import glomers.workbench.scenario.Challenge;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Help.Ansi;
 
+@Tag("golden")
 class RaceCheckTest {
   private static final Ladder LADDER = Ladder.to(Challenge.C3C);
 
@@ -60,35 +63,8 @@ class RaceCheckTest {
     String source = Files.readString(Path.of("src/test/resources/races/BroadcastNode.java"));
     StepReport last = climb("BroadcastNode", source);
     assertThat(last.step().id()).isEqualTo("concurrent");
-    assertThat(new LadderText(LADDER, Ansi.OFF).explanation(last))
-        .map(String::strip)
-        .containsExactly(
-            "expected  the same lock around every use of shared state",
-            "got       `unacked`, a HashMap (BroadcastNode.java:28), is changed by `broadcast`"
-                + " (line 50) while `resend` (line 57) may iterate over it, and no lock prevents"
-                + " this. The same problem occurs at lines 49, 51, 58, 65",
-            "",
-            "BroadcastNode.java:50  unacked.put(value, targets);",
-            "BroadcastNode.java:57  for (Map.Entry<Long, Set<String>> entry : unacked.entrySet())"
-                + " {",
-            "",
-            "The thread interleaving shown below causes this failure: two threads use one"
-                + " HashMap at the same time, and no lock protects it",
-            "| broadcast 1128                                         | broadcast 1120",
-            "1 | 47  if (values.add(value)) {  // add: true             |",
-            "2 | 48  Set<String> targets = new HashSet<>(node.peers()); |",
-            "3 | 49  targets.remove(request.src());                     |",
-            "4 |                                                        | 47  if"
-                + " (values.add(value)) {  // add: true",
-            "5 |                                                        | 48  Set<String> targets ="
-                + " new HashSet<>(node.peers());",
-            "6 |                                                        | 49 "
-                + " targets.remove(request.src());",
-            "7 | 50  unacked.put(value, targets);                       | 50  unacked.put(value,"
-                + " targets);",
-            "",
-            "to repeat it:",
-            "./glomers learn " + directory + " --once");
+    String text = String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(last));
+    assertGolden("map-without-lock", text.replaceFirst("learn .* --once", "learn DIR --once"));
 
     String onlyOneClient =
         "Assuming the other steps pass, this program would still pass the official challenge 3a,"

@@ -1,5 +1,6 @@
 package glomers.workbench.learn.steps;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A value that would arrive after the last reads is late. Any other missing value is lost. */
+@Tag("golden")
 class LateOrLostTest {
   private static final Scenario CUT =
       Scenarios.written(
@@ -78,8 +80,7 @@ class LateOrLostTest {
         new ScenarioCheck(1, seed -> CUT, List.of())
             .run(subject("backs off", 250), ladder.judge(step), new CounterexampleFiles(directory));
 
-    assertThat(String.join("\n", ((StepResult.Failed) result).failure().counterexample()))
-        .contains("Nobody sent it to n1 again before the final reads.", "The value is just late");
+    assertGolden("late", ((StepResult.Failed) result).failure().counterexample());
     assertThat(
             String.join("\n", Hints.of(new StepReport(step, result, 0), Optional.empty()).texts()))
         .contains("Does the delay grow")

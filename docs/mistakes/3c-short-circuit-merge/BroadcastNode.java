@@ -1,0 +1,59 @@
+package broadcast;
+
+import glomers.common.node.*;
+import glomers.common.protocol.Body;
+import glomers.common.protocol.Body.*;
+import java.time.Duration;
+import java.util.*;
+
+/** Wrong: it stops merging a list at the first value that it already has. */
+public final class BroadcastNode implements NodeProgram {
+  private final Set<Long> values = new LinkedHashSet<>();
+  private Node node;
+
+  @Override
+  public synchronized void start(Node node, List<String> args) {
+    this.node = node;
+    node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
+    node.on(Read.class, this::read);
+    node.on(Broadcast.class, this::broadcast);
+    begin();
+  }
+
+  private synchronized void read(Request<Read> request) {
+    node.reply(request, new ReadOk(List.copyOf(values)));
+  }
+
+  @Override
+  public String name() {
+    return "broadcast";
+  }
+
+  private synchronized void broadcast(Request<Broadcast> request) {
+    long value = request.body().message();
+    if (values.add(value)) {
+      // the next round sends it
+    }
+    node.reply(request, new BroadcastOk());
+  }
+
+  record Gossip(List<Long> values) implements Body {}
+
+  private void begin() {
+    node.on(Gossip.class, this::gossip);
+    node.runLater(Duration.ofMillis(500), this::tick);
+  }
+
+  private synchronized void gossip(Request<Gossip> request) {
+    for (long value : new TreeSet<>(request.body().values())) {
+      if (!values.add(value)) { // the mistake
+        break;
+      }
+    }
+  }
+
+  private synchronized void tick() {
+    node.peers().forEach(peer -> node.send(peer, new Gossip(List.copyOf(values))));
+    node.runLater(Duration.ofMillis(500), this::tick);
+  }
+}
