@@ -10,14 +10,14 @@ import java.util.List;
  * @param sharing the kind of caller that causes the race, such as timers. If several kinds cause
  *     races on the same field, this is the kind declared first in {@link Sharing}
  * @param text a sentence that names the state and the methods that race on it
- * @param field where the state's field is declared
+ * @param locations the source lines that the sentence names, beginning with the field
  * @param accesses the locations of the two accesses
  * @param source the quoted source lines of the two accesses
  */
 public record Race(
     Sharing sharing,
     String text,
-    SourceLocation field,
+    List<SourceLocation> locations,
     List<SourceLocation> accesses,
     List<String> source) {
   public Race {

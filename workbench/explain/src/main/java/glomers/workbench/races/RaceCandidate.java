@@ -4,7 +4,9 @@ import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.program.SourceLines;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -110,7 +112,16 @@ record RaceCandidate(
 
   Race toRace(SourceLines source) {
     List<SourceLocation> accesses = List.of(write.site().location(), other.site().location());
-    return new Race(sharing, text(), state.field().location(), accesses, source.quote(accesses));
+    Set<SourceLocation> named = new LinkedHashSet<>(List.of(state.field().location()));
+    named.addAll(accesses);
+    if (write.hasLocksDisjointFrom(other)) {
+      List.of(write, other).forEach(access -> named.add(access.locks().get(0).site().location()));
+    }
+    if (!state.isSynchronized()) {
+      sites.forEach(site -> named.add(site.location()));
+    }
+    named.removeIf(location -> !location.isKnown());
+    return new Race(sharing, text(), List.copyOf(named), accesses, source.quote(accesses));
   }
 
   /**

@@ -1,5 +1,6 @@
 package glomers.workbench.races;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.SourceLocation;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("golden")
 class RacesTest {
   private static final RacingProgram UNLOCKED =
       new RacingProgram(
@@ -27,17 +29,11 @@ class RacesTest {
 
   @Test
   void a_race_is_one_sentence_with_the_two_lines() throws Exception {
-    assertThat(UNLOCKED.races(directory))
-        .containsExactly(
-            new Race(
-                Sharing.CLIENTS,
-                "`values`, a HashMap (Mine.java:9), is changed by `broadcast` (line 21) while"
-                    + " `read` (line 29) may iterate over it, and no lock prevents this",
-                new SourceLocation("Mine.java", 9),
-                List.of(new SourceLocation("Mine.java", 21), new SourceLocation("Mine.java", 29)),
-                List.of(
-                    "Mine.java:21  values.put(value, src);",
-                    "Mine.java:29  return List.copyOf(values.keySet());")));
+    List<Race> races = UNLOCKED.races(directory);
+    assertThat(races).extracting(Race::sharing).containsExactly(Sharing.CLIENTS);
+    Race race = races.get(0);
+    assertThat(race.locations()).extracting(SourceLocation::line).containsExactly(9, 21, 29);
+    assertGolden("unlocked", race.text() + "\n" + String.join("\n", race.source()) + "\n");
   }
 
   @Test

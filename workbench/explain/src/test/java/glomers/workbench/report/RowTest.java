@@ -96,7 +96,7 @@ class RowTest {
         Source.THREAD,
         "",
         error,
-        Optional.of(SourceLocation.findIn(place).get(0)),
+        Optional.of(SourceLocation.of(place.split(":", 2)[0], place.split(":", 2)[1])),
         Optional.empty(),
         true);
   }

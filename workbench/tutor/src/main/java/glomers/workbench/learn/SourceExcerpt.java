@@ -40,6 +40,7 @@ public record SourceExcerpt(String file, List<Line> lines) {
    */
   public static List<SourceExcerpt> of(StepFailure failure, List<Path> files) throws IOException {
     List<SourceLocation> locations = new ArrayList<>(failure.got().locations());
+    locations.addAll(failure.got().related());
     failure.findings().forEach(finding -> locations.addAll(finding.locations()));
     return of(locations, files, failure.got().text());
   }

@@ -138,10 +138,10 @@ class RaceCheckTest {
   }
 
   @Test
-  void a_race_marks_its_field_and_both_accesses_even_on_equal_lines_of_two_files()
+  void a_race_marks_its_field_locks_and_accesses_even_on_equal_lines_of_two_files()
       throws Exception {
     String reader =
-        "class Other { static java.util.List<Long> copy(Mine m) {\n\n\n\nreturn java.util.List.copyOf(m.values); } }";
+        "class Other { static java.util.List<Long> copy(Mine m) {\nsynchronized (Other.class) {\n\n\nreturn java.util.List.copyOf(m.values); } } }";
     Path other = Files.writeString(directory.resolve("Other.java"), reader);
     String source =
         """
@@ -163,7 +163,7 @@ class RaceCheckTest {
     assertThat(SourceExcerpt.of(failure, List.of(directory.resolve("Mine.java"), other)))
         .flatMap(SourceExcerpt::quotes)
         .map(quote -> quote.split(" ", 2)[0])
-        .containsExactly("Mine.java:3", "Mine.java:5", "Other.java:5");
+        .containsExactly("Mine.java:3", "Mine.java:5", "Other.java:2", "Other.java:5");
   }
 
   private StepReport climb(String name, String text) throws Exception {

@@ -21,13 +21,18 @@ import java.util.Optional;
  * quoted. Immutable.
  *
  * @param locations the source lines that the text blames, in order of mention
+ * @param related further lines for the page to mark, such as those of an interleaving
  */
-public record Got(String text, List<SourceLocation> locations) {
+public record Got(String text, List<SourceLocation> locations, List<SourceLocation> related) {
   private static final int MAX_QUOTED_LINES = 3;
 
   /** Findings that may explain a failure of another kind. */
   private static final List<FindingKind> POSSIBLE_CAUSES =
       List.of(FindingKind.STILL_WAITS, FindingKind.ROUNDED_ID);
+
+  Got(String text, List<SourceLocation> locations) {
+    this(text, locations, List.of());
+  }
 
   /** A text that blames no source line. */
   public Got(String text) {
@@ -61,7 +66,7 @@ public record Got(String text, List<SourceLocation> locations) {
   }
 
   Got append(String more) {
-    return new Got(text + more, locations);
+    return new Got(text + more, locations, related);
   }
 
   /**

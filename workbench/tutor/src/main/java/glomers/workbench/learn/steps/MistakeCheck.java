@@ -1,7 +1,6 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.races.Race;
 import glomers.workbench.races.Sharing;
@@ -10,7 +9,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Searches a simulated program for a specific mistake that ordinary scenarios may not reveal.
@@ -53,11 +51,8 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
                           + found.failure().text()));
               lines.addAll(Line.exact(found.table()));
             });
-    List<SourceLocation> blamed =
-        Stream.concat(Stream.of(race.field()), race.accesses().stream())
-            .filter(SourceLocation::isKnown)
-            .toList();
-    return failure(FindingKind.RACE, new Got(race.text(), blamed), lines, subject);
+
+    return failure(FindingKind.RACE, new Got(race.text(), race.locations()), lines, subject);
   }
 
   /** Returns a check for an interleaving of concurrent calls that breaks the program. */
@@ -95,7 +90,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
           default -> FindingKind.UNLOCKED;
         },
         kind.due(),
-        new Got(found.failure().text(), found.failure().locations()),
+        new Got(found.failure().text(), found.failure().locations(), found.locations()),
         Line.exact(found.table()),
         subject);
   }
