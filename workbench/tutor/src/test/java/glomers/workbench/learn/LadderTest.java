@@ -335,7 +335,7 @@ class LadderTest {
     Set<String> tooFew = new TreeSet<>();
     for (Step step : Ladder.all()) {
       long rows =
-          table.lines().filter(line -> line.matches(".*\\| " + step.id() + " +\\|.*")).count()
+          table.lines().filter(line -> line.matches(".*\\| " + step.id() + "( +\\|.*)?")).count()
               + Gallery.all().stream().filter(each -> each.step().equals(step.id())).count()
               + Fault.all().stream().filter(each -> each.step().equals(step.id())).count();
       if (rows < 2) {
