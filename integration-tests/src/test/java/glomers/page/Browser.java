@@ -111,12 +111,12 @@ final class Browser implements AutoCloseable {
     driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
   }
 
-  /** The page draws what is not on the screen a little later. */
   /** Drags the mouse to the right from the centre of an element. */
   void drag(String selector, int pixels) {
     new Actions(driver).dragAndDropBy(one(selector), pixels, 0).perform();
   }
 
+  /** The page draws what is not on the screen a little later. */
   private void waitUntilDrawn() {
     waitUntil("return document.documentElement.dataset.ready === 'true'");
   }

@@ -41,7 +41,7 @@ public record JavaTrace(List<String> lines) {
       StackTraceElement[] one = {
         new StackTraceElement(frame.group(1), frame.group(2), frame.group(3), number)
       };
-      Optional<SourceLocation> location = ProgramFrames.line(one);
+      Optional<SourceLocation> location = ProgramFrames.lines(one).stream().findFirst();
       if (location.isPresent()) {
         return location; // parsing the other frames is slow, and a timer may throw at each tick
       }

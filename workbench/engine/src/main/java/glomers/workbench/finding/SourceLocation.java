@@ -1,6 +1,5 @@
 package glomers.workbench.finding;
 
-import glomers.workbench.text.Printable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -43,11 +42,6 @@ public record SourceLocation(String file, int line) {
   /** Whether the path has this location's file name. */
   public boolean isIn(Path path) {
     return path.getFileName().toString().equals(file);
-  }
-
-  /** Returns the line's code, prefixed with this location. */
-  public String quote(String code) {
-    return this + "  " + Printable.text(code.strip(), Integer.MAX_VALUE);
   }
 
   /** Returns the form {@code Node.java:12}, or only the file's name if the line is unknown. */

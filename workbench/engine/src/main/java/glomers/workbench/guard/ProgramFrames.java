@@ -39,11 +39,6 @@ public final class ProgramFrames {
     return innermost(stack).map(frame -> line(frame) + method(frame));
   }
 
-  /** The same without the method, such as {@code Node.java:12}. */
-  public static Optional<SourceLocation> line(StackTraceElement[] stack) {
-    return innermost(stack).map(ProgramFrames::line);
-  }
-
   /** The lines of the program's source, from the innermost. */
   public static List<SourceLocation> lines(StackTraceElement[] stack) {
     return ofProgram(stack).map(ProgramFrames::line).toList();
@@ -53,7 +48,8 @@ public final class ProgramFrames {
    * Returns the program's innermost line in an exception's stack, or {@link SourceLocation#NONE}.
    */
   public static SourceLocation locationOf(Throwable thrown) {
-    return line(thrown.getStackTrace()).filter(SourceLocation::isKnown).orElse(SourceLocation.NONE);
+    Optional<SourceLocation> line = innermost(thrown.getStackTrace()).map(ProgramFrames::line);
+    return line.filter(SourceLocation::isKnown).orElse(SourceLocation.NONE);
   }
 
   private static SourceLocation line(StackTraceElement frame) {

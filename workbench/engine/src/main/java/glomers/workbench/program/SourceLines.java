@@ -65,7 +65,7 @@ public record SourceLines(List<SourceFile> files) {
   public List<String> quote(List<SourceLocation> locations) {
     return locations.stream()
         .distinct()
-        .flatMap(location -> codeAt(location).map(location::quote).stream())
+        .flatMap(location -> codeAt(location).map(code -> location + "  " + code).stream())
         .toList();
   }
 

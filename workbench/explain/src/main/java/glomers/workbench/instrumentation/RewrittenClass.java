@@ -1,5 +1,6 @@
 package glomers.workbench.instrumentation;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +46,15 @@ final class RewrittenClass extends ClassVisitor {
 
   /** Registers a site in this class and returns its index. */
   int addSite(int line, String method, AccessKind access, MethodEffects call, Field field) {
-    sites.add(new Site(file, line, method, access, call, field));
+    sites.add(new Site(new SourceLocation(file, line), method, access, call, field));
     return sites.size() - 1;
   }
 
   /** Sets the line number of a site that was registered before its line was known. */
   void setLine(int site, int line) {
     Site old = sites.get(site);
-    sites.set(site, new Site(file, line, old.method(), old.access(), old.call(), old.field()));
+    SourceLocation location = new SourceLocation(file, line);
+    sites.set(site, new Site(location, old.method(), old.access(), old.call(), old.field()));
   }
 
   /** Adds a method that wraps {@code target} in {@link Probe} calls, and returns its handle. */

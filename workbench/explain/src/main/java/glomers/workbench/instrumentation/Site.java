@@ -5,16 +5,9 @@ import glomers.workbench.finding.SourceLocation;
 /**
  * An instrumented access or call in the program, with its source location. Immutable.
  *
- * @param file the name of the source file
- * @param line the line number, starting at 1
  * @param method the name of the enclosing method; for a lambda, the method that contains it
  * @param call the effects of the called method, or {@link MethodEffects#NONE} if this is not a call
  * @param field the accessed field, or null if this is not a field access
  */
 public record Site(
-    String file, int line, String method, AccessKind access, MethodEffects call, Field field) {
-
-  public SourceLocation location() {
-    return new SourceLocation(file, line);
-  }
-}
+    SourceLocation location, String method, AccessKind access, MethodEffects call, Field field) {}

@@ -138,14 +138,13 @@ final class Scheduler {
 
   private void recordDeadlock() {
     if (!turns.blocked().isEmpty() && failures.isEmpty()) {
-      SourceLocation[] locations =
-          turns.blocked().stream()
-              .map(thread -> site(thread.waitsAt).location())
-              .toArray(SourceLocation[]::new);
-      List<String> waiting =
-          turns.blocked().stream()
-              .map(thread -> site(thread.waitsAt).location() + " while handling " + thread.name())
-              .toList();
+      List<SourceLocation> locations = new ArrayList<>();
+      List<String> waiting = new ArrayList<>();
+      for (ControlledThread thread : turns.blocked()) {
+        SourceLocation location = site(thread.waitsAt).location();
+        locations.add(location);
+        waiting.add(location + " while handling " + thread.name());
+      }
       failures.add(
           new InterleavingFailure(
               FindingKind.HANDLER_TIMEOUT,
@@ -153,7 +152,7 @@ final class Scheduler {
                   ? "a thread waits forever at " + waiting.get(0)
                   : "the threads are deadlocked: one waits at "
                       + String.join(", and another at ", waiting),
-              locations));
+              locations.toArray(SourceLocation[]::new)));
     }
   }
 

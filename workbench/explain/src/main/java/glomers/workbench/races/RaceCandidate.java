@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Two accesses that race on the same state. At least one is a write, and neither happens before the
@@ -18,27 +19,27 @@ import java.util.stream.Collectors;
  * @param write the access that writes the state; if both write, the one with the lower line number
  * @param sharing the kind of caller that causes the race, such as timers. If several kinds cause
  *     races on the same field, this is the kind declared first in {@link Sharing}
- * @param sites the sites of all racing accesses to the field, one per source line
+ * @param sites the locations of all racing accesses to the field
  */
 record RaceCandidate(
     NamedState state,
     RecordedAccess write,
     RecordedAccess other,
     Sharing sharing,
-    SortedSet<Site> sites) {
-  private static final Comparator<Site> BY_LINE =
-      Comparator.comparing(Site::file).thenComparing(Site::line);
+    SortedSet<SourceLocation> sites) {
+  private static final Comparator<SourceLocation> BY_LINE =
+      Comparator.comparing(SourceLocation::file).thenComparing(SourceLocation::line);
 
   static RaceCandidate of(NamedState state, RecordedAccess first, RecordedAccess second) {
     boolean isFirstTheWrite =
-        first.writes() && (!second.writes() || first.site().line() <= second.site().line());
+        first.writes() && (!second.writes() || first.location().line() <= second.location().line());
     Sharing sharing =
         first.thread().sharing.compareTo(second.thread().sharing) > 0
             ? first.thread().sharing
             : second.thread().sharing;
-    SortedSet<Site> sites = new TreeSet<>(BY_LINE);
-    sites.add(first.site());
-    sites.add(second.site());
+    SortedSet<SourceLocation> sites = new TreeSet<>(BY_LINE);
+    sites.add(first.location());
+    sites.add(second.location());
     return new RaceCandidate(
         state, isFirstTheWrite ? first : second, isFirstTheWrite ? second : first, sharing, sites);
   }
@@ -50,7 +51,7 @@ record RaceCandidate(
   RaceCandidate merge(RaceCandidate later) {
     RaceCandidate clearer = later.clarity() > clarity() ? later : this;
     Sharing earliest = sharing.compareTo(later.sharing) <= 0 ? sharing : later.sharing;
-    SortedSet<Site> all = sites;
+    SortedSet<SourceLocation> all = sites;
     if (!sites.containsAll(later.sites)) {
       all = new TreeSet<>(sites);
       all.addAll(later.sites);
@@ -69,59 +70,59 @@ record RaceCandidate(
   String text() {
     String verb =
         other.writes() ? "change" : other.site().call().iterates() ? "iterate over" : "read";
-    boolean same = other.site().location().equals(write.site().location());
+    boolean same = other.location().equals(write.location());
     return "%s is changed by %s (%s) while %s may %s it, and no lock prevents this%s"
         .formatted(
             state.description(),
             describeMethod(write.site()),
-            shortLocation(write.site()),
+            shortLocation(write.location()),
             same
                 ? "another thread"
-                : "%s (%s)".formatted(describeMethod(other.site()), shortLocation(other.site())),
+                : "%s (%s)"
+                    .formatted(describeMethod(other.site()), shortLocation(other.location())),
             verb,
             differentLocksNote() + otherAccessesNote());
   }
 
-  /** Returns a sentence saying that the threads hold different locks; empty if they don't. */
-  private String differentLocksNote() {
-    if (!write.hasLocksDisjointFrom(other)) {
-      return "";
-    }
-    String first = shortLocation(write.locks().get(0).site());
-    String second = shortLocation(other.locks().get(0).site());
-    return first.equals(second)
-        ? ". Each thread takes a different lock at " + first
-        : ". The threads take different locks, at %s and %s".formatted(first, second);
+  /** Returns where the two threads take their locks; empty unless these locks differ. */
+  private List<SourceLocation> differentLocks() {
+    return write.hasLocksDisjointFrom(other)
+        ? Stream.of(write, other).map(it -> it.locks().get(0).site().location()).distinct().toList()
+        : List.of();
   }
 
-  /** Lists the field's other racing accesses, so that the user can fix them all at once. */
+  private String differentLocksNote() {
+    List<String> at = differentLocks().stream().map(this::shortLocation).toList();
+    return switch (at.size()) {
+      case 0 -> "";
+      case 1 -> ". Each thread takes a different lock at " + at.get(0);
+      default -> ". The threads take different locks, at " + String.join(" and ", at);
+    };
+  }
+
+  private List<SourceLocation> accesses() {
+    return List.of(write.location(), other.location());
+  }
+
+  /** Returns the field's other racing accesses, so that the user can fix them all at once. */
+  private Stream<SourceLocation> otherAccesses() {
+    return sites.stream().filter(site -> !state.isSynchronized() && !accesses().contains(site));
+  }
+
   private String otherAccessesNote() {
-    if (state.isSynchronized()) {
-      return "";
-    }
-    String locations =
-        sites.stream()
-            .filter(site -> BY_LINE.compare(site, write.site()) != 0)
-            .filter(site -> BY_LINE.compare(site, other.site()) != 0)
-            .map(this::shortLocation)
-            .collect(Collectors.joining(", "));
+    String locations = otherAccesses().map(this::shortLocation).collect(Collectors.joining(", "));
     boolean isLineList = locations.matches("line \\d+(, line \\d+)+");
     String where = isLineList ? "lines " + locations.replace("line ", "") : locations;
     return where.isEmpty() ? "" : ". The same problem occurs at " + where;
   }
 
   Race toRace(SourceLines source) {
-    List<SourceLocation> accesses = List.of(write.site().location(), other.site().location());
     Set<SourceLocation> named = new LinkedHashSet<>(List.of(state.field().location()));
-    named.addAll(accesses);
-    if (write.hasLocksDisjointFrom(other)) {
-      List.of(write, other).forEach(access -> named.add(access.locks().get(0).site().location()));
-    }
-    if (!state.isSynchronized()) {
-      sites.forEach(site -> named.add(site.location()));
-    }
+    named.addAll(accesses());
+    named.addAll(differentLocks());
+    otherAccesses().forEach(named::add);
     named.removeIf(location -> !location.isKnown());
-    return new Race(sharing, text(), List.copyOf(named), accesses, source.quote(accesses));
+    return new Race(sharing, text(), List.copyOf(named), accesses(), source.quote(accesses()));
   }
 
   /**
@@ -132,7 +133,7 @@ record RaceCandidate(
     return (site.method().equals("start") ? "a lambda in " : "") + "`" + site.method() + "`";
   }
 
-  private String shortLocation(Site site) {
+  private String shortLocation(SourceLocation site) {
     boolean isInFieldsFile = state.field().location().file().equals(site.file());
     return (isInFieldsFile ? "line " : site.file() + ":") + site.line();
   }

@@ -1,5 +1,6 @@
 package glomers.workbench.races;
 
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.instrumentation.Site;
 import java.util.List;
 
@@ -24,5 +25,9 @@ record RecordedAccess(
         && locks.stream()
             .noneMatch(
                 mine -> other.locks.stream().anyMatch(theirs -> theirs.lock() == mine.lock()));
+  }
+
+  SourceLocation location() {
+    return site.location();
   }
 }

@@ -54,7 +54,6 @@ record Effect(
         stack == null ? List.of() : ProgramFrames.lines(stack.getStackTrace());
     List<SourceLocation> locations =
         lines.stream().filter(SourceLocation::isKnown).distinct().toList();
-
     return locations.contains(location)
         ? locations.subList(locations.indexOf(location) + 1, locations.size())
         : List.of();

@@ -279,12 +279,8 @@ final class EffectRecorder implements ReplayObserver, Journal {
         && ProgramFrames.locationOf(thrown).isKnown()) {
       flushPendingWrite();
       lastThrown = thrown;
-      record(
-          ProgramFrames.locationOf(thrown),
-          new Action.Throw(
-              thrown.getClass().getSimpleName(), ProgramFrames.locationOf(thrown), true),
-          null,
-          thrown);
+      SourceLocation at = ProgramFrames.locationOf(thrown);
+      record(at, new Action.Throw(thrown.getClass().getSimpleName(), at, true), null, thrown);
     }
   }
 

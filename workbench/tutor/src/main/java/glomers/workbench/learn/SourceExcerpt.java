@@ -84,14 +84,6 @@ public record SourceExcerpt(String file, List<Line> lines) {
     return exact.isEmpty() ? all : exact;
   }
 
-  /** Returns the referenced lines as a failure's text quotes them. */
-  public List<String> quotes() {
-    return lines.stream()
-        .filter(Line::isNamed)
-        .map(line -> new SourceLocation(file, line.number).quote(line.text))
-        .toList();
-  }
-
   private static List<SourceExcerpt> extract(String file, List<String> source, Set<Integer> named) {
     List<SourceExcerpt> excerpts = new ArrayList<>();
     List<Line> lines = new ArrayList<>();

@@ -16,6 +16,7 @@ import glomers.workbench.races.Races;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -160,10 +161,44 @@ class RaceCheckTest {
 
     StepFailure failure = ((StepResult.Failed) climb("Mine", source).result()).failure();
     assertThat(failure.got().text()).contains("`copy` (Other.java:5)");
-    assertThat(SourceExcerpt.of(failure, List.of(directory.resolve("Mine.java"), other)))
-        .flatMap(SourceExcerpt::quotes)
-        .map(quote -> quote.split(" ", 2)[0])
+    assertThat(markedLines(failure, directory.resolve("Mine.java"), other))
         .containsExactly("Mine.java:3", "Mine.java:5", "Other.java:2", "Other.java:5");
+  }
+
+  @Test
+  void the_lines_of_an_interleaving_are_marked() throws Exception {
+    String source =
+        """
+        import glomers.common.node.*; import glomers.common.protocol.Body.*; import java.util.*;
+        public class Mine implements NodeProgram {
+          volatile List<Long> values = List.of();
+          void add(long value) {
+            List<Long> copy = new ArrayList<>(values);
+            copy.add(value);
+            values = copy;
+          }
+          public String name() { return "mine"; }
+          public void start(Node node, List<String> args) {
+            node.on(Topology.class, r -> node.reply(r, new TopologyOk()));
+            node.on(Read.class, r -> node.reply(r, new ReadOk(values)));
+            node.on(Broadcast.class, r -> { add(r.body().message()); node.reply(r, new BroadcastOk()); });
+          }
+        }
+        """;
+
+    StepFailure failure = ((StepResult.Failed) climb("Mine", source).result()).failure();
+    assertThat(markedLines(failure, directory.resolve("Mine.java")))
+        .containsExactly("Mine.java:5", "Mine.java:7");
+  }
+
+  private static List<String> markedLines(StepFailure failure, Path... files) throws Exception {
+    List<String> marked = new ArrayList<>();
+    for (SourceExcerpt excerpt : SourceExcerpt.of(failure, List.of(files))) {
+      excerpt.lines().stream()
+          .filter(SourceExcerpt.Line::isNamed)
+          .forEach(line -> marked.add(excerpt.file() + ":" + line.number()));
+    }
+    return marked;
   }
 
   private StepReport climb(String name, String text) throws Exception {

@@ -51,7 +51,6 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
                           + found.failure().text()));
               lines.addAll(Line.exact(found.table()));
             });
-
     return failure(FindingKind.RACE, new Got(race.text(), race.locations()), lines, subject);
   }
 

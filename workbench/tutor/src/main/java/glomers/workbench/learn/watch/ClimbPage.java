@@ -8,6 +8,7 @@ import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.page.LivePage;
 import glomers.workbench.page.TraceData;
+import glomers.workbench.program.SourceLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,10 +80,11 @@ final class ClimbPage {
       last.step()
           .whyMaelstromPasses(failed.failure(), ladder.challenge())
           .ifPresent(sentence -> data.put("optional", sentence));
-      List<SourceExcerpt> excerpts = SourceExcerpt.of(failed.failure(), source.runningSources());
+      List<Path> files = source.runningSources();
+      data.put("source", SourceExcerpt.of(failed.failure(), files));
+      // The excerpts show the lines that the text quotes, so the page omits the quotes.
       List<String> got = new ArrayList<>(failed.failure().got().text().lines().toList());
-      excerpts.forEach(excerpt -> got.removeAll(excerpt.quotes()));
-      data.put("source", excerpts);
+      got.removeAll(SourceLines.read(files).quote(failed.failure().got().locations()));
       data.put("got", String.join("\n", got));
       failed
           .failure()
