@@ -33,6 +33,8 @@ class ManualIT {
     Path archive = only(PACKAGES, "glomers-[0-9.]+\\.tar\\.gz").toAbsolutePath();
     bash(directory, "tar xzf '" + archive + "'");
     home = only(directory, "glomers-.*");
+    // Makes the archive of classes once. Otherwise, several chapters would each make it at once.
+    run("glomers learn 3a --once");
   }
 
   @Test
@@ -139,7 +141,7 @@ class ManualIT {
     assertThat(errors).as(command).isEmpty();
   }
 
-  private static Path only(Path place, String name) throws IOException {
+  static Path only(Path place, String name) throws IOException {
     try (Stream<Path> files = Files.list(place)) {
       return files
           .filter(file -> file.getFileName().toString().matches(name))

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,19 +22,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PackageIT {
   private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
 
-  /** Tests with this lock run one after another: more nodes at once would be too slow. */
-  private static final String FIVE_NODES = "five nodes in real time";
+  /** Held while five nodes run in real time: more nodes at once would be too slow. */
+  private static final Object FIVE_NODES = new Object();
 
   /** The commands that the scripts need. */
   private static final List<String> TOOLS =
-      List.of("bash", "cat", "dirname", "find", "head", "readlink", "sh", "tr");
+      List.of(
+          "bash", "cat", "dirname", "find", "head", "mktemp", "mv", "readlink", "rm", "sh", "tr");
 
   @TempDir private Path directory;
 
   private Path home;
   private Map<String, String> environment;
 
-  @ResourceLock(FIVE_NODES)
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void an_unpacked_package_runs_from_a_link_on_the_path(boolean hasRuntime) throws Exception {
@@ -43,8 +42,10 @@ class PackageIT {
     assertThat(run("glomers", "--version")).contains("glomers 1.");
     assertThat(run("glomers", "compare"))
         .contains("Each program passes the challenge that it is written for.");
-    assertThat(run("glomers", "test", "3c", "--time-limit", "4"))
-        .contains("  to repeat it  glomers test 3c ");
+    synchronized (FIVE_NODES) {
+      assertThat(run("glomers", "test", "3c", "--time-limit", "4"))
+          .contains("  to repeat it  glomers test 3c ");
+    }
     assertThat(run("glomers", "analyze", "store/latest/history.jsonl"))
         .contains("Everything looks good!");
     assertThat(run("glomers", "simulate", "3c", "--seeds", "5")).contains("5 valid");
@@ -58,7 +59,6 @@ class PackageIT {
   }
 
   /** Each key has its effect, also after the key that goes on to the next challenge. */
-  @ResourceLock(FIVE_NODES)
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_learner_comes_from_an_empty_project_to_a_green_3c_and_then_breaks_a_part(
@@ -86,14 +86,18 @@ class PackageIT {
       }
       assertThat(learn.status()).isZero();
     }
-    assertThat(run("glomers", "test", "3c", "--program", "my 3c", "--time-limit", "1"))
-        .contains("Everything looks good!");
+    synchronized (FIVE_NODES) {
+      assertThat(run("glomers", "test", "3c", "--program", "my 3c", "--time-limit", "1"))
+          .contains("Everything looks good!");
+    }
     assertThat(run("glomers", "compare", "--program", "my 3c")).contains("my 3c");
     assertThatAnEditedPartIsTheOneThatRuns();
   }
 
   /** In a package that has made its archive of classes, which takes long. */
   private void assertThatAnEditedPartIsTheOneThatRuns() throws Exception {
+    String archive = "classes-" + System.getProperty("java.version") + ".jsa";
+    assertThat(home.resolve("workbench/target").resolve(archive)).isNotEmptyFile();
     Path source = home.resolve("part-3a/src/main/java/glomers/part3a/SingleNodeBroadcast.java");
     String right = Files.readString(source);
     FileTime time = Files.getLastModifiedTime(source);
@@ -151,7 +155,7 @@ class PackageIT {
     for (String tool : TOOLS) {
       Files.createSymbolicLink(bin.resolve(tool), find(tool));
     }
-    home = only(place);
+    home = ManualIT.only(place, "glomers-.*");
     Files.createSymbolicLink(bin.resolve("glomers"), home.resolve("bin/glomers"));
     environment =
         hasRuntime
@@ -215,11 +219,5 @@ class PackageIT {
         .filter(Files::isExecutable)
         .findFirst()
         .orElseThrow();
-  }
-
-  private static Path only(Path place) throws IOException {
-    try (Stream<Path> files = Files.list(place)) {
-      return files.findFirst().orElseThrow();
-    }
   }
 }
