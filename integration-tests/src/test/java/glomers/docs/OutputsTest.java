@@ -4,9 +4,11 @@ import static glomers.workbench.golden.GoldenFile.REWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.acceptance.CommandRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OutputsTest {
 
   private static final String PAGE = System.getProperty("glomers.docs.page", "");
+
+  /** A simulation that needs no shell and names no path. It runs in this JVM, which is warm. */
+  private static final Pattern SIMULATION =
+      Pattern.compile("\\./glomers (simulate|compare|learn)( [\\w,-]+)*");
 
   @TempDir Path directory;
 
@@ -45,7 +51,12 @@ class OutputsTest {
         !shown.command().contains(".py") || Shell.has("python3"),
         "the page runs a Python program, and there is no python3");
     Optional<Path> broken = BrokenPart.of(shown.fence(), directory.resolve("broken"));
-    String printed = Shell.in(directory, broken).run(shown.before() + shown.command());
+    Shell shell = Shell.in(directory, broken);
+    String script = shown.before() + shown.command();
+    String printed =
+        SIMULATION.matcher(script).matches() && broken.isEmpty() && !shown.isReal()
+            ? CommandRun.of(directory, script.replace("./glomers ", "").split(" ", -1)).output()
+            : shell.run(script);
     if (REWRITE) {
       Output.rewrite(shown, shown.corrected(printed));
     } else {
