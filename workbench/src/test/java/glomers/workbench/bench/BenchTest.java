@@ -1,5 +1,6 @@
 package glomers.workbench.bench;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Real processes and few messages. The test compares times only where the result is the same on
  * every machine.
  */
+@Tag("golden")
 class BenchTest {
   private static final int TIMEOUT_SECONDS = 60;
   private static final String GOSSIP =
@@ -73,16 +75,7 @@ class BenchTest {
         List.of(system("none")),
         config(TIMEOUT_SECONDS),
         (what, number, total) -> steps.add(number + "/" + total + " " + what));
-    assertThat(steps)
-        .containsExactly(
-            "0/8 starts, round 1 of 3",
-            "1/8 starts, round 2 of 3",
-            "2/8 starts, round 3 of 3",
-            "3/8 2 nodes at once, round 1 of 1",
-            "4/8 broadcasts, round 1 of 1",
-            "5/8 round trips, round 1 of 1",
-            "6/8 reads of 5 values",
-            "7/8 reads of 12 values");
+    assertGolden("progress", steps);
   }
 
   @Tag("slow")

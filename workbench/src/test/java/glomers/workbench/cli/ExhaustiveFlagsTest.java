@@ -1,29 +1,24 @@
 package glomers.workbench.cli;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code simulate --exhaustive} as a user sees it. The program is the relay node. */
+@Tag("golden")
 class ExhaustiveFlagsTest {
   @TempDir private Path directory;
 
   @Test
   void a_failing_schedule_is_printed_with_the_command_that_repeats_it() throws Exception {
     CommandLineRun run = simulate("--exhaustive", "--node-count", "2", "--values", "1");
-    assertThat(run.out())
-        .contains(
-            "  fails         n1's final read lacks value 0, which was acknowledged:\n"
-                + "     1. n0 is asked to")
-        .contains("     2. a partition cuts the network: n0 | n1\n")
-        .contains(
-            "./glomers simulate relay --exhaustive --node-count 2 --values 1 --cuts 1 --timers 1"
-                + " --max-states 50000000\n")
-        .endsWith("Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
+    assertGolden("failing-schedule", run.out().replaceAll("(?m)^ +took .*\n", ""));
     assertThat(run.status()).isEqualTo(1);
   }
 

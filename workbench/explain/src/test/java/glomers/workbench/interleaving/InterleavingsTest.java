@@ -1,5 +1,6 @@
 package glomers.workbench.interleaving;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.FindingKind;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("golden")
 class InterleavingsTest {
   @TempDir private Path directory;
 
@@ -31,23 +33,9 @@ class InterleavingsTest {
             "return values.get();",
             "");
     Interleaving found = find(program).orElseThrow();
-    assertThat(found.failure())
-        .isEqualTo(
-            new InterleavingFailure(
-                FindingKind.UNLOCKED,
-                "value 1120 is lost: n0 acknowledged it, but the final read does not show it"));
-    assertThat(String.join("\n", found.table()))
-        .isEqualTo(
-            """
-               | broadcast 1128                                 | broadcast 1120
-             1 | 21  List<Long> old = values.get();  // get: [] |
-             2 |                                                | 21  List<Long> old = values.get();  // get: []
-             3 |                                                | 22  values.set(with(old, value));
-             4 |                                                | 27  node.reply(request, new BroadcastOk());
-             5 | 22  values.set(with(old, value));              |
-             6 | 27  node.reply(request, new BroadcastOk());    |
-            """
-                .stripTrailing());
+    assertThat(found.failure().kind()).isEqualTo(FindingKind.UNLOCKED);
+    assertGolden("lost-update-sentence", found.failure().text());
+    assertGolden("lost-update", found.table());
   }
 
   /** Each program in a line: its state, then what broadcast, read and a callback do. */

@@ -1,5 +1,6 @@
 package glomers.workbench.ownmessages;
 
+import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
@@ -10,9 +11,11 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.ScenarioBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** In the workbench, a program's own records are messages like any others. */
+@Tag("golden")
 class OwnMessagesTest {
   @Test
   void a_list_in_a_message_in_flight_does_not_change_and_is_not_shared() {
@@ -33,12 +36,6 @@ class OwnMessagesTest {
   @Test
   void a_counterexample_shows_them_as_they_are_on_the_wire() {
     ExplorationResult explored = Exploration.of(ReusesItsList::new).nodes(2).values(1).run();
-    assertThat(explored.counterexample().orElseThrow().steps())
-        .containsExactly(
-            "n0 is asked to broadcast 0, acknowledges it, and sends"
-                + " {\"type\":\"values\",\"list\":[0]} to n1 (message 1)",
-            "a partition cuts the network: n0 | n1",
-            "the partition stops {\"type\":\"values\",\"list\":[0]} from n0 to n1 (message 1)",
-            "the partition ends");
+    assertGolden("counterexample", explored.counterexample().orElseThrow().steps());
   }
 }

@@ -143,57 +143,50 @@ class RaceCheckTest {
       throws Exception {
     String reader =
         "class Other { static java.util.List<Long> copy(Mine m) {\nsynchronized (Other.class) {\n\n\nreturn java.util.List.copyOf(m.values); } } }";
-    Path other = Files.writeString(directory.resolve("Other.java"), reader);
-    String source =
-        """
-    import glomers.common.node.*; import glomers.common.protocol.Body.*; import java.util.*;
-    public class Mine implements NodeProgram {
-      final List<Long> values = new ArrayList<>();
-      public String name() { return "mine"; }
-      synchronized void add(long value) { values.add(value); }
-      public void start(Node node, List<String> args) {
-        node.on(Topology.class, r -> node.reply(r, new TopologyOk()));
-        node.on(Read.class, r -> node.reply(r, new ReadOk(Other.copy(this))));
-        node.on(Broadcast.class, r -> { add(r.body().message()); node.reply(r, new BroadcastOk()); });
-      }
-    }
-    """;
+    Files.writeString(directory.resolve("Other.java"), reader);
+    String members =
+        "final List<Long> values = new ArrayList<>();\n\nsynchronized void add(long value) { values.add(value); }";
 
-    StepFailure failure = ((StepResult.Failed) climb("Mine", source).result()).failure();
+    StepFailure failure = failureOf(members, "Other.copy(this)");
     assertThat(failure.got().text()).contains("`copy` (Other.java:5)");
-    assertThat(markedLines(failure, directory.resolve("Mine.java"), other))
+    assertThat(markedLines(failure))
         .containsExactly("Mine.java:3", "Mine.java:5", "Other.java:2", "Other.java:5");
   }
 
   @Test
   void the_lines_of_an_interleaving_are_marked() throws Exception {
+    String members =
+        """
+        volatile List<Long> values = List.of();
+        void add(long value) {
+          List<Long> copy = new ArrayList<>(values);
+          copy.add(value);
+          values = copy;
+        }""";
+    assertThat(markedLines(failureOf(members, "values")))
+        .containsExactly("Mine.java:5", "Mine.java:6", "Mine.java:7", "Mine.java:13");
+  }
+
+  private StepFailure failureOf(String members, String read) throws Exception {
     String source =
         """
         import glomers.common.node.*; import glomers.common.protocol.Body.*; import java.util.*;
         public class Mine implements NodeProgram {
-          volatile List<Long> values = List.of();
-          void add(long value) {
-            List<Long> copy = new ArrayList<>(values);
-            copy.add(value);
-            values = copy;
-          }
+          %s
           public String name() { return "mine"; }
           public void start(Node node, List<String> args) {
             node.on(Topology.class, r -> node.reply(r, new TopologyOk()));
-            node.on(Read.class, r -> node.reply(r, new ReadOk(values)));
+            node.on(Read.class, r -> node.reply(r, new ReadOk(%s)));
             node.on(Broadcast.class, r -> { add(r.body().message()); node.reply(r, new BroadcastOk()); });
           }
-        }
-        """;
-
-    StepFailure failure = ((StepResult.Failed) climb("Mine", source).result()).failure();
-    assertThat(markedLines(failure, directory.resolve("Mine.java")))
-        .containsExactly("Mine.java:5", "Mine.java:7");
+        }""";
+    return ((StepResult.Failed) climb("Mine", source.formatted(members, read)).result()).failure();
   }
 
-  private static List<String> markedLines(StepFailure failure, Path... files) throws Exception {
+  private List<String> markedLines(StepFailure failure) throws Exception {
+    List<Path> files = List.of(directory.resolve("Mine.java"), directory.resolve("Other.java"));
     List<String> marked = new ArrayList<>();
-    for (SourceExcerpt excerpt : SourceExcerpt.of(failure, List.of(files))) {
+    for (SourceExcerpt excerpt : SourceExcerpt.of(failure, files)) {
       excerpt.lines().stream()
           .filter(SourceExcerpt.Line::isNamed)
           .forEach(line -> marked.add(excerpt.file() + ":" + line.number()));
