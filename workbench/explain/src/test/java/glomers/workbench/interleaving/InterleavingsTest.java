@@ -33,7 +33,8 @@ class InterleavingsTest {
             "return values.get();",
             "");
     Interleaving found = find(program).orElseThrow();
-    assertThat(found.failure().kind()).isEqualTo(FindingKind.UNLOCKED);
+    assertThat(found.failure())
+        .isEqualTo(new InterleavingFailure(FindingKind.UNLOCKED, found.failure().text()));
     assertGolden("lost-update-sentence", found.failure().text());
     assertGolden("lost-update", found.table());
   }
