@@ -73,7 +73,8 @@ public final class Node {
    * @param timeout how long to wait, more than zero; a late reply is ignored
    * @return the reply, or an {@link RpcException} as the cause of a {@code CompletionException}:
    *     the error in the reply, {@code timeout}, or {@code malformed-request} for a reply of
-   *     another type
+   *     another type. In that last case, the request may have taken effect, although Maelstrom
+   *     defines this code as a definite failure
    */
   public <R extends Body> CompletionStage<R> rpc(
       String dest, Body request, Class<R> replyType, Duration timeout) {

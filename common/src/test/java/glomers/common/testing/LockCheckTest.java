@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,7 @@ class LockCheckTest {
     final Set<Long> threadSafe = ConcurrentHashMap.newKeySet();
     final Object lock = new Object();
     final Map<String, Set<Long>> byPeer = new HashMap<>(Map.of("n1", threadSafe));
+    final Map<String, Set<Long>> outbox = new HashMap<>(Map.of("n1", new HashSet<>()));
     List<Long> pending = new ArrayList<>();
   }
 
@@ -121,6 +123,35 @@ class LockCheckTest {
       program.pending.add(7L);
       batch = program.pending;
       program.pending = new ArrayList<>();
+    }
+    assertThat(batch.size()).isOne();
+  }
+
+  @Test
+  void a_plain_collection_inside_a_map_needs_a_lock() {
+    synchronized (program) {
+      program.outbox.get("n1").add(7L);
+    }
+    assertThatThrownBy(() -> program.outbox.get("n1").remove(7L))
+        .hasMessage("no single lock guards all uses of outbox");
+  }
+
+  @Test
+  void a_collection_inside_a_map_may_be_its_own_lock() {
+    Set<Long> unacked = program.outbox.get("n1");
+    synchronized (unacked) {
+      unacked.add(7L);
+      assertThat(program.outbox.get("n1").size()).isOne();
+    }
+  }
+
+  @Test
+  void a_collection_that_was_removed_from_its_map_needs_no_lock() {
+    Set<Long> batch;
+    synchronized (program) {
+      batch = program.outbox.get("n1");
+      batch.add(7L);
+      program.outbox.clear();
     }
     assertThat(batch.size()).isOne();
   }
