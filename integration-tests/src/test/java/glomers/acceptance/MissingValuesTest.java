@@ -76,6 +76,27 @@ class MissingValuesTest {
   }
 
   @Test
+  @Tag("slow")
+  void unanswered_final_reads_are_named_instead_of_the_values_that_seem_lost() throws Exception {
+    String source =
+        Files.readString(Path.of("../part-3c/src/main/java/glomers/part3c/BroadcastNode.java"));
+    String reply = "node.reply(request, new ReadOk(";
+    Files.writeString(
+        Files.createDirectory(directory.resolve("mine")).resolve("BroadcastNode.java"),
+        source.replace("glomers.part3c", "mine").replace(reply, "if (copy.size() < 5) " + reply));
+    String flags = " --challenge 3c --seed 1 --no-report";
+    String cause = "n0's final read timed out";
+
+    assertThat(run("simulate mine --brief --shrink" + flags).output())
+        .containsSubsequence(cause, "rate-not-reached", "failure (lost)")
+        .doesNotContain("raise --concurrency");
+    assertThat(run("analyze store/latest --no-report").output()).contains(cause);
+    assertThat(run("compare mine 3c-origin" + flags).output())
+        .contains(cause)
+        .doesNotContain("were dropped");
+  }
+
+  @Test
   void a_lost_value_stays_the_only_failure_to_shrink() throws Exception {
     assertThat(
             run("simulate 3a --node-count 2 --time-limit 2 --seed 1 --shrink --no-report").output())

@@ -125,16 +125,14 @@ class LearnPageTest {
   }
 
   @Test
-  void only_a_learner_at_3a_reads_that_maelstrom_would_miss_a_race() throws Exception {
+  void the_page_says_how_an_optional_step_goes_beyond_its_challenge() throws Exception {
     String race =
         solution()
             .replace("copy = List.copyOf(values);\n    }", "}\n    copy = List.copyOf(values);");
     climb(race);
     try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
-      assertThat(page.texts("#page").get(0)).contains("no lock").doesNotContain("would still pass");
-      climb(race, "--challenge", "3a");
-      until(page, "Attempt 2.");
-      assertThat(page.texts("#page").get(0)).contains("would still pass the official challenge 3a");
+      assertThat(page.texts("#page").get(0))
+          .contains("no lock", "This step goes beyond challenge 3a");
     }
   }
 

@@ -158,6 +158,9 @@ public final class ComparisonTable {
 
   private static String why(Row row, Function<List<Long>, String> whyMissing) {
     Outcome outcome = row.outcome;
+    if (outcome.lacksFinalRead()) { // values may only seem lost then
+      return outcome.reason().orElseThrow().message() + (threw(row) ? " (finding: exception)" : "");
+    }
     List<Long> missing = MissingValues.of(outcome);
     boolean isForValues =
         !outcome.workload().lost().isEmpty()

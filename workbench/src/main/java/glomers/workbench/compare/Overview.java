@@ -104,7 +104,8 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
               .map(it -> ", targets " + it.status())
               .orElse("");
     }
-    int missing = outcome.completed() ? RunFigures.of(outcome).missing() : 0;
+    int missing =
+        outcome.completed() && !outcome.lacksFinalRead() ? RunFigures.of(outcome).missing() : 0;
     return missing > 0 ? missing + " missing" : outcome.verdict().name().toLowerCase(Locale.ROOT);
   }
 

@@ -172,9 +172,7 @@ class LearnCommandTest {
     assertThat(fails.status()).isEqualTo(1);
     assertThat(failing.get("id").asString()).isEqualTo("duplicates");
     assertThat(failing.get("optional").asString())
-        .startsWith(
-            "Assuming the other steps pass, this program would still pass the official challenge"
-                + " 3b, because ");
+        .startsWith("This step goes beyond challenge 3b, in which ");
     CommandLineRun passes =
         learn(SHOWS_TWICE, "--once", "--json", "--challenge", "3b", "--skip", "duplicates");
     JsonNode climb = JsonMapper.shared().readTree(passes.out());

@@ -118,9 +118,12 @@ public final class Reasons {
         (node, count) -> {
           String last =
               lastReply.containsKey(node)
-                  ? "seems to have stopped replying after " + lastReply.get(node).seconds() + " s"
-                  : "seems not to have replied";
-          nodes.add("%s %s: %s timed out".formatted(node, last, Phrases.count(count, "operation")));
+                  ? "to have stopped replying after " + lastReply.get(node).seconds() + " s"
+                  : "not to have replied";
+          String verb = node.equals("nodes") ? "seem" : "seems"; // a bare history names no node
+          nodes.add(
+              "%s %s %s: %s timed out"
+                  .formatted(node, verb, last, Phrases.count(count, "operation")));
         });
     boolean isMany = unanswered.values().stream().mapToInt(Integer::intValue).sum() > 1;
     Optional<String> text = isMany ? Optional.of(String.join("\n", nodes)) : Optional.empty();
@@ -185,12 +188,13 @@ public final class Reasons {
         }
       }
     }
+    int shown = byNode.size() == MAX_NODES + 1 ? MAX_NODES + 1 : MAX_NODES;
     String described =
         byNode.entrySet().stream()
-            .limit(MAX_NODES)
+            .limit(shown)
             .map(entry -> entry.getKey() + " " + times(entry.getValue()))
             .collect(Collectors.joining("; "));
-    int more = byNode.size() - MAX_NODES;
+    int more = byNode.size() - shown;
     return described
         + (more > 0 ? "; requests also failed on " + Phrases.count(more, "more node") : "")
         + quoted;

@@ -126,6 +126,11 @@ public enum FindingKind {
       LESSER,
       DEPENDS_ON_TIME),
   /**
+   * None of a node's final reads succeeded. The steps of {@code learn} judge the missing or wrong
+   * reply instead.
+   */
+  NO_FINAL_READ("no-final-read", "a successful final read on every node", NO_ANSWER.hints, INVALID),
+  /**
    * A value was acknowledged, but no later read succeeded. This does not fail a step of {@code
    * learn}, because a correct node may reject reads. Unanswered reads are reported separately.
    */
@@ -200,6 +205,8 @@ public enum FindingKind {
   // The test itself.
   VACUOUS("vacuous", UNKNOWN),
   NOTHING_STABLE("nothing-stable", UNKNOWN),
+  /** Like {@link #NO_FINAL_READ}, but the network or the machine may be the cause. */
+  SLOW_FINAL_READ("slow-final-read", UNKNOWN),
   UNFINISHED("unfinished", UNKNOWN),
   STOPPED("stopped", UNKNOWN),
   RATE_NOT_REACHED("rate-not-reached", STRICT),

@@ -44,16 +44,17 @@ public final class Phrases {
   /**
    * The first of some things, and how many there are besides, such as {@code n0, n1 and 7 more}.
    *
-   * @param most how many are named
+   * @param most how many are named, unless only one would be left out
    */
   public static String some(Collection<?> things, int most) {
     return shortened(things, most, "", "");
   }
 
   private static String shortened(Collection<?> things, int most, String open, String close) {
+    int shown = things.size() == most + 1 ? most + 1 : most; // "and 1 more" would save nothing
     String named =
-        things.stream().limit(most).map(String::valueOf).collect(joining(", ", open, close));
-    int more = things.size() - most;
+        things.stream().limit(shown).map(String::valueOf).collect(joining(", ", open, close));
+    int more = things.size() - shown;
     return more > 0 ? named + " and " + more + " more" : named;
   }
 }

@@ -40,7 +40,8 @@ public final class EndableLoops {
           @Override
           public MethodVisitor visitMethod(
               int access, String name, String descriptor, String signature, String[] exceptions) {
-            return new Checks(super.visitMethod(access, name, descriptor, signature, exceptions));
+            MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
+            return new Checks(code, name.contains(ProgramFrames.ADDED));
           }
         },
         0);
@@ -49,15 +50,19 @@ public final class EndableLoops {
 
   private static final class Checks extends MethodVisitor {
     private final Set<Label> before = new LinkedHashSet<>();
+    private final boolean isAdded; // then it must not end code that the original would run
 
-    Checks(MethodVisitor method) {
+    Checks(MethodVisitor method, boolean isAdded) {
       super(Opcodes.ASM9, method);
+      this.isAdded = isAdded;
     }
 
     @Override
     public void visitCode() {
       super.visitCode();
-      call();
+      if (!isAdded) {
+        call();
+      }
     }
 
     @Override

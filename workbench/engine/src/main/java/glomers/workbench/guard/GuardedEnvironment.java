@@ -13,6 +13,7 @@ public record GuardedEnvironment(Environment environment, ProgramGuard guard)
   @Override
   public void send(Message message) {
     guard.checkUse();
+    guard.countSend();
     try {
       environment.send(message);
     } catch (UncheckedIOException e) {

@@ -12,7 +12,7 @@ public record Overrun(String node, String text) {
    * Code that a thread still runs.
    *
    * @param does what it does, such as "handling a message"
-   * @param limit the time that it had
+   * @param limit the limit that it exceeded, such as "within 2 s"
    */
   static Overrun of(String node, String does, String limit, Thread thread) {
     StackTraceElement[] stack = thread.getStackTrace();
@@ -22,7 +22,7 @@ public record Overrun(String node, String text) {
         node
             + " did not finish "
             + does
-            + " within "
+            + " "
             + limit
             + ". Its thread was "
             + (running ? "running" : "waiting")

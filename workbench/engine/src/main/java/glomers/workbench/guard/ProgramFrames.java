@@ -64,6 +64,7 @@ public final class ProgramFrames {
   private static Stream<StackTraceElement> ofProgram(StackTraceElement[] stack) {
     return Arrays.stream(stack)
         .filter(frame -> !isOf(LIBRARIES, frame) && !isOf(RUNTIME, frame))
+        .filter(frame -> !frame.getClassName().contains("$$Lambda")) // generated, without a source
         .filter(frame -> !frame.getMethodName().contains(ADDED));
   }
 

@@ -47,6 +47,15 @@ public final class ProgramGuard {
   /** Maximum length of the description of a call, in characters. */
   private static final int MAX_CHARS = 200;
 
+  /**
+   * A call that sends more messages than this is an endless loop, which would fill the heap before
+   * its time is up. The limit grows by {@link #SENDS_PER_CALL}, because a backlog grows with the
+   * run.
+   */
+  private static final int MAX_SENDS = 100_000;
+
+  private static final int SENDS_PER_CALL = 50;
+
   private static final Watched TRIAL = () -> "an initializer";
   private static final VarHandle CALLS;
 
@@ -63,7 +72,9 @@ public final class ProgramGuard {
 
   private static final ThreadLocal<ProgramGuard> CURRENT = new ThreadLocal<>();
 
-  /** Whether a simulation was ever abandoned, which is quicker to ask than whether this one was. */
+  /**
+   * Whether any simulation was abandoned or blocked, which is quicker to ask than about this one.
+   */
   private static volatile boolean anyAbandoned;
 
   private Watched node; // the two are written before calls
@@ -71,6 +82,9 @@ public final class ProgramGuard {
   private long calls; // odd while code of the program runs
   private volatile Thread thread; // null before run
   private volatile boolean abandoned;
+  private volatile Overrun flood; // null unless a call has sent too many messages
+  private long sends; // in the running call
+  private boolean isBlocked; // whether the running call has tried to wait
   private volatile String refused = ""; // what no simulation offers
   private final PrintedLines stdout = new PrintedLines(line -> node.printed(line, true));
   private final PrintedLines stderr = new PrintedLines(line -> node.printed(line, false));
@@ -126,18 +140,18 @@ public final class ProgramGuard {
     }
   }
 
-  /** Ends code of a node that has crashed. An error, so that no handler catches it. */
-  private static final class CrashedError extends Error {
+  /** Ends code of a node that has crashed or blocked. An error, so that no handler catches it. */
+  public static final class HaltedError extends Error {
     private static final long serialVersionUID = 1L;
 
-    CrashedError() {
-      super("the node has crashed", null, false, false);
+    HaltedError() {
+      super("the node has halted", null, false, false);
     }
   }
 
   /** What to throw in the program's code if its node has crashed. */
   public static Error crashed() {
-    return new CrashedError();
+    return new HaltedError();
   }
 
   /**
@@ -220,6 +234,9 @@ public final class ProgramGuard {
         HeapWatch.throwIfFullSince(alarms);
         detector.look((long) CALLS.getAcquire(this), thread);
       } catch (ExecutionException e) {
+        if (flood != null) {
+          break;
+        }
         throw unchecked(e.getCause());
       }
     }
@@ -238,13 +255,14 @@ public final class ProgramGuard {
     int increment = calls % 2 == 0 ? 1 : 2;
     node = of;
     doing = does;
+    sends = 0;
     CALLS.setRelease(this, calls + increment);
     Optional<String> problem = Optional.empty();
     try {
       code.run();
     } catch (AbandonedError e) {
       throw e;
-    } catch (CrashedError e) {
+    } catch (HaltedError e) {
       // It does nothing more.
     } catch (OutOfMemoryError e) {
       if (!ProgramFrames.isInnermost(e.getStackTrace())) {
@@ -256,6 +274,7 @@ public final class ProgramGuard {
       problem = Optional.of(threw("threw " + e, e));
     } finally {
       CALLS.setRelease(this, calls + increment);
+      isBlocked = false;
       if (hasPrinted) {
         stdout.finish();
         stderr.finish();
@@ -297,6 +316,16 @@ public final class ProgramGuard {
               + "'. In a simulation, code may run only in handlers, timers and callbacks";
       refused = text;
       throw new IllegalStateException(text);
+    }
+  }
+
+  /** Counts a message that the running call sends, and abandons a call that never stops sending. */
+  void countSend() {
+    if (++sends > MAX_SENDS + SENDS_PER_CALL * calls) {
+      flood =
+          Overrun.of(node.id(), words(), "after sending over " + MAX_SENDS + " messages", thread);
+      setAbandoned();
+      throw new AbandonedError();
     }
   }
 
@@ -342,16 +371,19 @@ public final class ProgramGuard {
   }
 
   /**
-   * Ends the code that the current thread runs if its simulation was abandoned. Compiled programs
-   * call this in their loops. Called on any thread.
+   * Ends the code that the current thread runs if its simulation was abandoned, or if the code has
+   * caught the exception from {@link #endIfWaiting}. Compiled programs call this in their loops.
+   * Called on any thread.
    *
-   * @throws Error if the simulation was abandoned
+   * @throws Error if the code must end
    */
   public static void endIfAbandoned() {
     if (anyAbandoned) {
       ProgramGuard guard = CURRENT.get();
       if (guard != null && guard.around.orElse(guard).abandoned) {
         throw new AbandonedError();
+      } else if (guard != null && guard.isBlocked) {
+        throw new HaltedError();
       }
     }
   }
@@ -381,6 +413,8 @@ public final class ProgramGuard {
               + ". In a simulation, blocking stops all nodes and the clock. To handle a reply when"
               + " it arrives, use node.rpc(…).thenAccept(reply -> …) or whenComplete((reply,"
               + " failure) -> …)";
+      guard.isBlocked = true;
+      anyAbandoned = true;
       throw new IllegalStateException(guard.refused);
     }
   }
@@ -442,7 +476,9 @@ public final class ProgramGuard {
   }
 
   private Overrun abandon() {
-    Overrun overrun = Overrun.of(node.id(), words(), LIMIT, thread); // while the code still runs
+    // The thread's stack must be read while the code still runs.
+    Overrun overrun =
+        flood != null ? flood : Overrun.of(node.id(), words(), "within " + LIMIT, thread);
     setAbandoned();
     return overrun;
   }

@@ -207,7 +207,8 @@ public record Outcome(
     boolean vacuous =
         has(FindingKind.VACUOUS)
             && injectedFaults.stream().allMatch(injected -> injected.affected() == 0);
-    return checkersVerdict().and(vacuous ? Verdict.UNKNOWN : Verdict.VALID);
+    boolean isUnknown = vacuous || has(FindingKind.SLOW_FINAL_READ);
+    return checkersVerdict().and(isUnknown ? Verdict.UNKNOWN : Verdict.VALID);
   }
 
   /** The verdict of Maelstrom's checkers, which see only the history. */
@@ -225,6 +226,11 @@ public record Outcome(
     return completed
         && checkersVerdict() == Verdict.VALID
         && deciding.equals(List.of(FindingKind.NOT_EVERYWHERE));
+  }
+
+  /** Whether the test is invalid because a node answered none of its final reads successfully. */
+  public boolean lacksFinalRead() {
+    return has(FindingKind.NO_FINAL_READ);
   }
 
   /** The kinds of findings for which {@code --strict} would fail this test, if it is valid. */

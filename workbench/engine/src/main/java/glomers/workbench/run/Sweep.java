@@ -35,7 +35,14 @@ public final class Sweep {
    */
   public static <T> void runWhile(SeedRange seeds, LongFunction<T> run, Predicate<T> inOrder)
       throws InterruptedException {
-    int processors = Runtime.getRuntime().availableProcessors();
+    runWhile(seeds, true, run, inOrder);
+  }
+
+  /** Runs a range of seeds in the same way, on all processors or on one. */
+  public static <T> void runWhile(
+      SeedRange seeds, boolean isParallel, LongFunction<T> run, Predicate<T> inOrder)
+      throws InterruptedException {
+    int processors = isParallel ? Runtime.getRuntime().availableProcessors() : 1;
     ExecutorService executor = Executors.newFixedThreadPool(processors, Sweep::thread);
     try {
       Queue<Future<T>> ahead = new ArrayDeque<>();

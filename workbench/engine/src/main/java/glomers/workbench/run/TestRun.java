@@ -63,6 +63,7 @@ public final class TestRun {
   private Optional<Recovery.Quiescence> quiescence = Optional.empty();
   private long began; // the time 0 of the history, on the loop's clock, in nanoseconds
   private long finalReads;
+  private FinalReadCheck finalReadCheck; // null until the final reads begin
   private int operationsBeforeFinalReads = Integer.MAX_VALUE;
   private List<LoggedException> exceptions = List.of(); // of a completed test
   private boolean completed;
@@ -207,7 +208,7 @@ public final class TestRun {
         network.lateness(),
         injectedFaults,
         quiescence,
-        findings.list(),
+        completed ? finalReadCheck.addTo(findings.list()) : findings.list(),
         completed ? exceptions : exceptions(),
         completed,
         watchers.abortedBy(),
@@ -298,7 +299,8 @@ public final class TestRun {
     finalReads = history.now();
     operationsBeforeFinalReads = history.operations().size();
     quiescence = Optional.of(decided);
-    watchers.inThisPhase(Watcher.NONE);
+    finalReadCheck = new FinalReadCheck(scenario, loop, network);
+    watchers.inThisPhase(finalReadCheck);
     if (readsAdvanceNodes()) {
       workload.lineUp();
     }
@@ -315,6 +317,11 @@ public final class TestRun {
 
   private void complete() {
     completed = true;
+    finalReadCheck.end(
+        history.operations().stream()
+            .skip(operationsBeforeFinalReads)
+            .filter(Operation::byClient)
+            .toList());
     network.end();
     exceptions = exceptions(); // before silent nodes are examined, which may cause others
     Analysis.reportExceptions(exceptions, findings);

@@ -375,9 +375,12 @@ final class Watchers implements Cluster.Listener {
     abort(new Finding(kind, Optional.of(node), message));
   }
 
-  /** Aborts the test. Only the first call has an effect, since later failures are consequences. */
+  /**
+   * Aborts the test. Only the first call has an effect, since later failures are consequences. The
+   * exception is a call that never returns, which may first cause a storm.
+   */
   void abort(Finding reason) {
-    if (abortedBy.isEmpty()) {
+    if (abortedBy.isEmpty() || reason.is(FindingKind.HANDLER_TIMEOUT)) {
       abortedBy = Optional.of(reason);
       cluster.races().forEach(findings::add);
       findings.add(reason);

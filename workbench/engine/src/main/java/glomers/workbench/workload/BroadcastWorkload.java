@@ -65,7 +65,7 @@ public final class BroadcastWorkload {
             .mapToObj(i -> new Worker(i, nodes.get(i % nodes.size()), concurrency, settings))
             .toList();
     idle.addAll(workers);
-    rateMonitor = new RateMonitor(faulty);
+    rateMonitor = new RateMonitor(faulty, settings.timeoutNanos());
   }
 
   /**

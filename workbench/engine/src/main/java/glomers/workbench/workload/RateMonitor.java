@@ -15,7 +15,12 @@ final class RateMonitor {
   /** A shortfall is reported if it is at least this number of operations. */
   private static final int MIN_OPERATIONS = 5;
 
+  private static final String ADVICE =
+      ". Each client runs one operation at a time. To add clients, raise --concurrency";
+
   private final BooleanSupplier faulty;
+  private final long timeoutNanos;
+  private boolean hasTimedOut; // more clients would then only wait, too
   private boolean faultyAtBegin;
   private long waitBegan;
   private long waitedNanos;
@@ -23,8 +28,10 @@ final class RateMonitor {
 
   /**
    * @param faulty whether a fault is in force now
+   * @param timeoutNanos how long a client waits for a reply
    */
-  RateMonitor(BooleanSupplier faulty) {
+  RateMonitor(BooleanSupplier faulty, long timeoutNanos) {
+    this.timeoutNanos = timeoutNanos;
     this.faulty = faulty;
   }
 
@@ -48,6 +55,7 @@ final class RateMonitor {
    */
   void ended(long nanos) {
     answerNanos += nanos;
+    hasTimedOut |= nanos >= timeoutNanos;
   }
 
   /**
@@ -67,13 +75,12 @@ final class RateMonitor {
     long meanMillis = TimeUnit.NANOSECONDS.toMillis(answerNanos / Math.max(1, begun));
     return Optional.of(
         ("the test started only %d of the %.0f operations that --rate asks for, because %s waiting"
-                + " for replies for %.1f s. An operation took %d ms on average. Each client runs one"
-                + " operation at a time. To add clients, raise --concurrency")
+                + " for replies. An operation took %d ms on average%s")
             .formatted(
                 begun,
                 requested,
                 clients == 1 ? "the only client was" : "all clients were",
-                waitedNanos / 1e9,
-                meanMillis));
+                meanMillis,
+                hasTimedOut ? "" : ADVICE));
   }
 }

@@ -191,7 +191,7 @@ class AnomaliesTest {
             "not-everywhere: in the read at 9.000 s, n0 lacked values that other nodes had at the"
                 + " end: [7]",
             "not-everywhere: in the read at 9.000 s, n1 lacked values that other nodes had at the"
-                + " end: [1, 2, 3, 4, 5] and 1 more");
+                + " end: [1, 2, 3, 4, 5, 6]");
   }
 
   private List<String> find() {

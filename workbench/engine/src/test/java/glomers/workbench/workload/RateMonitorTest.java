@@ -10,7 +10,7 @@ class RateMonitorTest {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
   private boolean faulty;
-  private final RateMonitor monitor = new RateMonitor(() -> faulty);
+  private final RateMonitor monitor = new RateMonitor(() -> faulty, Long.MAX_VALUE);
 
   @Test
   void waiting_during_a_fault_does_not_count() {
@@ -19,7 +19,9 @@ class RateMonitorTest {
     assertThat(shortfall()).isEmpty();
     faulty = false;
     waitFor(5);
-    assertThat(shortfall()).hasValueSatisfying(text -> assertThat(text).contains("for 5.0 s"));
+    assertThat(shortfall())
+        .hasValueSatisfying(
+            text -> assertThat(text).contains("waiting for replies. An operation took"));
   }
 
   @Test

@@ -15,6 +15,9 @@ final class Holder {
   /** The time allowed for handling a message. After that, a stale read is blamed on the handler. */
   private static final long HANDLING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** The shortest timeout that a program is likely to set. */
+  private static final long MIN_TIMEOUT_MILLIS = 50;
+
   private final String node;
   private final Question question;
   private final Calls calls;
@@ -149,11 +152,12 @@ final class Holder {
         Requests.find(message, messages)
             .map(request -> TimeUnit.NANOSECONDS.toMillis(message.arrived() - request.sent()))
             .orElse(0L);
-    if (millis > 0) {
+    boolean isSlow = millis >= MIN_TIMEOUT_MILLIS;
+    if (isSlow) {
       addFact(
           "The value reached %s in a reply, %d ms after %1$s had sent the request."
               .formatted(node, millis));
     }
-    advice.add(millis > 0 ? Advice.TIMED_OUT : Advice.lookAt(message));
+    advice.add(isSlow ? Advice.TIMED_OUT : Advice.lookAt(message));
   }
 }

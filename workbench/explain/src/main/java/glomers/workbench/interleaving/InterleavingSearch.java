@@ -185,7 +185,8 @@ final class InterleavingSearch implements ProgramGuard.Watched {
         Optional<FailingRun> again =
             findHang(frontier, run(frontier.concurrentCalls, run.schedule(), Mode.DETAILED));
         isRefuted |= again.isEmpty() && isPooled();
-        return again.or(() -> blocked);
+        // Two calls that each hang on their own would look like a deadlock.
+        return again.filter(it -> it.failure.locations().size() == 1).or(() -> blocked);
       }
       frontier.sequentialFailures.addAll(run.failures());
       frontier.harmlessTimers = Math.max(frontier.harmlessTimers, run.timers());

@@ -15,6 +15,7 @@ final class LogicalThreads {
   private final Set<ThreadLocal<?>> startLocals = new HashSet<>();
   // The running thread holds these locks. The most recently acquired lock comes first.
   private List<HeldLock> locks = List.of();
+  private final List<HeldLock> kept = new ArrayList<>(); // still held when their tasks ended
   private int count;
   private LogicalThread running;
 
@@ -51,6 +52,7 @@ final class LogicalThreads {
       task.run();
     } finally {
       thread.pause();
+      kept.addAll(locks);
       locks = List.of();
       running = null;
     }
@@ -74,6 +76,11 @@ final class LogicalThreads {
   /** Returns a snapshot of the locks that the running thread holds. */
   List<HeldLock> locks() {
     return locks;
+  }
+
+  /** Whether the task that took this lock ended without releasing it. */
+  boolean wasKept(HeldLock lock) {
+    return kept.stream().anyMatch(it -> it.lock() == lock.lock() && it.site().equals(lock.site()));
   }
 
   boolean holds(Object lock) {

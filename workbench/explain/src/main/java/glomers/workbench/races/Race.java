@@ -13,13 +13,15 @@ import java.util.List;
  * @param locations the source lines that the sentence names, beginning with the field
  * @param accesses the locations of the two accesses
  * @param source the quoted source lines of the two accesses
+ * @param keepsLock whether the accesses are unordered only because a lock was never released
  */
 public record Race(
     Sharing sharing,
     String text,
     List<SourceLocation> locations,
     List<SourceLocation> accesses,
-    List<String> source) {
+    List<String> source,
+    boolean keepsLock) {
   public Race {
     accesses = List.copyOf(accesses);
     source = List.copyOf(source);

@@ -116,13 +116,27 @@ record RaceCandidate(
     return where.isEmpty() ? "" : ". The same problem occurs at " + where;
   }
 
-  Race toRace(SourceLines source) {
+  /**
+   * Describes the race. If both accesses hold a lock that was kept, the second could never happen.
+   */
+  Race toRace(SourceLines source, LogicalThreads threads) {
+    List<SourceLocation> kept =
+        Stream.concat(write.locks().stream(), other.locks().stream())
+            .filter(threads::wasKept)
+            .map(it -> it.site().location())
+            .limit(1)
+            .toList();
+    if (!kept.isEmpty() && !write.locks().isEmpty() && !other.locks().isEmpty()) {
+      String text = "a thread finishes without releasing the lock taken at " + kept.get(0);
+      return new Race(sharing, text, kept, kept, source.quote(kept), true);
+    }
     Set<SourceLocation> named = new LinkedHashSet<>(List.of(state.field().location()));
     named.addAll(accesses());
     named.addAll(differentLocks());
     otherAccesses().forEach(named::add);
     named.removeIf(location -> !location.isKnown());
-    return new Race(sharing, text(), List.copyOf(named), accesses(), source.quote(accesses()));
+    return new Race(
+        sharing, text(), List.copyOf(named), accesses(), source.quote(accesses()), false);
   }
 
   /**

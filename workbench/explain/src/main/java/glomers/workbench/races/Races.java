@@ -37,7 +37,9 @@ public final class Races {
   }
 
   private static List<Race> races(AccessRecorder recorder, SourceLines source) {
-    return recorder.candidates().all().stream().map(found -> found.toRace(source)).toList();
+    return recorder.candidates().all().stream()
+        .map(found -> found.toRace(source, recorder.threads()))
+        .toList();
   }
 
   /**

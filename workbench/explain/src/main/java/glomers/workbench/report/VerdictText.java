@@ -76,7 +76,7 @@ public final class VerdictText {
         ResultRows.of(outcome).stream().filter(row -> BRIEF.contains(row.name())).toList();
     boolean lost = outcome.completed() && !outcome.workload().lost().isEmpty();
     List<Explanation> lacking = explanations.stream().filter(Explanation::isLost).toList();
-    return block(rows, lost ? "" : findings(outcome), lacking, 1);
+    return block(rows, lost && !outcome.lacksFinalRead() ? "" : findings(outcome), lacking, 1);
   }
 
   /**

@@ -31,6 +31,9 @@ public record Failure(SortedSet<String> kinds) {
         kinds.add(FindingKind.LOST.toString());
       }
     }
+    if (kinds.size() > 1) { // beside another failure, a missing final read is usually a symptom
+      kinds.remove(FindingKind.NO_FINAL_READ.toString());
+    }
     return new Failure(kinds);
   }
 

@@ -149,7 +149,7 @@ final class Replay implements NodeLog {
       code.run();
     } catch (RuntimeException | Error e) {
       // The node's runtime has not logged this exception, so report it here.
-      if (!down.contains(event.node())) {
+      if (!down.contains(event.node()) && !(e instanceof ProgramGuard.HaltedError)) {
         Throwable reported =
             ProgramFrames.locationOf(e).isKnown() || e.getCause() == null ? e : e.getCause();
         observer.onAction(

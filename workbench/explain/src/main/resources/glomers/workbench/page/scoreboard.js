@@ -39,11 +39,12 @@ function heading(scenario) {
 function cell(run, isNotWrittenFor, showsTargets) {
   const [type, word] = verdictOf(run.results["valid?"]);
   const { targets, "missing-count": missing } = run.completed ? run.results : {};
+  const isUnread = run.results.findings.some(({ kind }) => kind === "no-final-read"); // values may only seem lost then
   return h(
     "td",
     { class: type },
     h("span", { class: "badge" }, word),
-    missing > 0 ? h("span", { class: "losses" }, `${missing} of ${count(run.results.workload["attempt-count"], "value")} missing`) : null,
+    missing > 0 && !isUnread ? h("span", { class: "losses" }, `${missing} of ${count(run.results.workload["attempt-count"], "value")} missing`) : null,
     targets && showsTargets ? h("span", { class: `targets ${targets.status.replace(/ /g, "-")}` }, `targets ${targets.status}`) : null,
     run.strictFindings.map((kind) => h("span", { class: "strict", title: "With --strict, this finding makes the run invalid." }, kind)),
     run.intended || (isNotWrittenFor && run.results["valid?"] !== true) ? h("span", { class: "note" }, run.intended ? "fails as intended" : "not expected to pass") : null,

@@ -89,6 +89,21 @@ class StuckValueTest {
   }
 
   @Test
+  void a_quick_reply_raises_no_question_about_a_timeout() throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .broadcast(7, "n0", 1000, 1001)
+            .delivered("n1", "n0", 2000, 2002, "{'type':'pull','msg_id':1}")
+            .delivered("n0", "n1", 2002, 2004, "{'type':'pull_ok','in_reply_to':1,'all':[7]}")
+            .end()
+            .read("n0", 9000, 7L)
+            .read("n1", 9000);
+    assertThat(String.join(" ", test.why(7, directory)))
+        .contains("how it was handled")
+        .doesNotContain("timed out");
+  }
+
+  @Test
   void many_causes_are_shortened_in_the_middle() {
     List<String> why = List.of("abcdefghijklmn".split("", 0));
 

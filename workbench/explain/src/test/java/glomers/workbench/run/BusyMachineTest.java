@@ -65,8 +65,8 @@ class BusyMachineTest {
               assertThat(finding.message())
                   .matches(
                       "the test started only [0-9]+ of the 100 operations that --rate asks for,"
-                          + " because all clients were waiting for replies for 0\\.[0-9] s\\. An"
-                          + " operation took 200 ms on average\\..*");
+                          + " because all clients were waiting for replies\\. An"
+                          + " operation took 200 ms on average\\..*raise --concurrency");
             });
   }
 

@@ -137,7 +137,7 @@ public final class LadderText {
   private void failure(List<String> lines, Step step, StepFailure failure) {
     named(lines, "expected", failure.expected());
     named(lines, "got", failure.got().text());
-    step.whyMaelstromPasses(failure, ladder.challenge())
+    step.whyOptional(failure)
         .ifPresent(
             sentence -> {
               lines.add("");

@@ -133,7 +133,7 @@ class FailureTextTest {
     assertThat(failure.kind()).hasToString("no-answer");
     assertThat(report.guide().task().equals(report.step().guide().task())).isEqualTo(isOffered);
     assertThat(report.stepToSkip()).isEqualTo(Optional.of(id).filter(any -> isOffered));
-    assertThat(report.step().whyMaelstromPasses(failure)).isEmpty();
+    assertThat(report.step().whyOptional(failure)).isEmpty();
   }
 
   private static Ladder ladder(String step) {

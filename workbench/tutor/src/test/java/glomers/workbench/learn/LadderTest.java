@@ -75,27 +75,17 @@ class LadderTest {
   }
 
   @Test
-  void only_the_step_about_races_keeps_quiet_about_maelstrom_in_a_later_challenge() {
-    assertThat(Ladder.to(Challenge.C3C).steps())
-        .filteredOn(step -> step.extra().filter(extra -> !extra.holdsLater()).isPresent())
-        .extracting(Step::id)
-        .containsExactly("concurrent");
-  }
-
-  @Test
-  void maelstrom_would_pass_a_failure_only_if_the_steps_reason_fits_it() {
+  void a_step_says_how_it_goes_beyond_its_challenge_only_for_its_own_failures() {
     Scenario lossy = ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.LOSS).build();
     Scenario cut = ScenarioBuilder.of(Challenge.C3C).build();
-    assertThat(whyMaelstromPasses("faults", FindingKind.LOST, lossy))
-        .contains(
-            "Assuming the other steps pass, this program would still pass the official challenge"
-                + " 3c, because Maelstrom injects no faults other than partitions.");
-    assertThat(whyMaelstromPasses("faults", FindingKind.LOST, cut)).isEmpty();
-    assertThat(whyMaelstromPasses("faults", FindingKind.NO_TOPOLOGY_OK, lossy)).isEmpty();
-    assertThat(whyMaelstromPasses("partition", FindingKind.LOST, cut)).isEmpty();
-    assertThat(whyMaelstromPasses("quiet", FindingKind.NOT_QUIET, cut)).isPresent();
-    assertThat(whyMaelstromPasses("quiet", FindingKind.LOST, cut)).isEmpty();
-    assertThat(whyMaelstromPasses("duplicates", FindingKind.LOST, cut)).isEmpty();
+    assertThat(whyOptional("faults", FindingKind.LOST, lossy))
+        .contains("This step goes beyond challenge 3c, in which partitions are the only faults.");
+    assertThat(whyOptional("faults", FindingKind.LOST, cut)).isPresent();
+    assertThat(whyOptional("faults", FindingKind.NO_TOPOLOGY_OK, lossy)).isEmpty();
+    assertThat(whyOptional("partition", FindingKind.LOST, cut)).isEmpty();
+    assertThat(whyOptional("quiet", FindingKind.NOT_QUIET, cut)).isPresent();
+    assertThat(whyOptional("quiet", FindingKind.LOST, cut)).isEmpty();
+    assertThat(whyOptional("duplicates", FindingKind.LOST, cut)).isEmpty();
   }
 
   @ParameterizedTest
@@ -116,7 +106,7 @@ class LadderTest {
       String id, FindingKind kind, boolean isOwn) {
     Step step = step(Ladder.to(Challenge.C3C), id);
     Scenario copies = ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.DUPLICATE).build();
-    assertThat(whyMaelstromPasses(id, kind, copies).isPresent()).isEqualTo(isOwn);
+    assertThat(whyOptional(id, kind, copies).isPresent()).isEqualTo(isOwn);
     assertThat(failed(step, kind).stepToSkip().isPresent())
         .isEqualTo(isOwn || kind == FindingKind.UNLOCKED);
     assertThat(failed(step, kind).guide().equals(step.guide())).isEqualTo(isOwn);
@@ -162,17 +152,13 @@ class LadderTest {
     assertThat(new StepReport(step, result, 0).stepToSkip()).isEmpty();
   }
 
-  private static Optional<String> whyMaelstromPasses(
-      String step, FindingKind kind, Scenario smallest) {
+  private static Optional<String> whyOptional(String step, FindingKind kind, Scenario smallest) {
     return step(Ladder.to(Challenge.C3C), step)
-        .whyMaelstromPasses(
+        .whyOptional(
             new StepFailure(
                 kind,
                 kind,
-                false,
-                false,
-                false,
-                false,
+                new StepFailure.Context(false, false, false, false),
                 "",
                 new Got(""),
                 List.of(),
@@ -292,10 +278,7 @@ class LadderTest {
         new StepFailure(
             kind,
             kind,
-            false,
-            false,
-            false,
-            false,
+            new StepFailure.Context(false, false, false, false),
             "",
             new Got(""),
             List.of(),

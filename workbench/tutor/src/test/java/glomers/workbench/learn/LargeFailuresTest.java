@@ -131,20 +131,7 @@ class LargeFailuresTest {
 
     assertThat(failure(report).replayed().orElseThrow().latency().meanNanos()).isPositive();
     assertThat(report.stepToSkip()).contains("storm");
-    assertThat(report.step().whyMaelstromPasses(failure(report))).isEmpty();
-  }
-
-  @Tag("slow")
-  @Test
-  void endless_retries_are_not_excused_if_the_goal_has_targets() throws Exception {
-    StepReport report =
-        run(
-            "quiet",
-            "if (!batch.isEmpty()) node.rpc(peer, new Batch(batch), BroadcastOk.class, Duration.ofSeconds(9))",
-            "for (long one : batch) node.rpc(peer, new Broadcast(one), BroadcastOk.class, Duration.ofMillis(1))");
-
-    assertThat(report.step().whyMaelstromPasses(failure(report), Challenge.C3C)).isPresent();
-    assertThat(report.step().whyMaelstromPasses(failure(report), Challenge.C3D)).isEmpty();
+    assertThat(report.step().whyOptional(failure(report))).isEmpty();
   }
 
   @Tag("slow")

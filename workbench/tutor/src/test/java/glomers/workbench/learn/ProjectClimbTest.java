@@ -62,7 +62,7 @@ class ProjectClimbTest {
     assertThat(rows.subList(0, 6)).containsOnly("passes");
     assertThat(rows.get(6))
         .startsWith("step 7 of 9 for challenge 3b fails: \"shows each value once\"")
-        .contains("this program would still pass the official challenge 3b")
+        .contains("This step goes beyond challenge 3b")
         .contains("To skip this step, pass \"duplicates\" to ProjectClimb.of.");
     assertThat(rows.subList(7, 9)).containsOnly("step 7 must pass first");
     assertThat(result(climb()::replayLastFailure)).contains("still fails");

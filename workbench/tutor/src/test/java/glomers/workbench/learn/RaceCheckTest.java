@@ -9,10 +9,12 @@ import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.races.Races;
+import glomers.workbench.races.Sharing;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Help.Ansi;
 
 @Tag("golden")
@@ -68,12 +73,11 @@ class RaceCheckTest {
     assertGolden("map-without-lock", text.replaceFirst("learn .* --once", "learn DIR --once"));
 
     String onlyOneClient =
-        "Assuming the other steps pass, this program would still pass the official challenge 3a,"
-            + " because Maelstrom sends only one request at a time in that challenge.";
+        "This step goes beyond challenge 3a, in which a single client sends one request at a time.";
     assertThat(new LadderText(Ladder.to(Challenge.C3A), Ansi.OFF).explanation(last))
         .map(String::strip)
         .contains(onlyOneClient);
-    assertThat(last.step().whyMaelstromPasses(((StepResult.Failed) last.result()).failure()))
+    assertThat(last.step().whyOptional(((StepResult.Failed) last.result()).failure()))
         .as("what --json says")
         .contains(onlyOneClient);
   }
@@ -121,6 +125,67 @@ class RaceCheckTest {
     assertThat(last.step().id()).isEqualTo("peers");
     assertThat(((StepResult.Failed) last.result()).failure().got().text())
         .contains("are deadlocked");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "while (true) try { RPC.toCompletableFuture().get(); break; } catch (Exception e) {}",
+        "while (true) try { RPC.toCompletableFuture().join(); break; } catch (Throwable e) {}",
+        "new Runnable() { public void run() { try { RPC.toCompletableFuture().join(); } catch (Exception e) { run(); } } }.run();"
+      })
+  void a_retry_that_catches_a_blocking_call_is_told_to_use_a_callback(String retry)
+      throws Exception {
+    StepFailure failure = failureOfSending(retry);
+    assertThat(failure.got().text()).contains("blocking call at Mine.java:21", "thenAccept");
+    assertThat(failure.trace().orElseThrow().lines(100))
+        .isNotEmpty()
+        .noneMatch(it -> it.contains("Error"));
+  }
+
+  @Tag("slow")
+  @Test
+  void a_loop_that_never_stops_sending_is_named_before_it_fills_the_heap() throws Exception {
+    StepFailure failure = failureOfSending("while (true) RPC;");
+    assertThat(failure.kind()).hasToString("handler-timeout");
+    assertThat(failure.got().text()).contains("running at Mine.java:21");
+  }
+
+  @Test
+  void two_calls_that_each_wait_for_ever_are_not_a_deadlock() throws Exception {
+    Files.writeString(directory.resolve("Mine.java"), sending("RPC.toCompletableFuture().join();"));
+    Compilation compiled = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
+    ThreadFindings threads = new ThreadFindings((Compilation.Compiled) compiled, List.of());
+    assertThat(threads.interleaving(Sharing.PEERS).orElseThrow().failure().text())
+        .startsWith("a thread waits forever at Mine.java:21");
+  }
+
+  /** Only the race detector's run has the value 5, and only the search's runs have 1128. */
+  @ParameterizedTest
+  @CsvSource({"value == 5, race", "value == 5 || value == 1128, unlocked"})
+  void a_lock_that_is_never_released_is_not_called_a_missing_lock(String keeps, String kind)
+      throws Exception {
+    String members =
+        """
+        final java.util.concurrent.locks.Lock lock = new java.util.concurrent.locks.ReentrantLock();
+        final List<Long> values = new ArrayList<>();
+        void add(long value) { lock.lock(); values.add(value); if (!(%s)) lock.unlock(); }
+        List<Long> copy() { lock.lock(); try { return List.copyOf(values); } finally { lock.unlock(); } }""";
+    StepFailure failure = failureOf(members.formatted(keeps), "copy()");
+    assertThat(failure.got().text()).contains("without releasing the lock taken at Mine.java:5");
+    assertThat(failure.kind()).hasToString(kind);
+  }
+
+  private StepFailure failureOfSending(String code) throws Exception {
+    StepReport last = climb("Mine", sending(code));
+    assertThat(last.step().id()).isEqualTo("peers");
+    return ((StepResult.Failed) last.result()).failure();
+  }
+
+  private static String sending(String code) {
+    String rpc =
+        "node.rpc(peer, request.body(), BroadcastOk.class, java.time.Duration.ofSeconds(2))";
+    return LOOKS.replace("node.send(peer, request.body())", "{" + code.replace("RPC", rpc) + "}");
   }
 
   @Test

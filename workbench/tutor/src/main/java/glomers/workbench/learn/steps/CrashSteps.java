@@ -59,11 +59,12 @@ final class CrashSteps {
               Challenge.CRASH,
               "acknowledges only values that will survive a crash",
               new Guide(
-                  "A node can crash at any moment, even in the middle of a handler. Before you"
-                      + " acknowledge a value, even a duplicate, make sure that it will survive a"
-                      + " crash. If you use a disk, also sync each value before you forward it or"
-                      + " return it in a read.",
+                  "A node can crash at any moment, even in the middle of a handler. Every value"
+                      + " that it has acknowledged, forwarded or returned in a read must survive the"
+                      + " crash.",
                   List.of(
+                      "Was the value on the disk at the time of the crash? If so, does your node"
+                          + " restore it?",
                       "Imagine a crash between any two lines of the handler. After which line is it"
                           + " safe to reply?",
                       "Like a client, a peer treats your reply as a promise to keep the value."

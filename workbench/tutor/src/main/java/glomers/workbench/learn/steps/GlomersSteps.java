@@ -4,7 +4,6 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.steps.RealRun.Trait;
 import glomers.workbench.races.Sharing;
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -90,12 +89,7 @@ final class GlomersSteps {
                           List.of(RealRun.of(Scenarios.rush()).with(Trait.ALONE))),
                       MistakeCheck.interleaving(Sharing.CLIENTS)))
               .about(FindingKind.DATA_RACE)
-              .beyond(
-                  new Step.Extra(
-                      "Maelstrom sends only one request at a time in that challenge",
-                      failure -> true,
-                      failure -> true,
-                      /* holdsLater= */ false)),
+              .beyond("in which a single client sends one request at a time", failure -> true),
           Step.solving(
               Challenge.C3A,
               new Guide(
@@ -141,7 +135,7 @@ final class GlomersSteps {
                           "If only part of a line has arrived, where could your program keep"
                               + " that part until the rest arrives?")),
                   new ProcessCheck(List.of(RealRun.of(Scenarios.atOnce()).with(Trait.LONG_LINES))))
-              .beyond("Maelstrom's clients never send such long lines", failure -> true),
+              .beyond("in which clients never send such long lines", failure -> true),
           new Step(
                   "duplicates",
                   Challenge.C3B,
@@ -168,8 +162,8 @@ final class GlomersSteps {
                       MistakeCheck.interleaving(Sharing.PEERS)))
               .about(FindingKind.DUPLICATE_IN_READ)
               .beyond(
-                  "Maelstrom never duplicates messages or requests, and allows duplicate values in"
-                      + " a read",
+                  "in which the network duplicates nothing, clients never repeat a value, and a"
+                      + " read may list a value twice",
                   GlomersSteps::isAboutDuplicates),
           new Step(
                   "storm",
@@ -191,8 +185,7 @@ final class GlomersSteps {
                       Scenarios.storm(2),
                       Scenarios.storm(Scenarios.SLOW_STORM)))
               .about(FindingKind.MESSAGE_STORM, FindingKind.TOO_MUCH_UNDER_WAY)
-              .beyond(
-                  "Maelstrom allows any number of messages as long as clients get their replies"),
+              .beyond("which sets no limit on the number of messages"),
           Step.solving(
               Challenge.C3B,
               new Guide(
@@ -239,7 +232,7 @@ final class GlomersSteps {
                           RealRun.of(Scenarios.quietOfThree()).with(Trait.FINDS_ENDLESS_VALUES)),
                       check(20, Scenarios::quiet, Scenarios.quiet(6))))
               .about(FindingKind.NOT_QUIET)
-              .beyond("Maelstrom does not limit the number of messages"),
+              .beyond("which does not require nodes to stop sending"),
           new Step(
                   "faults",
                   Challenge.C3C,
@@ -255,12 +248,7 @@ final class GlomersSteps {
                           "A paused node does not notice the pause. When the node resumes, which of"
                               + " its assumptions are out of date?")),
                   check(40, Scenarios::faults, Scenarios.faultsShortly(), Scenarios.slowPeer()))
-              .beyond(
-                  new Step.Extra(
-                      "Maelstrom injects no faults other than partitions",
-                      StepFailure::isLoss,
-                      GlomersSteps::needsOtherFaults,
-                      /* holdsLater= */ true)),
+              .beyond("in which partitions are the only faults", StepFailure::isLoss),
           Step.solving(
               Challenge.C3C,
               new Guide(
@@ -307,17 +295,7 @@ final class GlomersSteps {
   private static boolean isAboutDuplicates(StepFailure failure) {
     return failure.kind() == FindingKind.DUPLICATE_IN_READ
         || failure.kind() == FindingKind.ADDED_BY_TWO_HANDLERS
-        || (failure.followsCopy() && !failure.isLoss());
-  }
-
-  /**
-   * Whether the smallest failing run has a fault other than a partition. Such a fault is probably
-   * needed for the failure, because the shrinker tries to remove every fault.
-   */
-  private static boolean needsOtherFaults(StepFailure failure) {
-    return failure.replayed().stream()
-        .flatMap(smallest -> smallest.faults().stream())
-        .anyMatch(kind -> kind != FaultKind.PARTITION);
+        || (failure.context().followsCopy() && !failure.isLoss());
   }
 
   private static Step targets(Challenge challenge, Guide guide) {

@@ -60,6 +60,7 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
     if (runs > 0) {
       Sweep.runWhile(
           SeedRange.count(runs),
+          subject.threads().filter(ThreadFindings::hangs).isEmpty(),
           seed -> run(subject, judge, simulated.apply(seed), observer),
           run -> {
             passed.set(passed.get().and(run.shows));

@@ -66,32 +66,22 @@ public record Step(
   }
 
   /**
-   * Why Maelstrom passes programs that fail a step.
+   * What a step asks for beyond its challenge.
    *
-   * @param because the reason, as the end of a sentence
+   * @param contrast a relative clause that says how the challenge differs from the step
    * @param about whether a failure is the mistake that the step is about
-   * @param fits whether the reason holds for such a failure
-   * @param holdsLater whether the reason is worth telling a learner who works on a later challenge
    */
-  public record Extra(
-      String because,
-      Predicate<StepFailure> about,
-      Predicate<StepFailure> fits,
-      boolean holdsLater) {}
+  public record Extra(String contrast, Predicate<StepFailure> about) {}
 
   /** The same step, which asks for more than the challenge. */
-  Step beyond(Extra more) {
-    return new Step(id, challenge, sentence, guide, check, kinds, Optional.of(more));
-  }
-
-  /** The same, if Maelstrom never notices the mistake that the step is about. */
-  Step beyond(String because, Predicate<StepFailure> about) {
-    return beyond(new Extra(because, about, failure -> true, true));
+  Step beyond(String contrast, Predicate<StepFailure> about) {
+    return new Step(
+        id, challenge, sentence, guide, check, kinds, Optional.of(new Extra(contrast, about)));
   }
 
   /** The same, if the step is about its own kinds of findings. */
-  Step beyond(String because) {
-    return beyond(because, failure -> kinds.contains(failure.kind()));
+  Step beyond(String contrast) {
+    return beyond(contrast, failure -> kinds.contains(failure.kind()));
   }
 
   /** Whether a failure only happened in this optional step, and is not what the step is about. */
@@ -105,28 +95,12 @@ public record Step(
     return new Step(id, challenge, sentence, guide, other, kinds, extra);
   }
 
-  /**
-   * Says why Maelstrom would not notice this failure; empty if it could. The later steps have not
-   * been tried, so the program may still fail its challenge.
-   */
-  public Optional<String> whyMaelstromPasses(StepFailure failure) {
+  /** Says how this step goes beyond its challenge; empty if that is irrelevant to the failure. */
+  public Optional<String> whyOptional(StepFailure failure) {
     return extra
-        .filter(more -> !isBeside(failure) && more.fits.test(failure))
+        .filter(any -> !isBeside(failure))
         .map(
             more ->
-                "Assuming the other steps pass, this program would still pass the official challenge %s, because %s."
-                    .formatted(challenge.id(), more.because));
-  }
-
-  /**
-   * The same, unless it would falsely comfort a learner who works on this challenge, or whose node
-   * died or hung: that this followed a repeat does not prove that the repeat caused it.
-   */
-  public Optional<String> whyMaelstromPasses(StepFailure failure, Challenge goal) {
-    // Missing replies are excused only if the node answered everything except the repeats.
-    boolean isUnproven = failure.haltsAfterCopy() && failure.kind() != FindingKind.NO_ANSWER;
-    return whyMaelstromPasses(failure)
-        .filter(any -> goal.targets().isEmpty()) // the mistake may cost too many messages
-        .filter(any -> !isUnproven && (goal == challenge || extra.get().holdsLater));
+                "This step goes beyond challenge %s, %s.".formatted(challenge.id(), more.contrast));
   }
 }

@@ -17,10 +17,6 @@ import java.util.Set;
  * How a program fails at a step. Immutable.
  *
  * @param cause the kind of mistake that probably explains it: an exception, if there was one
- * @param followsCopy whether a message or a value that arrived twice may have caused it
- * @param haltsAfterCopy whether a node died or stopped answering after such a message or value
- * @param hadSlowLinks whether its run broadcast values over slower links than any challenge has
- * @param abortedRun whether the finding aborted its run
  * @param expected what was expected
  * @param got what happened instead
  * @param lines the smallest failing run that was found, in a few lines
@@ -32,10 +28,7 @@ import java.util.Set;
 public record StepFailure(
     FindingKind kind,
     FindingKind cause,
-    boolean followsCopy,
-    boolean haltsAfterCopy,
-    boolean hadSlowLinks,
-    boolean abortedRun,
+    Context context,
     String expected,
     Got got,
     List<Line> lines,
@@ -72,6 +65,27 @@ public record StepFailure(
   }
 
   /**
+   * What a failure's run shows about whether skipping a step would help.
+   *
+   * @param followsCopy whether a message or a value that arrived twice may have caused the failure
+   * @param haltsAfterCopy whether a node died or stopped answering after such a message or value
+   * @param hadSlowLinks whether the run broadcast values over slower links than any challenge has
+   * @param abortedRun whether the finding aborted the run
+   */
+  public record Context(
+      boolean followsCopy, boolean haltsAfterCopy, boolean hadSlowLinks, boolean abortedRun) {
+    public static final Context NONE = new Context(false, false, false, false);
+
+    static Context of(FindingKind kind, Outcome run) {
+      return new Context(
+          Repeats.mayExplain(kind, run),
+          Repeats.precedeHalt(kind, run),
+          Scenarios.hasSlowLinks(run.scenario()) && run.workload().attempts() > 0,
+          run.abortedBy().filter(finding -> finding.is(kind)).isPresent());
+    }
+  }
+
+  /**
    * The simulated run of a failure.
    *
    * @param findings those besides the one that fails the step
@@ -93,10 +107,7 @@ public record StepFailure(
     this(
         kind,
         Got.cause(kind, run),
-        Repeats.mayExplain(kind, run),
-        Repeats.precedeHalt(kind, run),
-        Scenarios.hasSlowLinks(run.scenario()) && run.workload().attempts() > 0,
-        run.abortedBy().filter(finding -> finding.is(kind)).isPresent(),
+        Context.of(kind, run),
         expected,
         got,
         lines,
@@ -110,19 +121,7 @@ public record StepFailure(
   StepFailure in(Scenario scenario, Optional<Trace> inside, List<Finding> others, Subject subject) {
     Simulated run = new Simulated(scenario, inside, others, subject.program().warnings());
     return new StepFailure(
-        kind,
-        cause,
-        followsCopy,
-        haltsAfterCopy,
-        hadSlowLinks,
-        abortedRun,
-        expected,
-        got,
-        lines,
-        seed,
-        command,
-        page,
-        Optional.of(run));
+        kind, cause, context, expected, got, lines, seed, command, page, Optional.of(run));
   }
 
   /**
@@ -136,19 +135,7 @@ public record StepFailure(
     Got late = got.append("\nEvery value would reach every node if the test ran longer.");
     FindingKind why = FindingKind.LATE_VALUE;
     return new StepFailure(
-        kind,
-        why,
-        followsCopy,
-        haltsAfterCopy,
-        hadSlowLinks,
-        abortedRun,
-        expected,
-        late,
-        lines,
-        seed,
-        command,
-        page,
-        simulated);
+        kind, why, context, expected, late, lines, seed, command, page, simulated);
   }
 
   /** The same failure, with what was unusual about the run in which it was found. */
@@ -156,19 +143,7 @@ public record StepFailure(
     List<Line> all = new ArrayList<>(lines);
     all.add(0, Line.of("This failure was found in a run with " + unusual + "."));
     return new StepFailure(
-        kind,
-        cause,
-        followsCopy,
-        haltsAfterCopy,
-        hadSlowLinks,
-        abortedRun,
-        expected,
-        got,
-        all,
-        seed,
-        command,
-        page,
-        simulated);
+        kind, cause, context, expected, got, all, seed, command, page, simulated);
   }
 
   /** The simulated run that a debugger can stop in, if there is one. */
@@ -228,10 +203,7 @@ public record StepFailure(
     return new StepFailure(
         kind,
         kind,
-        false,
-        false,
-        false,
-        false,
+        Context.NONE,
         expected,
         got,
         lines,
@@ -261,10 +233,7 @@ public record StepFailure(
     return new StepFailure(
         kind,
         kind,
-        false,
-        false,
-        false,
-        false,
+        Context.NONE,
         expected(kind, subject),
         new Got(got),
         Line.exact(lines),

@@ -119,7 +119,8 @@ public record StepJudge(
     boolean waits = waitsForSlowService(outcome);
     return outcome.findings().stream()
         .filter(finding -> finding.isAgainstProgram() && !finding.has(Trait.STRICT))
-        .filter(finding -> !others.contains(finding.what()))
+        .filter(
+            finding -> !others.contains(finding.what()) && !finding.is(FindingKind.NO_FINAL_READ))
         .filter(
             finding ->
                 !(waits && (LATE.contains(finding.what()) || finding.has(Trait.DEPENDS_ON_TIME))));

@@ -23,7 +23,7 @@ public record StepReport(Step step, StepResult result, long millis) {
       return Guide.SECOND_INIT_OK;
     } else if (!step.isBeside(failure)) {
       return step.guide();
-    } else if (failure.haltsAfterCopy()) {
+    } else if (failure.context().haltsAfterCopy()) {
       return new Guide(step.guide().task(), Guide.OTHER.hints());
     }
     return failure.isLoss() ? Guide.LOST : Guide.OTHER;
@@ -39,7 +39,10 @@ public record StepReport(Step step, StepResult result, long millis) {
       return own;
     }
     StepFailure failure = failed.failure();
-    boolean mayHelp = !step.isBeside(failure) || failure.haltsAfterCopy() || failure.hadSlowLinks();
+    boolean mayHelp =
+        !step.isBeside(failure)
+            || failure.context().haltsAfterCopy()
+            || failure.context().hadSlowLinks();
     return stepThatExcuses(failure).or(() -> own.filter(any -> mayHelp));
   }
 
@@ -47,7 +50,7 @@ public record StepReport(Step step, StepResult result, long millis) {
     if (failure.isAboutThreads()) {
       return Optional.of(GlomersSteps.CONCURRENT);
     }
-    if (failure.abortedRun() && step.extra().isEmpty()) {
+    if (failure.context().abortedRun() && step.extra().isEmpty()) {
       return Optional.empty(); // an aborted run fails a required step, whatever is skipped
     }
     return Ladder.all().stream()

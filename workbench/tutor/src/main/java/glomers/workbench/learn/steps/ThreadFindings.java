@@ -6,6 +6,7 @@ import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.interleaving.Interleavings;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.ProgramException;
+import glomers.workbench.races.Race;
 import glomers.workbench.races.Races;
 import glomers.workbench.races.Sharing;
 import java.util.EnumMap;
@@ -41,10 +42,32 @@ public final class ThreadFindings {
             });
   }
 
-  /** Waits for the race detector, and returns its report on state shared without a lock. */
+  /**
+   * Waits for the race detector, and returns its report on state shared without a lock. A lock that
+   * is never released is left to the search, if the search finds a hang.
+   */
   public Races.Report races() {
-    problem = problem.or(races.join()::problem);
-    return races.join();
+    Races.Report all = races.join();
+    problem = problem.or(all::problem);
+    List<Race> real =
+        all.races().stream().filter(it -> !it.keepsLock() || !findsHang(it.sharing())).toList();
+    return new Races.Report(real, all.problem(), all.isOverrun());
+  }
+
+  private boolean findsHang(Sharing sharing) {
+    return startSearch(sharing)
+        .report
+        .join()
+        .found()
+        .filter(it -> it.failure().kind() == FindingKind.HANDLER_TIMEOUT)
+        .isPresent();
+  }
+
+  /**
+   * Whether a call is known not to have returned. Runs that start ahead would then only hang, too.
+   */
+  boolean hangs() {
+    return races.isDone() && races.join().isOverrun();
   }
 
   /**
@@ -54,7 +77,7 @@ public final class ThreadFindings {
   public Optional<Interleaving> interleaving(Sharing sharing) {
     Interleavings.Report report = startSearch(sharing).report.join();
     problem = problem.or(report::problem);
-    if (report.found().isEmpty()) {
+    if (report.found().isEmpty() && !hangs()) {
       EnumSet.range(sharing, Sharing.TIMERS).stream()
           .skip(1)
           .findFirst()

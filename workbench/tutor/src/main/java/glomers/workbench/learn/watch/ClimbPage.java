@@ -78,7 +78,7 @@ final class ClimbPage {
     source.fileToEdit(last).ifPresent(file -> data.put("edit", file.toString()));
     if (last.result() instanceof StepResult.Failed failed) {
       last.step()
-          .whyMaelstromPasses(failed.failure(), ladder.challenge())
+          .whyOptional(failed.failure())
           .ifPresent(sentence -> data.put("optional", sentence));
       List<Path> files = source.runningSources();
       data.put("source", SourceExcerpt.of(failed.failure(), files));

@@ -9,7 +9,6 @@ import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
-import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Lines;
 import glomers.workbench.trace.Trace;
 import java.util.ArrayList;
@@ -92,13 +91,13 @@ public final class LadderJson {
     for (int i = 0; i < ladder.steps().size(); i++) {
       steps.add(
           i < reports.size()
-              ? step(reports.get(i), source, ladder.challenge())
+              ? step(reports.get(i), source)
               : step(ladder.steps().get(i), NOT_REACHED));
     }
     return steps;
   }
 
-  private static Map<String, Object> step(StepReport report, Source source, Challenge goal) {
+  private static Map<String, Object> step(StepReport report, Source source) {
     Map<String, Object> step = step(report.step(), word(report.result()));
     step.put("millis", report.millis());
     report.figures().ifPresent(figures -> step.put("figures", figures));
@@ -113,11 +112,7 @@ public final class LadderJson {
       step.put("kind", failure.kind().toString());
       step.put("due", failure.expected());
       step.put("came", failure.got().text());
-      report
-          .step()
-          .whyMaelstromPasses(failure)
-          .filter(any -> goal.targets().isEmpty())
-          .ifPresent(sentence -> step.put("optional", sentence));
+      report.step().whyOptional(failure).ifPresent(sentence -> step.put("optional", sentence));
       step.put("counterexample", failure.counterexample());
       failure.trace().ifPresent(trace -> step.put("trace", trace.lines(Lines.TABLE_WIDTH)));
       failure.mark().ifPresent(mark -> step.put("marked", marked(mark)));

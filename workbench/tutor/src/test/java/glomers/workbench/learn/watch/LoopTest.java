@@ -263,8 +263,7 @@ class LoopTest {
     assertThat(screen.until(KEYS))
         .contains(
             "fails   shows each value once",
-            "          Assuming the other steps pass, this program would still pass the official"
-                + " challenge 3b, because Maelstrom never duplicates messages",
+            "          This step goes beyond challenge 3b, in which the network duplicates nothing",
             "to skip this step: press s, or use --skip duplicates\n",
             ", s skip this step, ");
     keys.add('s');
