@@ -5,9 +5,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Proxy;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -29,12 +27,13 @@ public final class LockCheck {
   /**
    * Wraps the collections in a program's fields, so that a call that breaks the rule throws an
    * {@link AssertionError}. The lock may be the program, its class, or one of its fields. Only
-   * instance fields that are declared with an interface, such as {@code List}, are wrapped. So is a
-   * collection that such a map returns, which may also be its own lock.
+   * instance fields that are declared with an interface, such as {@code List}, are wrapped.
    *
-   * <p>Assignments to fields are invisible to this check. Once the program replaces a collection,
-   * neither the old one nor the new one is checked, even if the replacement happened without a
-   * lock.
+   * <p>Calls to a collection inside a wrapped one are invisible. So if the program fetches such a
+   * collection with a lock and changes it, each later fetch needs a lock, too.
+   *
+   * <p>Assignments to fields are also invisible. Once the program replaces a collection, neither
+   * the old one nor the new one is checked, even if the replacement happened without a lock.
    */
   public static void install(Object program) throws IllegalAccessException {
     List<Object> locks = new ArrayList<>(List.of(program, program.getClass()));
@@ -42,33 +41,20 @@ public final class LockCheck {
       field.setAccessible(true);
       Object value = field.get(program);
       if (value != null) {
-        if (!Modifier.isStatic(field.getModifiers()) && canWrap(value, field.getGenericType())) {
-          Guard guard =
-              new Guard(
-                  field.getName(),
-                  value,
-                  field.getGenericType(),
-                  locks,
-                  it -> field.get(program) == it);
-          field.set(program, guard.proxy);
+        if (field.getType().isInterface()
+            && !Modifier.isStatic(field.getModifiers())
+            && value.getClass().getName().matches(NOT_THREAD_SAFE)) {
+          field.set(program, wrap(program, field, locks));
         }
         locks.add(field.get(program));
       }
     }
   }
 
-  private static boolean canWrap(Object value, Type declared) {
-    return rawClass(declared).isInterface() && value.getClass().getName().matches(NOT_THREAD_SAFE);
-  }
-
-  private static Class<?> rawClass(Type type) {
-    Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
-    return raw instanceof Class<?> known ? known : Object.class;
-  }
-
-  /** The field or the map that holds a collection. */
-  private interface Owner {
-    boolean stillHolds(Object proxy) throws IllegalAccessException;
+  private static Object wrap(Object program, Field field, List<Object> locks)
+      throws IllegalAccessException {
+    Guard guard = new Guard(program, field, locks);
+    return Proxy.newProxyInstance(null, new Class<?>[] {field.getType()}, guard);
   }
 
   /** Not all of the JDK's explicit locks reveal their holder, so they always count as held. */
@@ -78,23 +64,20 @@ public final class LockCheck {
 
   /** Passes each call on to one collection, and checks the rule before and after it. */
   private static final class Guard implements InvocationHandler {
-    private final String name;
-    private final Type type;
-    private final Owner owner;
-    private final Object proxy;
-    private final Map<Object, Object> wrappedValues = new IdentityHashMap<>();
+    private final Object program;
+    private final Field field;
     private final Object collection;
     private final List<Object> original;
     private final List<Object> locks;
     private final BitSet ruledOut = new BitSet(); // indexes of locks that some call did not hold
+    // The contents of each inner collection when it was first fetched with a lock.
+    private final Map<Object, String> contents = new IdentityHashMap<>();
     private boolean hasChanged; // stays true even if the change is undone
 
-    Guard(String name, Object collection, Type type, List<Object> locks, Owner owner) {
-      this.name = name;
-      this.type = type;
-      this.owner = owner;
-      this.collection = collection;
-      this.proxy = Proxy.newProxyInstance(null, new Class<?>[] {rawClass(type)}, this);
+    Guard(Object program, Field field, List<Object> locks) throws IllegalAccessException {
+      this.program = program;
+      this.field = field;
+      this.collection = field.get(program);
       this.original = elements();
       this.locks = locks;
     }
@@ -105,36 +88,19 @@ public final class LockCheck {
       try {
         Object result = method.invoke(collection, args);
         check(proxy);
-        return result != null && hasValue(result)
-            ? wrappedValues.computeIfAbsent(result, this::wrap)
-            : result;
+        if (result != null
+            && result.getClass().getName().matches(NOT_THREAD_SAFE)
+            && field.get(program) == proxy) {
+          checkInner(result);
+        }
+        return result;
       } catch (InvocationTargetException e) {
         throw e.getCause();
       }
     }
 
-    private boolean hasValue(Object value) {
-      return collection instanceof Map<?, ?> map
-          && map.values().stream().anyMatch(it -> it == value);
-    }
-
-    /** Wraps a value of this map, if the value is a collection that needs a lock. */
-    private Object wrap(Object value) {
-      Type declared =
-          type instanceof ParameterizedType map ? map.getActualTypeArguments()[1] : Object.class;
-      if (!canWrap(value, declared)) {
-        return value;
-      }
-      List<Object> candidates = new ArrayList<>(locks);
-      Guard inner =
-          new Guard(
-              name, value, declared, candidates, any -> owner.stillHolds(proxy) && hasValue(value));
-      candidates.addAll(List.of(value, inner.proxy));
-      return inner.proxy;
-    }
-
     private void check(Object proxy) throws IllegalAccessException {
-      if (!owner.stillHolds(proxy)) {
+      if (field.get(program) != proxy) {
         return; // the program has swapped it out, so it may belong to a single thread
       }
       for (int i = 0; i < locks.size(); i++) {
@@ -142,7 +108,16 @@ public final class LockCheck {
       }
       hasChanged = hasChanged || !original.equals(elements());
       if (hasChanged && ruledOut.cardinality() == locks.size()) {
-        throw new AssertionError("no single lock guards all uses of " + name);
+        throw new AssertionError("no single lock guards all uses of " + field.getName());
+      }
+    }
+
+    private void checkInner(Object inner) {
+      if (locks.stream().anyMatch(LockCheck::mayBeHeld)) {
+        contents.putIfAbsent(inner, inner.toString());
+      } else if (contents.containsKey(inner) && !contents.get(inner).equals(inner.toString())) {
+        throw new AssertionError(
+            "only some uses of a collection in " + field.getName() + " hold a lock");
       }
     }
 

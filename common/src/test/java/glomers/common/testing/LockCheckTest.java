@@ -133,7 +133,7 @@ class LockCheckTest {
       program.outbox.get("n1").add(7L);
     }
     assertThatThrownBy(() -> program.outbox.get("n1").remove(7L))
-        .hasMessage("no single lock guards all uses of outbox");
+        .hasMessage("only some uses of a collection in outbox hold a lock");
   }
 
   @Test
@@ -143,16 +143,5 @@ class LockCheckTest {
       unacked.add(7L);
       assertThat(program.outbox.get("n1").size()).isOne();
     }
-  }
-
-  @Test
-  void a_collection_that_was_removed_from_its_map_needs_no_lock() {
-    Set<Long> batch;
-    synchronized (program) {
-      batch = program.outbox.get("n1");
-      batch.add(7L);
-      program.outbox.clear();
-    }
-    assertThat(batch.size()).isOne();
   }
 }

@@ -17,6 +17,7 @@ import glomers.workbench.text.Line;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A table of outcomes, one line each, at most 80 columns wide; their problems may be longer. */
@@ -159,7 +160,8 @@ public final class ComparisonTable {
   private static String why(Row row, Function<List<Long>, String> whyMissing) {
     Outcome outcome = row.outcome;
     if (outcome.lacksFinalRead()) { // values may only seem lost then
-      return outcome.reason().orElseThrow().message() + (threw(row) ? " (finding: exception)" : "");
+      Predicate<Finding> isCause = it -> it.is(FindingKind.EXCEPTION) || outcome.makesInvalid(it);
+      return outcome.findings().stream().filter(isCause).findFirst().orElseThrow().message();
     }
     List<Long> missing = MissingValues.of(outcome);
     boolean isForValues =

@@ -129,7 +129,7 @@ public enum FindingKind {
    * None of a node's final reads succeeded. The steps of {@code learn} judge the missing or wrong
    * reply instead.
    */
-  NO_FINAL_READ("no-final-read", "a successful final read on every node", NO_ANSWER.hints, INVALID),
+  NO_FINAL_READ("no-final-read", "a successful final read on every node", INVALID),
   /**
    * A value was acknowledged, but no later read succeeded. This does not fail a step of {@code
    * learn}, because a correct node may reject reads. Unanswered reads are reported separately.

@@ -323,7 +323,8 @@ public final class ProgramGuard {
   void countSend() {
     if (++sends > MAX_SENDS + SENDS_PER_CALL * calls) {
       flood =
-          Overrun.of(node.id(), words(), "after sending over " + MAX_SENDS + " messages", thread);
+          Overrun.of(
+              node.id(), words(), "even after it had sent " + MAX_SENDS + " messages", thread);
       setAbandoned();
       throw new AbandonedError();
     }

@@ -27,7 +27,6 @@ final class FinalReadCheck implements Watcher {
   private static final Set<FindingKind> CAUSES =
       Set.of(
           FindingKind.SILENCED,
-          FindingKind.SECOND_INIT_OK,
           FindingKind.NOT_FLUSHED,
           FindingKind.HELD_BACK,
           FindingKind.MESSAGE_STORM,
@@ -38,6 +37,7 @@ final class FinalReadCheck implements Watcher {
   private final EventLoop loop;
   private final Network network;
   private final long began;
+  private final long sentBefore;
   private final Map<String, Long> delivered = new LinkedHashMap<>(); // when each node got its read
   private final Set<String> asking = new LinkedHashSet<>(); // their reads may need the network
   private final Map<String, Operation> failed = new LinkedHashMap<>(); // by node
@@ -48,6 +48,7 @@ final class FinalReadCheck implements Watcher {
     this.loop = loop;
     this.network = network;
     began = loop.now();
+    sentBefore = network.stats().servers().sent();
   }
 
   @Override
@@ -74,10 +75,11 @@ final class FinalReadCheck implements Watcher {
         .filter(Operation::isOkRead)
         .forEach(ok -> failed.remove(scenario.nodeOf(ok.process())));
     long waited = loop.now() - began;
+    // A quarter of the wait will do: latencies vary, and a program may pause between requests.
+    long inTransit =
+        (network.stats().servers().sent() - sentBefore) * scenario.latency().meanNanos();
     hasSlowTraffic =
-        scenario.latency().meanNanos() > 0
-            && waited >= Excuse.NOTICEABLE
-            && network.quietNanos() < waited / 2;
+        inTransit > waited / 4 && waited >= Excuse.NOTICEABLE && network.quietNanos() < waited / 2;
   }
 
   /** Returns the run's other findings, with one more for each node whose final reads failed. */
@@ -86,7 +88,7 @@ final class FinalReadCheck implements Watcher {
       return others; // that finding says more
     }
     int index = others.size();
-    while (index > 0 && !CAUSES.contains(others.get(index - 1).what())) {
+    while (index > 0 && !isCause(others.get(index - 1))) {
       index--;
     }
     List<Finding> all = new ArrayList<>(others);
@@ -97,6 +99,12 @@ final class FinalReadCheck implements Watcher {
             .map(node -> judge(node, others))
             .toList());
     return all;
+  }
+
+  /** Whether a finding explains a failed read. A handler's exception leads to an error reply. */
+  private boolean isCause(Finding other) {
+    boolean isRefused = other.node().map(failed::get).filter(it -> !it.timedOut()).isPresent();
+    return CAUSES.contains(other.what()) || (isRefused && other.is(FindingKind.EXCEPTION));
   }
 
   private Finding judge(String node, List<Finding> others) {

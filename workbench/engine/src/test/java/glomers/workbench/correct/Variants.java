@@ -61,7 +61,10 @@ public final class Variants {
     }
   }
 
-  /** It refuses one in six requests of clients, with a definite error. */
+  /**
+   * It refuses one in six requests of clients, with a definite error. It refuses reads only until
+   * it has a value, because a final read must succeed.
+   */
   static final class RefusesNowAndThen extends FanOut {
     @Override
     void broadcast(Request<Broadcast> request) {
@@ -72,7 +75,7 @@ public final class Variants {
 
     @Override
     void read(Request<Read> request) {
-      if (!refused(request)) {
+      if (!values().isEmpty() || !refused(request)) {
         super.read(request);
       }
     }

@@ -44,7 +44,7 @@ class FinalReadCheckTest {
     "ignores, 0, INVALID, timed out",
     "is late, 0, INVALID, timed out",
     "refuses, 0, INVALID, temporarily-unavailable",
-    "throws, 0, INVALID, crash",
+    "asks a peer and gossips, 1, INVALID, timed out",
     "ignores and gossips, 100, INVALID, timed out",
     "asks a peer and ignores, 10, INVALID, timed out",
     "asks a peer, 300, UNKNOWN, latency may be the cause",
@@ -57,6 +57,15 @@ class FinalReadCheckTest {
     assertThat(outcome.workload().verdict()).isEqualTo(Verdict.VALID);
     assertThat(outcome.reason()).contains(outcome.findings().get(0));
     assertThat(outcome.findings().get(0).message()).startsWith("n1's final read").contains(why);
+  }
+
+  @Test
+  void an_exception_that_explains_the_failed_read_comes_first() {
+    Outcome outcome = run("throws", 0, 2);
+    assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(outcome.findings())
+        .extracting(Finding::kind)
+        .containsExactly("exception", "no-final-read");
   }
 
   @Test
@@ -153,7 +162,8 @@ class FinalReadCheckTest {
         case "is late" -> node.runLater(Duration.ofSeconds(6), reply);
         case "refuses" -> node.reply(request, new Body.Error(11, "not today"));
         case "throws" -> throw new IllegalStateException();
-        case "asks a peer and ignores" -> ask("n0", new Ping(), 10, () -> {});
+        case "asks a peer and ignores", "asks a peer and gossips" ->
+            ask("n0", new Ping(), 10, () -> {});
         case "asks a peer" -> ask("n0", new Ping(), 10, reply);
         case "asks a service" ->
             node.runLater(Duration.ofMillis(50), () -> ask("lin-tso", new Ts(), 10, reply));

@@ -122,11 +122,11 @@ record RaceCandidate(
   Race toRace(SourceLines source, LogicalThreads threads) {
     List<SourceLocation> kept =
         Stream.concat(write.locks().stream(), other.locks().stream())
-            .filter(threads::wasKept)
+            .filter(it -> write.holds(it) && other.holds(it) && threads.wasKept(it))
             .map(it -> it.site().location())
             .limit(1)
             .toList();
-    if (!kept.isEmpty() && !write.locks().isEmpty() && !other.locks().isEmpty()) {
+    if (!kept.isEmpty()) {
       String text = "a thread finishes without releasing the lock taken at " + kept.get(0);
       return new Race(sharing, text, kept, kept, source.quote(kept), true);
     }

@@ -20,11 +20,11 @@ record RecordedAccess(
 
   /** Whether both accesses were made while holding locks, but with no lock in common. */
   boolean hasLocksDisjointFrom(RecordedAccess other) {
-    return !locks.isEmpty()
-        && !other.locks.isEmpty()
-        && locks.stream()
-            .noneMatch(
-                mine -> other.locks.stream().anyMatch(theirs -> theirs.lock() == mine.lock()));
+    return !locks.isEmpty() && !other.locks.isEmpty() && locks.stream().noneMatch(other::holds);
+  }
+
+  boolean holds(HeldLock wanted) {
+    return locks.stream().anyMatch(held -> held.lock() == wanted.lock());
   }
 
   SourceLocation location() {

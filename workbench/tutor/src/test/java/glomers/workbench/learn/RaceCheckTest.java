@@ -160,9 +160,9 @@ class RaceCheckTest {
         .startsWith("a thread waits forever at Mine.java:21");
   }
 
-  /** Only the race detector's run has the value 5, and only the search's runs have 1128. */
+  /** Only the race detector's run has small values. */
   @ParameterizedTest
-  @CsvSource({"value == 5, race", "value == 5 || value == 1128, unlocked"})
+  @CsvSource({"value < 50, race", "true, unlocked"})
   void a_lock_that_is_never_released_is_not_called_a_missing_lock(String keeps, String kind)
       throws Exception {
     String members =
