@@ -22,9 +22,15 @@ import java.util.TreeMap;
 
 /**
  * The journeys of a few values through all runs of one scenario: for each run the data of {@code
- * run.js}, with the messages and operations of those values and no others.
+ * run.js}, with the messages and operations of those values. Only a very short run keeps its other
+ * operations.
  */
 final class Journeys {
+  /**
+   * A history with at most this many entries is kept whole, so that each column has the same reads.
+   */
+  private static final int MAX_WHOLE_HISTORY = 50;
+
   private Journeys() {}
 
   /**
@@ -105,7 +111,9 @@ final class Journeys {
     map.put(
         "operations",
         RunData.operations(
-            operations(traced.messages, chosen),
+            outcome.history().size() <= MAX_WHOLE_HISTORY
+                ? outcome.history()
+                : operations(traced.messages, chosen),
             process -> nodes.indexOf(scenario.nodeOf(process)),
             outcome.failures()));
     map.put("values", ValueColumns.of(fates, fates.size(), Optional.of(traced.messages), nodes));

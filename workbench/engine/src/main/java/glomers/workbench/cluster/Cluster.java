@@ -20,6 +20,9 @@ public interface Cluster {
    */
   Map<String, Network.Endpoint> start(Listener listener);
 
+  /** Called when all nodes are set up, just before the clients' first operation. */
+  default void operationsBegin() {}
+
   /** Stops all nodes at once. Idempotent. */
   void stop();
 

@@ -24,6 +24,9 @@ public interface NodeLog {
   /** A node sent a message while its disk had records that were not synced. */
   default void sendsUnsynced(String node, long now, Message message, List<String> records) {}
 
+  /** The running node sets a timer, which will fire this much later than its program asked. */
+  default void setsTimer(long offsetNanos) {}
+
   /** Whether it also takes entries of level {@code debug}. */
   default boolean wantsDebug() {
     return false;

@@ -55,6 +55,10 @@ public final class SimulatedCluster implements Cluster {
     for (String id : scenario.nodeIds()) {
       RandomGenerator random = RandomStreams.stream(scenario.seed(), "node " + id);
       SimulatedNode node = new SimulatedNode(id, loop, listener, random, log, guard);
+      // Real nodes never tick in lockstep, and that changes the delays that targets judge.
+      if (scenario.targets().isPresent()) {
+        node.setTimerPhase(RandomStreams.stream(scenario.seed(), "timer phase " + id).nextDouble());
+      }
       if (!node.start(program, args)) {
         break;
       }
@@ -62,6 +66,11 @@ public final class SimulatedCluster implements Cluster {
       endpoints.put(id, node);
     }
     return endpoints;
+  }
+
+  @Override
+  public void operationsBegin() {
+    nodes.values().forEach(node -> node.setTimerPhase(0));
   }
 
   @Override

@@ -41,6 +41,8 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
 
   private static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  private static final long MAX_OFFSET_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private static final String MULTIPLY =
       "'s timers multiply: their tasks keep setting more timers than they replace, and there are"
           + " thousands. If you use node.every, don't call it again in its task, which repeats by"
@@ -60,6 +62,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   private long timerWindow;
   private int timersInWindow;
   private NodeTimer firing; // null outside a timer's task
+  private double timerPhase;
   private boolean paused;
   private String printed = "";
   private final NodeOutputs outputs;
@@ -118,6 +121,13 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
     ProgramFrames.lines(thrown.getStackTrace()).forEach(line -> lines.add(line.toString()));
     log(String.join("\n\tat ", lines));
     return id + " can't be started: " + ProgramFrames.describe(thrown);
+  }
+
+  /**
+   * Makes each timer that is set from here on late by this fraction of its delay, up to a second.
+   */
+  void setTimerPhase(double fraction) {
+    timerPhase = fraction;
   }
 
   void pause() {
@@ -307,7 +317,9 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
     NodeTimer(Duration delay, Runnable task) {
       this.task = task;
       generation = firing == null ? null : firing.offspring();
-      event = loop.after(delay.toNanos(), this);
+      long offset = Math.min((long) (timerPhase * delay.toNanos()), MAX_OFFSET_NANOS);
+      logFile.setsTimer(offset);
+      event = loop.after(Math.min(delay.toNanos(), Long.MAX_VALUE - offset) + offset, this);
     }
 
     @Override

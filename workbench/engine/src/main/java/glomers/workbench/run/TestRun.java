@@ -233,6 +233,7 @@ public final class TestRun {
   private void startWorkload() {
     watchers.inThisPhase(Watcher.NONE);
     enter(Phase.RUNNING);
+    cluster.operationsBegin();
     began = loop.now();
     journal.begin(began);
     long limit = scenario.timeLimitNanos();

@@ -58,7 +58,8 @@ sealed interface Action {
    */
   record Send(long id, Packet packet) implements Action {}
 
-  record SetTimer(int timer, long delayNanos) implements Action {}
+  /** The program set a timer, which is due after its delay plus the offset of the node's phase. */
+  record SetTimer(int timer, long delayNanos, long offsetNanos) implements Action {}
 
   record Cancel(int timer) implements Action {}
 

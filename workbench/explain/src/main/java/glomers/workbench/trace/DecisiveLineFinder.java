@@ -3,6 +3,7 @@ package glomers.workbench.trace;
 import glomers.workbench.trace.EffectRecorder.Execution;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,8 +28,8 @@ final class DecisiveLineFinder {
   /**
    * Creates a finder for a recorded run.
    *
-   * @param avoidsLoss replays the run with one effect altered, and returns true if no value is
-   *     lost. If its second argument is true, later repetitions of the effect are altered too.
+   * @param avoidsLoss replays the run with one effect altered, and returns true if that avoids the
+   *     loss. If its second argument is true, later repetitions of the effect are altered too.
    */
   DecisiveLineFinder(
       EffectRecorder run, Optional<LostValue> loss, BiPredicate<Effect, Boolean> avoidsLoss) {
@@ -52,6 +53,28 @@ final class DecisiveLineFinder {
                         findDiskLoss(lost)
                             .or(() -> findByReplay(lost))
                             .or(() -> findCaughtException(lost))));
+  }
+
+  /**
+   * Finds a condition that kept a node from relaying the value that a peer had sent it. Returns
+   * empty if any node tried to deliver the value. The condition gets no mark, because many correct
+   * designs never relay.
+   */
+  Optional<Effect> findMissedRelay(LostValue lost) {
+    if (effects.stream().anyMatch(lost::isDeliveryAttempt)) {
+      return Optional.empty();
+    }
+    Predicate<Effect> isOnArrival =
+        effect -> effect.event().packet().filter(lost::isIn).isPresent();
+    Set<String> receivers =
+        new LinkedHashSet<>(effects.stream().filter(isOnArrival).map(Effect::node).toList());
+    involvedNodes(lost).forEach(receivers::remove);
+    return candidates(
+            effect -> effect.is(Action.Condition.class) && receivers.contains(effect.node()))
+        .stream()
+        .sorted(Comparator.comparing(effect -> !isOnArrival.test(effect)))
+        .filter(effect -> avoidsLoss.test(effect, false))
+        .findFirst();
   }
 
   private Optional<DecisiveEffect> findException(
@@ -143,7 +166,10 @@ final class DecisiveLineFinder {
    * alteration helps, tries skipping each effect together with its later repetitions.
    */
   private Optional<DecisiveEffect> findByReplay(LostValue lost) {
-    List<Effect> candidates = candidates(lost);
+    Set<String> nodes = new LinkedHashSet<>(involvedNodes(lost).toList());
+    nodes.addAll(lost.nodes());
+    List<Effect> candidates =
+        candidates(effect -> nodes.contains(effect.node()) || lost.gainBy(effect) < 0);
     for (Trace.Rule rule : List.of(Trace.Rule.ONCE, Trace.Rule.ALWAYS)) {
       boolean isPermanent = rule == Trace.Rule.ALWAYS;
       for (Effect effect : candidates) {
@@ -164,9 +190,7 @@ final class DecisiveLineFinder {
    * message until a partition heals. The {@code hasNext} checks of loops are excluded, because
    * reversing them also causes accidental fixes.
    */
-  private List<Effect> candidates(LostValue lost) {
-    Set<String> nodes = new LinkedHashSet<>(involvedNodes(lost).toList());
-    nodes.addAll(lost.nodes());
+  private List<Effect> candidates(Predicate<Effect> isRelevant) {
     int lastLoss =
         effects.stream()
             .filter(effect -> effect.action() instanceof Action.Send send && run.isLost(send))
@@ -184,7 +208,7 @@ final class DecisiveLineFinder {
       if (effect.occurrence().isPresent()
           && effect.location().isKnown()
           && !isLoop
-          && nodes.contains(effect.node())
+          && isRelevant.test(effect)
           && occurrences.add(List.of(effect.node(), effect.occurrence().get()))) {
         Object site = effect.occurrence().get().site();
         int iteration = countsInEvent.merge(List.of(effect.event().id(), site), 1, Integer::sum);

@@ -96,7 +96,8 @@ final class Descriptions {
    */
   private String describeTimer(Snapshot timer) {
     Effect set = timers.get(timer);
-    long due = set.event().time() + ((Action.SetTimer) set.action()).delayNanos();
+    Action.SetTimer action = (Action.SetTimer) set.action();
+    long due = set.event().time() + action.delayNanos() + action.offsetNanos();
     return timerNames.getOrDefault(timer, "timer") + " (due at " + seconds(due) + " s)";
   }
 

@@ -36,7 +36,16 @@ final class KeyEventSelector {
    */
   record Selection(int order, Optional<Effect> key, boolean mayBeDecisive, String titleSuffix) {}
 
-  KeyEventSelector(EffectRecorder run, Optional<LostValue> loss, Optional<Effect> marked) {
+  /**
+   * Selects the events of a run.
+   *
+   * @param missedRelay the result of {@link DecisiveLineFinder#findMissedRelay}
+   */
+  KeyEventSelector(
+      EffectRecorder run,
+      Optional<LostValue> loss,
+      Optional<Effect> marked,
+      Optional<Effect> missedRelay) {
     this.run = run;
     this.loss = loss;
     isMarked = marked.isPresent();
@@ -49,7 +58,7 @@ final class KeyEventSelector {
             || isOnLackingNode(decisive.get()))) {
       add(cause.get(), true);
     }
-    loss.ifPresent(this::followValue);
+    loss.ifPresent(lost -> followValue(lost, missedRelay));
     List<Execution> selected = List.copyOf(selections.keySet());
     if (decisive.filter(candidate -> candidate.event.kind() == Kind.REPLY).isPresent()) {
       cause
@@ -77,7 +86,7 @@ final class KeyEventSelector {
     return keyEffectIds.contains(effect.id());
   }
 
-  private void followValue(LostValue lost) {
+  private void followValue(LostValue lost, Optional<Effect> missedRelay) {
     Optional<Execution> origin =
         first(
             -1,
@@ -103,7 +112,8 @@ final class KeyEventSelector {
         .ifPresent(candidate -> addRemoval(candidate, lost));
     last.filter(candidate -> !isOnLackingNode(candidate))
         .ifPresent(candidate -> addMissedChances(candidate.event.node(), lost));
-    if (attempt.isEmpty() && !isMarked) {
+    missedRelay.ifPresent(condition -> add(condition, true));
+    if (attempt.isEmpty() && !isMarked && missedRelay.isEmpty()) {
       // The value was never sent to a node that lacks it, so show who could have relayed it.
       last(
               run.executions(),
@@ -126,10 +136,6 @@ final class KeyEventSelector {
             candidate ->
                 candidate.method != null
                     || (!isMarked && nextTimer(node, candidate.event.id()).isEmpty()))
-        .filter(
-            candidate ->
-                selections.keySet().stream()
-                    .noneMatch(selected -> isOnNode(selected, node, Kind.TIMEOUT)))
         .ifPresent(candidate -> add(candidate, true, ""));
   }
 

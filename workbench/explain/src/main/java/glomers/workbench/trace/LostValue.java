@@ -41,6 +41,11 @@ record LostValue(long value, List<String> nodes, SortedSet<Long> expected) {
         .findFirst();
   }
 
+  /** Returns this loss as if no other value were expected. */
+  LostValue alone() {
+    return new LostValue(value, nodes, new TreeSet<>(List.of(value)));
+  }
+
   /** Whether {@code other} completed with no exceptions and with no expected value lost. */
   boolean isAvoidedIn(Outcome other) {
     if (!other.completed() || !other.exceptions().isEmpty()) {

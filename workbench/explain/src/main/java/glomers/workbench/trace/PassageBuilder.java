@@ -21,8 +21,9 @@ final class PassageBuilder {
       EffectRecorder run,
       Descriptions descriptions,
       Optional<LostValue> loss,
-      Optional<Effect> marked) {
-    KeyEventSelector selector = new KeyEventSelector(run, loss, marked);
+      Optional<Effect> marked,
+      Optional<Effect> missedRelay) {
+    KeyEventSelector selector = new KeyEventSelector(run, loss, marked, missedRelay);
     Map<Execution, Integer> repeats = new LinkedHashMap<>();
     // Each node's earlier events are indexed by fingerprint, so that repeats can be recognised.
     Map<String, Map<List<Object>, Execution>> foldTargets = new LinkedHashMap<>();

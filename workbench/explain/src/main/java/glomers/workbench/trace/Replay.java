@@ -46,6 +46,7 @@ final class Replay implements NodeLog {
   private long work;
   private int events;
   private int timers;
+  private long timerOffset; // of the latest timer, in nanoseconds
 
   /**
    * Creates a replay that reports to {@code observer}.
@@ -111,6 +112,11 @@ final class Replay implements NodeLog {
     Kind kind = packet.isReply() ? Kind.REPLY : Kind.MESSAGE;
     runEvent(
         new Event(events++, node, loop.now(), kind, Optional.of(packet), packet.src(), 0), code);
+  }
+
+  @Override
+  public void setsTimer(long offsetNanos) {
+    timerOffset = offsetNanos;
   }
 
   @Override
@@ -214,7 +220,7 @@ final class Replay implements NodeLog {
       int timer = ++timers;
       Runnable fires = () -> runEvent(event(node, Kind.TIMER, "", timer), task);
       Timer set = delegate.runLater(delay, fires); // throws if the node has crashed
-      observer.onAction(new Action.SetTimer(timer, delay.toNanos()));
+      observer.onAction(new Action.SetTimer(timer, delay.toNanos(), timerOffset));
       return new NumberedTimer(timer, set, observer);
     }
 

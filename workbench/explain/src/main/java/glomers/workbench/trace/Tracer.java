@@ -134,7 +134,9 @@ public final class Tracer {
     Optional<Effect> marked =
         mark.flatMap(any -> found).map(DecisiveLineFinder.DecisiveEffect::effect);
     Descriptions descriptions = new Descriptions(run, program.points(), compiled.words());
-    return new Trace(PassageBuilder.of(run, descriptions, loss, marked), mark, sources, "");
+    Optional<Effect> missedRelay = loss.flatMap(finder::findMissedRelay);
+    return new Trace(
+        PassageBuilder.of(run, descriptions, loss, marked, missedRelay), mark, sources, "");
   }
 
   /** Whether a replay that alters {@code effect} avoids the loss; false once a limit is hit. */
@@ -148,7 +150,8 @@ public final class Tracer {
         new Replay(program, new Experiment(program.sites(), effect, isPermanent), maxWork);
     Outcome outcome = replay.run(failure.scenario(), Journal.NONE);
     experimentWork += outcome.isHandlerTimeout() ? MAX_EXPERIMENT_WORK + 1 : replay.work();
-    return loss.isAvoidedIn(outcome);
+    // A line that overwrites the value may store others, which skipping it then loses.
+    return (loss.gainBy(effect) < 0 ? loss.alone() : loss).isAvoidedIn(outcome);
   }
 
   /**

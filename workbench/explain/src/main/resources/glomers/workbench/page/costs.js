@@ -1,7 +1,6 @@
 // What each program costs in each scenario: a row a kind of cost, a bar a program. All bars of a row have one scale.
 import { h, section } from "glomers/dom";
-import { list } from "glomers/format";
-import { blockId } from "glomers/scoreboard";
+import { list, scenarioName } from "glomers/format";
 import { legendOf } from "glomers/chart";
 
 const one = d3.format(",.1f");
@@ -40,7 +39,21 @@ function quiet(run) {
   return quiet["valid?"] === true ? quiet["quiet-after-ms"] : quiet["valid?"] === false ? Infinity : null;
 }
 
+/** The id of a scenario's block. */
+export function blockId(scenario) {
+  return `scenario-${scenario.name.replace(/[^\w]/g, "-")}`;
+}
+
+/** Whether a scenario has a cost to show, or a failure to explain. */
+export function hasBlock({ runs }) {
+  return COSTS.some((cost) => !isNothing(cost, runs)) || runs.flatMap(whys).length > 0;
+}
+
+/** Returns the section, or null if no scenario has a block. */
 export function costs({ programs, scenarios }) {
+  if (!scenarios.some(hasBlock)) {
+    return null;
+  }
   return section(
     "costs",
     "What it costs",
@@ -52,7 +65,7 @@ export function costs({ programs, scenarios }) {
       '"Time to quiet" is how long nodes kept sending each other messages after the workload and faults ended.',
     ),
     legendOf([...KINDS, ["goal", "the challenge's target"]]),
-    h("div", { class: "blocks" }, scenarios.map((scenario) => block(scenario, programs))),
+    h("div", { class: "blocks" }, scenarios.filter(hasBlock).map((scenario) => block(scenario, programs))),
   );
 }
 
@@ -61,7 +74,7 @@ function block(scenario, programs) {
   return h(
     "article",
     { id: blockId(scenario), class: "block" },
-    h("h3", {}, scenario.heading && scenario.name === "3d" ? scenario.heading.join(" ") + (scenario.targets ? `, with the targets of ${scenario.targets.challenge}` : "") : scenario.name),
+    h("h3", {}, scenarioName(scenario).replace(/^challenge /, "Challenge ") + (scenario.heading && scenario.targets ? `, with the targets of ${scenario.targets.challenge}` : "")),
     h("p", { class: "hint" }, `${scenario.settings}, seed ${scenario.seed}`),
     h("ul", { class: "whys" }, runs.flatMap(whys)),
     h("p", { class: "most" }, costliest(scenario)),
@@ -76,7 +89,7 @@ function chart(scenario, programs) {
     ? null
     : h(
         "div",
-        { class: "wide", tabindex: 0, role: "region", "aria-label": `Costs in ${scenario.name}` },
+        { class: "wide", tabindex: 0, role: "region", "aria-label": `Costs in ${scenarioName(scenario)}` },
         h(
           "table",
           { class: "costs" },

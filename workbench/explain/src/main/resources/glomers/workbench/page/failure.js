@@ -55,7 +55,7 @@ export function hints(id, texts = []) {
 }
 
 /**
- * The smallest failure, with the way of the value that it is about. Not if one node fails alone: of that, the words say more.
+ * The failing run, with the way of the value that it is about. Not if one node fails alone: of that, the words say more.
  *
  * @param {{nodes: string[]}} [data]
  */
@@ -66,7 +66,7 @@ export function smallest(data) {
   const run = new Run(data);
   const value = run.values.telling;
   const plot = h("div", { class: "diagram-plot" });
-  const element = section("smallest", "The smallest failure", h("p", { class: "hint" }, value === null ? null : `Grey arrows are replies. Faded arrows are other messages without value ${value}.`), plot, h("div", { class: "panel" }, valuePanel(run, value)));
+  const element = section("smallest", "The failing run", h("p", { class: "hint" }, value === null ? null : `Grey arrows are replies. Faded arrows are other messages without value ${value}.`), plot, h("div", { class: "panel" }, valuePanel(run, value)));
   const draw = () => spaceTime(plot, run, { value, allReplies: true });
   queueMicrotask(draw); // when it is in the page, and has a width
   onWidth(element, draw);

@@ -26,3 +26,8 @@ export function list(names, max = 6, conjunction = "and") {
   const some = names.length > max ? [...names.slice(0, 4), `${names.length - 4} more`] : names;
   return some.length < 2 ? some.join() : `${some.slice(0, -1).join(", ")} ${conjunction} ${some.at(-1)}`;
 }
+
+/** Names a scenario of a comparison as the grid does. A bare "3b" would look like a program. */
+export function scenarioName({ name, heading }) {
+  return heading && name === "3d" ? heading.join(" ") : name.replace(/^(3[a-e]|crash)$/, "challenge $1");
+}

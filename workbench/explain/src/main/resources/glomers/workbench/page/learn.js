@@ -11,7 +11,7 @@
 //   optional   why Maelstrom would not notice the failure; missing if it would, or if that says nothing about this challenge
 //   got        what happened, without the quoted lines that `source` shows
 //   source     lines of the program that the failure names: {file, lines}; a line is {number, text, isNamed}
-//   run        the smallest failure, in the format of run.js
+//   run        the failing run, in the format of run.js
 //   trace      in the format of trace.js, for a failure of one node that has no run
 //   costs      what the program costs beside the workbook's: {settings, rows, notes}; the first row is the head
 //   next       commands to go on with, when all steps pass

@@ -1,6 +1,6 @@
 // The journey of one value through each program, side by side, from the same seed; and where the programs part.
 import { choice, h, section } from "glomers/dom";
-import { count, seconds } from "glomers/format";
+import { count, scenarioName, seconds } from "glomers/format";
 import { legendOf } from "glomers/chart";
 import { choose } from "glomers/choose";
 import { eventsOf, Steps } from "glomers/events";
@@ -17,7 +17,7 @@ const MOST_ROWS = 150;
 const DETOUR = {
   name: "detour",
   settings: "3 nodes, 1 value, 1 cut link",
-  intro: "A client gives n0 a value while the link between n0 and n2 is cut. Both can still reach n1, and the link heals at 1 s. A program that relays values can take that detour, but no program could if both of n2's links were cut. This run does not count towards the verdict.",
+  intro: "A client gives n0 a value while the link between n0 and n2 is cut. Both can still reach n1, and the link heals at 1 s. A program that floods can take that detour, but no program could if both of n2's links were cut. This run does not count towards the verdict.",
 };
 
 /** @returns null if there is nothing to show; else the element, and what draws it when it is in the page */
@@ -41,7 +41,7 @@ export function sameValue({ programs, scenarios, detour, "valid?": valid }) {
   const heads = h("div", { class: "columns heads", wheel: ({ deltaX, deltaY, shiftKey }) => columns.scrollBy(deltaX || (shiftKey ? deltaY : 0), 0) });
   const columns = h("div", { class: "columns", tabindex: 0, role: "region", "aria-label": "How the value spreads in each program", scroll: () => (heads.scrollLeft = columns.scrollLeft) });
   const pickValue = h("select", { id: "pick-value", class: "long", change: () => show({ value: Number(pickValue.value) }) });
-  const options = all.map((scenario) => [scenario.name, `${scenario.name}: ${scenario.settings}`, scenario === chosen.scenario]);
+  const options = all.map((scenario) => [scenario.name, `${scenarioName(scenario)}: ${scenario.settings}`, scenario === chosen.scenario]);
   const pickScenario = choice("Scenario", { id: "pick-scenario", class: "long" }, options, () => show({ scenario: all[pickScenario.control.selectedIndex], value: null }));
   const scale = h("button", { type: "button", "aria-pressed": "false", click: () => show({ toScale: !chosen.toScale }) }, "To scale");
   const replies = replySwitch((allReplies) => show({ allReplies }));
@@ -91,9 +91,9 @@ export function sameValue({ programs, scenarios, detour, "valid?": valid }) {
     intro,
     note,
     faults,
-    parts,
     legendOf(LEGEND),
     h("div", { class: "side-by-side" }, heads, columns),
+    parts,
   );
   return { element, draw: () => show({}) };
 }

@@ -1,6 +1,7 @@
 // The verdict on each program in each scenario, as a table.
 import { h, section } from "glomers/dom";
-import { count } from "glomers/format";
+import { count, scenarioName } from "glomers/format";
+import { blockId, hasBlock } from "glomers/costs";
 import { verdictOf } from "glomers/verdict";
 
 export function scoreboard({ programs, scenarios, aimsAtTargets }) {
@@ -26,14 +27,10 @@ export function scoreboard({ programs, scenarios, aimsAtTargets }) {
   );
 }
 
-/** The id of the block of a scenario below the table. */
-export function blockId(scenario) {
-  return `scenario-${scenario.name.replace(/[^\w]/g, "-")}`;
-}
-
 function heading(scenario) {
-  const [first, second] = scenario.heading ?? [scenario.name.replace(/^(3[a-e]|crash)$/, "challenge $1")];
-  return h("th", { scope: "col" }, h("a", { href: `#${blockId(scenario)}` }, first, second ? [" ", h("br"), second] : null));
+  const [first, second] = scenario.heading ?? [scenarioName(scenario)];
+  const words = [first, second ? [" ", h("br"), second] : null];
+  return h("th", { scope: "col" }, hasBlock(scenario) ? h("a", { href: `#${blockId(scenario)}` }, ...words) : h("span", {}, ...words));
 }
 
 function cell(run, isNotWrittenFor, showsTargets) {

@@ -46,7 +46,10 @@ export class Values {
   /** The value that tells most: the first lost or missing one, or else the one that reads lacked longest; null if there is none. */
   get telling() {
     const { value, latency } = this.columns;
-    return this.withFate("lost")[0] ?? this.withFate("missing")[0] ?? value[d3.maxIndex(latency)] ?? null;
+    const longest = d3.max(latency);
+    const slowest = value.filter((each, i) => latency[i] === longest);
+    // Of equally stale values, the checker puts the largest first, and the terminal explains that one.
+    return this.withFate("lost")[0] ?? this.withFate("missing")[0] ?? (longest > 0 ? d3.max(slowest) : slowest[0]) ?? null;
   }
 
   /** Whether it is known when nodes had values. */

@@ -45,9 +45,10 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
               failure, subject, outcome, List.of(settings(outcome.scenario())))
           .in(outcome.scenario(), Optional.empty(), List.of(), subject);
     }
-    // Targets apply only to the full run.
+    // Targets apply only to the full run, which is too long to trace.
+    boolean missesTargets = failure.is(FindingKind.TARGETS_MISSED);
     Optional<SmallestFailure> shrunk =
-        failure.is(FindingKind.TARGETS_MISSED)
+        missesTargets
             ? Optional.empty()
             : SmallestFailure.of(
                 subject.program(),
@@ -77,11 +78,16 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     }
     Finding found = judge.against(small.outcome()).orElse(failure);
     String expected = StepFailure.expected(found.what(), subject);
-    Got got = Got.of(found, small.outcome(), subject).append(figures(failure, outcome));
+    String figures = shrunk.isPresent() ? "" : figures(failure, outcome);
+    Got got = Got.of(found, small.outcome(), subject).append(figures);
     Optional<Trace> trace =
         shrunk
             .map(SmallestFailure::trace)
-            .orElseGet(() -> Tracer.of(subject.program(), small.outcome()));
+            .orElseGet(
+                () ->
+                    missesTargets
+                        ? Optional.empty()
+                        : Tracer.of(subject.program(), small.outcome()));
     List<Finding> others =
         shrunk
             .filter(any -> !isSingleNode)
