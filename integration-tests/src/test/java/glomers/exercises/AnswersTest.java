@@ -113,7 +113,7 @@ class AnswersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1000, 1, 18.7, met", "950, 1, 19.7, met", "950, 0, 20.1, missed"})
+  @CsvSource({"1000, 1, 18.4, met", "850, 1, 21.8, missed"})
   void empty_batches_leave_little_room_for_a_shorter_interval(
       int millis, String seed, String cost, String targets) throws Exception {
     startFrom(TREE);
@@ -128,11 +128,15 @@ class AnswersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1000, missed", "300, missed", "250, met"})
-  void batches_along_a_tree_need_a_short_interval(int millis, String targets) throws Exception {
+  @CsvSource({"1000, false", "500, false", "250, true"})
+  void batches_along_a_tree_need_a_short_interval(int millis, boolean isMet) throws Exception {
     startFrom(TREE);
     replace("ofMillis(250)", "ofMillis(" + millis + ")");
-    assertThat(simulate("3e", "1")).containsPattern("targets +" + targets);
+    CommandRun run =
+        CommandRun.of(directory, "simulate", ".", "--challenge", "3e", "--seeds", "10", "--json");
+    assertThat(run.output().lines())
+        .filteredOn(line -> line.contains("\"targets-met?\":" + isMet))
+        .hasSize(10);
   }
 
   private void startFrom(Path source) throws IOException {

@@ -19,6 +19,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -142,6 +143,14 @@ class ComparisonPageTest {
         .contains(
             "flood\", all nodes have the value at 0.200 s",
             "origin\", all nodes have the value at 1.150 s");
+    assertThat(page.all("#journeys article"))
+        .as("the broadcast and n2's read")
+        .hasSize(4)
+        .allSatisfy(column -> assertThat(column.findElements(By.className("mark"))).hasSize(2));
+    assertThat(page.all(".side-by-side ~ #parting")).hasSize(1);
+    assertThat(page.texts("#pick-scenario option").get(3)).startsWith("25 nodes, no faults");
+    assertThat(page.texts("#costs h3")).startsWith("Challenge 3b", "Challenge 3c");
+    assertThat(page.all("a[href='#scenario-3a']")).isEmpty();
     page.select("pick-scenario", "3c");
     assertThat(page.one("#scenario-intro").getText()).isEmpty();
     long value = Long.parseLong(page.one("#pick-value").getDomProperty("value"));

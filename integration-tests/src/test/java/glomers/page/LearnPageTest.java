@@ -202,6 +202,19 @@ class LearnPageTest {
     }
   }
 
+  @Test
+  void of_equally_slow_values_the_page_draws_the_one_that_the_text_explains() throws Exception {
+    climb(solution(), "--challenge", "3c");
+    try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
+      assertThat(page.texts("#smallest h2")).containsExactly("The failing run");
+      page.waitUntil(
+          """
+    return import("glomers/values").then(({ Values }) =>
+      new Values({ value: [1, 2, 3], fate: [1, 1, 1], latency: [9, 9, 4] }, { count: 0 }).telling === 2)
+    """);
+    }
+  }
+
   private static void until(Browser page, String words) {
     page.waitUntil(
         "return document.querySelector('.climbs').textContent.startsWith('" + words + "')");

@@ -113,7 +113,7 @@ final class KeyEventSelector {
     last.filter(candidate -> !isOnLackingNode(candidate))
         .ifPresent(candidate -> addMissedChances(candidate.event.node(), lost));
     missedRelay.ifPresent(condition -> add(condition, true));
-    if (attempt.isEmpty() && !isMarked && missedRelay.isEmpty()) {
+    if (attempt.isEmpty() && !isMarked) {
       // The value was never sent to a node that lacks it, so show who could have relayed it.
       last(
               run.executions(),

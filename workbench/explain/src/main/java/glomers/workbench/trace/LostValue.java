@@ -41,9 +41,16 @@ record LostValue(long value, List<String> nodes, SortedSet<Long> expected) {
         .findFirst();
   }
 
-  /** Returns this loss as if no other value were expected. */
-  LostValue alone() {
-    return new LostValue(value, nodes, new TreeSet<>(List.of(value)));
+  /**
+   * Returns what a replay without this effect must save. If the effect overwrites the value with
+   * others, skipping it may lose those instead, so they don't count.
+   */
+  LostValue ifSkipped(Effect effect) {
+    SortedSet<Long> needed = new TreeSet<>(expected);
+    if (gainBy(effect) < 0 && effect.action() instanceof Action.Change change) {
+      needed.removeIf(other -> change.after().count(other) > change.before().count(other));
+    }
+    return new LostValue(value, nodes, needed);
   }
 
   /** Whether {@code other} completed with no exceptions and with no expected value lost. */

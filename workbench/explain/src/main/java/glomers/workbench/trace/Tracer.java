@@ -150,8 +150,7 @@ public final class Tracer {
         new Replay(program, new Experiment(program.sites(), effect, isPermanent), maxWork);
     Outcome outcome = replay.run(failure.scenario(), Journal.NONE);
     experimentWork += outcome.isHandlerTimeout() ? MAX_EXPERIMENT_WORK + 1 : replay.work();
-    // A line that overwrites the value may store others, which skipping it then loses.
-    return (loss.gainBy(effect) < 0 ? loss.alone() : loss).isAvoidedIn(outcome);
+    return loss.ifSkipped(effect).isAvoidedIn(outcome);
   }
 
   /**

@@ -96,6 +96,7 @@ class LargeFailuresTest {
         .doesNotContain("Smallest")
         .hasSizeLessThan(3000);
     assertThat(text(failure).lines()).filteredOn(it -> it.startsWith("why was")).hasSize(2);
+    assertThat(failure.got().text()).doesNotContain("The run had");
   }
 
   @Tag("slow")
