@@ -43,12 +43,14 @@ record LostValue(long value, List<String> nodes, SortedSet<Long> expected) {
 
   /**
    * Returns what a replay without this effect must save. If the effect overwrites the value with
-   * others, skipping it may lose those instead, so they don't count.
+   * others, skipping it may lose those instead, so they don't count. If it erases the value on a
+   * node that lacks it at the end, only that value counts.
    */
   LostValue ifSkipped(Effect effect) {
     SortedSet<Long> needed = new TreeSet<>(expected);
     if (gainBy(effect) < 0 && effect.action() instanceof Action.Change change) {
       needed.removeIf(other -> change.after().count(other) > change.before().count(other));
+      needed.removeIf(other -> other != value && nodes.contains(effect.node()));
     }
     return new LostValue(value, nodes, needed);
   }
