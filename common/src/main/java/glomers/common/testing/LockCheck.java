@@ -71,7 +71,7 @@ public final class LockCheck {
     private final List<Object> locks;
     private final BitSet ruledOut = new BitSet(); // indexes of locks that some call did not hold
     // The contents of each inner collection when it was first fetched with a lock.
-    private final Map<Object, String> contents = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, String> contents = new IdentityHashMap<>();
     private boolean hasChanged; // stays true even if the change is undone
 
     Guard(Object program, Field field, List<Object> locks) throws IllegalAccessException {
