@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /** Small programs such as learners write. Most have one mistake. */
 public enum LearnerProgram {
-  /** Correct for 3c, but too slow for 25 nodes. */
+  /** Correct for 3c, but slow with 25 nodes. */
   SLOW_GOSSIP("", "values.addAll(got);", "tell(neighbours, values);"),
   IGNORES_GOSSIP("tell(node.peers(), got);", "", ""),
   /** All nodes but n1 get every value, so most runs lose nothing. */

@@ -79,10 +79,11 @@ class MissingValuesTest {
   @Tag("slow")
   void unanswered_final_reads_are_named_instead_of_the_values_that_seem_lost() throws Exception {
     String source =
-        Files.readString(Path.of("../part-3c/src/main/java/glomers/part3c/BroadcastNode.java"));
+        Files.readString(
+            Path.of("../part-3c/src/main/java/glomers/part3c/FaultTolerantBroadcast.java"));
     String reply = "node.reply(request, new ReadOk(";
     Files.writeString(
-        Files.createDirectory(directory.resolve("mine")).resolve("BroadcastNode.java"),
+        Files.createDirectory(directory.resolve("mine")).resolve("FaultTolerantBroadcast.java"),
         source.replace("glomers.part3c", "mine").replace(reply, "if (copy.size() < 5) " + reply));
     String flags = " --challenge 3c --seed 1 --no-report";
     String cause = "n0's final read timed out";
@@ -123,6 +124,8 @@ class MissingValuesTest {
   @Tag("slow")
   void slow_gossip_counts_in_3d_only_if_that_challenge_is_chosen() throws Exception {
     LearnerProgram.SLOW_GOSSIP.writeTo(directory);
+    Path source = directory.resolve("mine/Mine.java");
+    Files.writeString(source, Files.readString(source).replace("ofMillis(1500)", "ofMillis(2100)"));
 
     CommandRun run = run("compare mine 3a --no-report");
 
