@@ -321,16 +321,18 @@ class LearnCommandTest {
                 .formatted(directory));
   }
 
-  /** Neither needs the other. */
   @Test
-  void after_3c_come_crashes_and_3d_as_in_the_chapters() throws Exception {
-    CommandLine glomers = Glomers.commandLine(directory, List.of(), new StopSignal());
+  void after_3c_come_compare_and_maelstrom_and_then_crashes_and_3d() throws Exception {
+    CommandLine glomers = Glomers.commandLine(directory, List.of("--fast"), new StopSignal());
     glomers.parseArgs("learn", "--bin", "node", "--challenge", "3c");
     LearnCommand learn = glomers.getSubcommands().get("learn").getCommand();
     assertThat(learn.afterwards().next().commands())
         .startsWith(
-            "./glomers learn %s/node --challenge crash  # survive crashes".formatted(directory),
-            "./glomers learn %s/node --challenge 3d".formatted(directory));
+            "./glomers compare %s/node --challenge 3c -- --fast".formatted(directory),
+            "./glomers maelstrom %s/node --challenge 3c -- --fast".formatted(directory),
+            "./glomers learn %s/node --challenge crash -- --fast  # survive crashes"
+                .formatted(directory),
+            "./glomers learn %s/node --challenge 3d -- --fast".formatted(directory));
     Afterwards project =
         new Afterwards(
             Challenge.C3C, List.of("my-3c"), Optional.of(directory.resolve("my-3c")), List.of());
@@ -340,6 +342,8 @@ class LearnCommandTest {
                 .formatted(directory));
     assertThat(project.next().commands())
         .startsWith(
+            "./glomers compare my-3c --challenge 3c --seeds 30",
+            "./glomers maelstrom my-3c --challenge 3c",
             "./glomers new crash %1$s/my-crash --from %1$s/my-3c  # survive crashes"
                 .formatted(directory),
             "./glomers new 3d %1$s/my-3d --from %1$s/my-3c".formatted(directory));
@@ -431,6 +435,7 @@ class LearnCommandTest {
         .hasSize(2)
         .allMatch(line -> line.endsWith(" --real"));
     assertThat(suggested("learn", "3c", "--real"))
+        .filteredOn(line -> !line.contains(" maelstrom ")) // which has no such flag
         .hasSize(3)
         .allMatch(line -> line.contains(" --real"));
     assertThat(suggested("learn", "--bin", "node", "--real"))

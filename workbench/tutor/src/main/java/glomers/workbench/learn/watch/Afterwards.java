@@ -74,7 +74,12 @@ public record Afterwards(
     List<NextAction> actions = nextChallenges().map(this::actionFor).toList();
     List<String> commands = new ArrayList<>();
     actions.forEach(action -> commands.addAll(action.commands()));
-    commands.add(compareCommand());
+    if (solved == Challenge.C3C) {
+      // The course ends with these two commands, and the further challenges are optional.
+      commands.addAll(0, List.of(compareCommand(), maelstromCommand()));
+    } else {
+      commands.add(compareCommand());
+    }
     commands.add(Chapter.command(solved) + "  # explains our solution");
     return new NextAction(actions.isEmpty() ? "" : actions.get(0).words(), commands);
   }
@@ -90,6 +95,11 @@ public record Afterwards(
       arguments.addAll(List.of("--seeds", Long.toString(CostTable.SEEDS.size())));
     }
     return RepeatCommand.of(arguments, isOurs ? List.of() : args);
+  }
+
+  private String maelstromCommand() {
+    return RepeatCommand.of(
+        List.of("maelstrom", learnArgs.get(0), "--challenge", solved.id()), args);
   }
 
   /** Returns the action that lets the learner move on to the given challenge. */
