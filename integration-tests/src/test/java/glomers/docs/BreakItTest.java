@@ -29,14 +29,14 @@ class BreakItTest {
   @Test
   void each_part_is_broken_on_its_page() throws Exception {
     assertThat(failing().map(fence -> fence.page().name()))
-        .contains("docs/part-3a.md", "docs/part-3b.md", "docs/part-3c.md");
+        .contains("docs/03-part-3a.md", "docs/04-part-3b.md", "docs/05-part-3c.md");
   }
 
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("failing")
   void the_tests_that_a_page_names_fail_briefly(Fence names) throws Exception {
-    String part = names.page().path().getFileName().toString().replace(".md", "");
+    String part = Page.manualName(names.page().path());
     copyBuild(part);
     BrokenPart.of(names, directory).orElseThrow();
     String command =

@@ -106,7 +106,7 @@ public final class BrokenPart {
 
   /** The program that a page is about: that of its part, or the solution of its exercise. */
   public static Path source(Path page) throws IOException {
-    String name = page.getFileName().toString().replace(".md", "");
+    String name = Page.manualName(page);
     String sources =
         name.equals("crash")
             ? "docs/exercises/src/main/java/glomers/exercises/disk"

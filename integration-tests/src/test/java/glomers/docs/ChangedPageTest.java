@@ -74,7 +74,7 @@ class ChangedPageTest {
 
   @Test
   void a_line_that_a_chapter_no_longer_shows_is_found() throws Exception {
-    Page page = Page.of(PagesTest.HOME.resolve("docs/part-3a.md"));
+    Page page = Page.of(PagesTest.HOME.resolve("docs/03-part-3a.md"));
     Listings listings = Listings.ofWorkbook();
     String program = PagesTest.HOME.relativize(BrokenPart.source(page.path())).toString();
     Fence first = Listings.of(page).get(0);
@@ -83,7 +83,7 @@ class ChangedPageTest {
     assertThat(listings.unlisted(without, program, Set.of()))
         .isNotEmpty()
         .allMatch(
-            problem -> problem.matches(program + ":\\d+ is in no listing of docs/part-3a.md"));
+            problem -> problem.matches(program + ":\\d+ is in no listing of docs/03-part-3a.md"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,9 @@ class ChaptersTest {
   void every_chapter_has_its_title_and_its_neighbours_in_its_first_lines_and_its_last()
       throws IOException {
     List<Chapter> chapters = chapters();
-    assertThat(chapters).extracting(Chapter::number).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
+    assertThat(chapters)
+        .extracting(Chapter::number)
+        .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
     for (Chapter chapter : chapters) {
       Page page = Page.of(PagesTest.HOME.resolve("docs").resolve(chapter.file));
       List<String> lines = page.lines();
@@ -38,6 +41,28 @@ class ChaptersTest {
       assertThat(lines.get(2)).as(page.place(3)).isEqualTo(neighbours);
       assertThat(lines.get(lines.size() - 1)).as(page.place(lines.size())).isEqualTo(neighbours);
     }
+  }
+
+  @Test
+  void the_folder_lists_only_the_contents_and_the_chapters_with_their_numbers() throws IOException {
+    List<String> expected = new ArrayList<>();
+    for (Chapter chapter : chapters()) {
+      assertThat(chapter.file).startsWith(String.format(Locale.ROOT, "%02d-", chapter.number));
+      expected.add("docs/" + chapter.file);
+    }
+    expected.add("docs/README.md");
+    assertThat(Page.all())
+        .extracting(Page::name)
+        .filteredOn(name -> name.matches("docs/[^/]+"))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void every_reference_page_links_to_the_contents() throws IOException {
+    assertThat(Page.all())
+        .filteredOn(page -> page.name().startsWith("docs/reference/"))
+        .isNotEmpty()
+        .allMatch(page -> page.lines().get(2).equals("[Contents](../README.md)"));
   }
 
   @Test

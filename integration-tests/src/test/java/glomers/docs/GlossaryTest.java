@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The glossary has an entry for each word that the workbench prints by itself, and no other. */
 class GlossaryTest {
-  private static final Path PAGE = PagesTest.HOME.resolve("docs/glossary.md");
+  private static final Path PAGE = PagesTest.HOME.resolve("docs/reference/glossary.md");
   private static final Path WORKBENCH = PagesTest.HOME.resolve("workbench");
 
   /** A row of the output: its name is a text, or one of two. */

@@ -22,7 +22,7 @@ class GradesExampleTest {
         {"name": "-1+1", "status": "refused", "reason": " +1"}
         {"name": "Émile", "status": "passed", "passed": 9, "costs": {"messages-per-value": 4.5}}
         """);
-    String page = Files.readString(Path.of("../docs/teaching.md"));
+    String page = Files.readString(Path.of("../docs/reference/teaching.md"));
     int start = page.indexOf("jq -r ");
     String command = page.substring(start, page.indexOf("```", start));
     Process jq =

@@ -15,7 +15,7 @@ class LibrariesIT {
   @Test
   void each_library_has_a_row() throws IOException {
     List<String> listed =
-        Page.of(PagesTest.HOME.resolve("docs/design.md")).lines().stream()
+        Page.of(PagesTest.HOME.resolve("docs/reference/design.md")).lines().stream()
             .dropWhile(line -> !line.equals("## Libraries"))
             .takeWhile(line -> !line.startsWith("| **In tests only**"))
             .filter(line -> line.startsWith("| "))

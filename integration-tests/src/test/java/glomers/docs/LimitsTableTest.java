@@ -63,7 +63,7 @@ class LimitsTableTest {
   }
 
   private static List<Row> table() throws IOException {
-    return Files.readAllLines(Path.of("../docs/test.md")).stream()
+    return Files.readAllLines(Path.of("../docs/reference/test.md")).stream()
         .dropWhile(line -> !line.equals("| what | limit |"))
         .skip(2)
         .takeWhile(line -> line.startsWith("|"))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands and flags on the page about the real Maelstrom. */
 class MaelstromPageTest {
-  private static final Path PAGE = PagesTest.HOME.resolve("docs/maelstrom.md");
+  private static final Path PAGE = PagesTest.HOME.resolve("docs/07-maelstrom.md");
   private static final Pattern COMMAND = Pattern.compile("(?m)^\\./glomers (maelstrom .*)$");
 
   /** Of Maelstrom's {@code test}: Maelstrom's own flags (cb7f072), and those of Jepsen (0.3.7). */
@@ -42,7 +42,7 @@ class MaelstromPageTest {
       String node = RepeatCommand.quoted(PagesTest.HOME.resolve("part-3c/node").toString());
       made.add(run.output().replace(node, "/home/you/glomers/part-3c/node"));
     }
-    assertThat(made).hasSize(6);
+    assertThat(made).hasSize(5);
     assertThat(page).contains("\n```sh\n" + made.get(2) + "```\n");
   }
 
@@ -66,7 +66,7 @@ class MaelstromPageTest {
 
   @Test
   void every_flag_of_maelstroms_test_is_in_its_table() throws Exception {
-    String page = Files.readString(PAGE.resolveSibling("test.md"));
+    String page = Files.readString(PAGE.resolveSibling("reference/test.md"));
     String table = page.substring(page.indexOf("## The flags"));
     assertThat(FLAGS.split(" ")).allMatch(flag -> table.contains("`" + flag + "`"));
   }

@@ -18,6 +18,20 @@ record Page(Path path, String text) {
     return new Page(path, Files.readString(path));
   }
 
+  /** Returns the page that {@code glomers manual} knows by this name. */
+  static Page named(String name) throws IOException {
+    return of(
+        PagesTest.pages().stream()
+            .filter(path -> manualName(path).equals(name))
+            .findFirst()
+            .orElseThrow());
+  }
+
+  /** Returns a file's name without the chapter's number and the extension. */
+  static String manualName(Path file) {
+    return file.getFileName().toString().replaceAll("^\\d+-|\\.md$", "");
+  }
+
   /** All pages. */
   static List<Page> all() throws IOException {
     List<Page> pages = new ArrayList<>();
@@ -43,7 +57,7 @@ record Page(Path path, String text) {
     return 1 + (int) text.substring(0, position).chars().filter(c -> c == '\n').count();
   }
 
-  /** The page and the line as messages name them, such as {@code docs/part-3a.md:57}. */
+  /** The page and the line as messages name them, such as {@code docs/03-part-3a.md:57}. */
   String place(int line) {
     return name() + ":" + line;
   }

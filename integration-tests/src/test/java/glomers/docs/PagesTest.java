@@ -19,7 +19,8 @@ class PagesTest {
   static final Path HOME = Path.of("..").toAbsolutePath().normalize();
 
   static List<Path> pages() throws IOException {
-    try (Stream<Path> files = Files.list(HOME.resolve("docs"))) {
+    try (Stream<Path> files = Files.list(HOME.resolve("docs"));
+        Stream<Path> reference = Files.list(HOME.resolve("docs/reference"))) {
       Stream<Path> readmes =
           Stream.of(
                   "",
@@ -32,7 +33,7 @@ class PagesTest {
                   "workbench/explain",
                   "workbench/tutor")
               .map(directory -> HOME.resolve(directory).resolve("README.md"));
-      return Stream.of(files, readmes, Stream.of(HOME.resolve("CONTRIBUTING.md")))
+      return Stream.of(files, reference, readmes, Stream.of(HOME.resolve("CONTRIBUTING.md")))
           .flatMap(some -> some)
           .filter(file -> file.toString().endsWith(".md"))
           .sorted()
@@ -60,7 +61,7 @@ class PagesTest {
     Listings listings = Listings.ofWorkbook();
     Set<String> known = Set.of();
     for (String part : List.of("3a", "3b", "3c")) {
-      Page page = Page.of(HOME.resolve("docs/part-" + part + ".md"));
+      Page page = Page.named("part-" + part);
       Path program = BrokenPart.source(page.path());
       assertThat(listings.unlisted(page, HOME.relativize(program).toString(), known)).isEmpty();
       known = linesOfNext(program, part);
@@ -83,7 +84,7 @@ class PagesTest {
     "3b, CONTRIBUTING.md"
   })
   void the_command_that_tests_a_part_is_its_chapters(String part, String page) throws IOException {
-    assertThat(Page.of(HOME.resolve("docs/part-" + part + ".md")).lines())
+    assertThat(Page.named("part-" + part).lines())
         .filteredOn(line -> line.startsWith("mvn -pl part-"))
         .singleElement()
         .extracting(command -> command.replaceFirst(" -Dtest=.*", ""))
@@ -92,7 +93,7 @@ class PagesTest {
 
   @Test
   void the_first_of_these_chapters_lists_the_main_class() throws IOException {
-    Page page = Page.of(HOME.resolve("docs/part-3a.md"));
+    Page page = Page.of(HOME.resolve("docs/03-part-3a.md"));
     String main = "part-3a/src/main/java/glomers/part3a/Main.java";
     assertThat(Listings.ofWorkbook().unlisted(page, main, Set.of())).isEmpty();
   }

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The pictures in {@code docs/pictures} are what the commands on the pages draw: beside each
- * picture is the command with {@code --svg} and its path. The property that updates the outputs of
- * the pages ({@link OutputsTest}) updates the pictures, too.
+ * picture is a comment that has the command with {@code --svg} and its path. The property that
+ * updates the outputs of the pages ({@link OutputsTest}) updates the pictures, too.
  */
 @Tag("golden")
 class PicturesTest {

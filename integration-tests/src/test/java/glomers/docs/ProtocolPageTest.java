@@ -70,6 +70,6 @@ class ProtocolPageTest {
   }
 
   private static Page page() throws Exception {
-    return Page.of(PagesTest.HOME.resolve("docs/protocol.md"));
+    return Page.of(PagesTest.HOME.resolve("docs/02-protocol.md"));
   }
 }

@@ -41,6 +41,7 @@ class ReferencesTest {
           "diff parts", // from one part to the next: SideBySideTest
           "(java|python)( [\\w./-]+)?", // a piece of any source file, or of the one named:
           // PagesTest
+          "edn [\\w./-]+", // lines of the named file, with comments: here
           "json", // a file of the workbook: here
           "json message", // a message of the protocol: ProtocolPageTest
           "yaml"); // an example for other systems: ShardExamplesTest
@@ -78,7 +79,7 @@ class ReferencesTest {
     }
     String range = "A part is %d to %d lines".formatted(lines.get(0), lines.get(2));
     assertThat(lines).isSorted();
-    assertThat(unwrapped(PagesTest.HOME.resolve("docs/common.md"))).contains(range);
+    assertThat(unwrapped(PagesTest.HOME.resolve("docs/reference/common.md"))).contains(range);
   }
 
   @ParameterizedTest
@@ -114,6 +115,18 @@ class ReferencesTest {
     for (Fence json : Fence.of(page)) {
       if (json.info().equals("json")) {
         assertThat(resources()).as(json.place(0)).contains(json.text());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("pages")
+  void every_excerpt_of_edn_is_in_its_file_except_for_the_comments(Page page) throws IOException {
+    for (Fence edn : Fence.of(page)) {
+      if (edn.info().startsWith("edn ")) {
+        Path file = page.path().resolveSibling(edn.info().substring("edn ".length()));
+        String[] pieces = edn.text().replaceAll(" +;.*", "").split("(?m)^\\.\\.\\.\n", -1);
+        assertThat(file).content().as(edn.place(0)).containsSubsequence(pieces);
       }
     }
   }

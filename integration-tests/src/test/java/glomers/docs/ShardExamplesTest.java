@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** In the CI matrix on the page on simulation, each seed runs on exactly one machine. */
 class ShardExamplesTest {
-  private static final Path PAGE = Path.of("../docs/simulation.md");
+  private static final Path PAGE = Path.of("../docs/reference/simulation.md");
   private static final Pattern FLAGS = Pattern.compile("--seeds (\\S+) --shard (\\S+)");
 
   @TempDir private Path directory;

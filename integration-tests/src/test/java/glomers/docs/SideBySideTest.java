@@ -10,21 +10,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tables and the chart of the chapter that compares programs are those of real runs. The
+ * The tables and the chart with which the chapters compare programs are those of real runs. The
  * property that updates the outputs of the pages ({@link OutputsTest}) updates them, too.
  */
 @Tag("golden")
 class SideBySideTest {
 
-  private static final Path PAGE = PagesTest.HOME.resolve("docs/side-by-side.md");
   static final Path CHART = PagesTest.HOME.resolve("docs/pictures/topologies.svg");
 
   @Tag("slow")
   @Test
   void the_tables_and_the_chart_are_those_of_their_runs() throws Exception {
     List<TopologyRun> topologies = TopologyRun.onEachTopology();
-    check("topologies", TopologyRun.table(topologies));
-    check("luck", LuckRun.table(LuckRun.all()));
+    check("beyond", "topologies", TopologyRun.table(topologies));
+    check("maelstrom", "luck", LuckRun.table(LuckRun.all()));
     String chart = TopologyChart.of(topologies);
     if (REWRITE) {
       Files.writeString(CHART, chart);
@@ -35,13 +34,13 @@ class SideBySideTest {
 
   @Test
   void the_diffs_are_those_of_the_parts() throws Exception {
-    check("3a-to-3b", PartDiff.between("3a", "3b"));
-    check("3b-to-3c", PartDiff.between("3b", "3c"));
+    check("side-by-side", "3a-to-3b", PartDiff.between("3a", "3b"));
+    check("side-by-side", "3b-to-3c", PartDiff.between("3b", "3c"));
   }
 
   @Test
   void a_change_in_any_line_of_a_table_is_found() throws Exception {
-    Page page = Page.of(PAGE);
+    Page page = Page.named("beyond");
     Generated table = new Generated(page, "topologies");
     List<String> lines = table.shown().lines().toList();
     int first = page.lines().indexOf("<!-- topologies -->") + 2;
@@ -51,9 +50,9 @@ class SideBySideTest {
     }
   }
 
-  private static void check(String name, String right) throws Exception {
+  private static void check(String page, String name, String right) throws Exception {
     synchronized (Output.class) { // which rewrites the same page
-      Generated table = new Generated(Page.of(PAGE), name);
+      Generated table = new Generated(Page.named(page), name);
       if (REWRITE) {
         table.rewrite(right);
       } else {

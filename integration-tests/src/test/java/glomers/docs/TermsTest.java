@@ -40,11 +40,12 @@ class TermsTest {
           "target");
 
   /**
-   * Blocks, code spans, headings, the targets of links, and the name "Gossip Glomers": they contain
-   * no prose.
+   * Blocks, code spans, commands in comments, headings, the targets of links, and the name "Gossip
+   * Glomers": they contain no prose.
    */
   private static final Pattern NO_PROSE =
-      Pattern.compile("(?ms)^```.*?^```$|`[^`\n]*`|^#[^\n]*$|]\\([^)]*\\)|Gossip Glomers");
+      Pattern.compile(
+          "(?ms)^```.*?^```$|`[^`\n]*`|^#[^\n]*$|]\\([^)]*\\)|<!-- [.]/[^\n]*|Gossip Glomers");
 
   @Test
   void a_term_is_linked_to_the_glossary_in_the_paragraph_that_first_uses_it() throws IOException {
@@ -69,7 +70,7 @@ class TermsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, seed, *seed*, seed", "1, body, [body](glossary.md#body), *body*"})
+  @CsvSource({"0, seed, *seed*, seed", "1, body, [body](reference/glossary.md#body), *body*"})
   void a_term_without_its_link_or_definition_is_found(
       int chapter, String term, String explained, String bare) throws IOException {
     Page page = ChaptersTest.pages().get(chapter);
@@ -94,14 +95,14 @@ class TermsTest {
     String anchor = "glossary.md#" + term.toLowerCase(Locale.ROOT).replace(' ', '-') + ")";
     String soFar = page.text().substring(0, end);
     boolean isDefined =
-        page.path().endsWith("setup.md")
+        page.path().endsWith("01-setup.md")
             && Pattern.compile("\\*" + term + "s?\\*").matcher(soFar).find();
     return Optional.of(
         new Place(page.place(page.lineAt(use.start())), isDefined || soFar.contains(anchor)));
   }
 
   private static List<String> terms() throws IOException {
-    String glossary = Page.of(PagesTest.HOME.resolve("docs/glossary.md")).text();
+    String glossary = Page.of(PagesTest.HOME.resolve("docs/reference/glossary.md")).text();
     return TERM.matcher(glossary)
         .results()
         .map(term -> term.group(1))

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Measures what {@code learn} misses: changes one line of a correct program at a time, and writes
  * the results to {@code target/mutants.tsv}. No build runs it, because it takes minutes; {@code
- * docs/evidence.md} has its command.
+ * docs/reference/evidence.md} has its command.
  */
 final class Mutants {
   private static final int SEEDS = 1000;

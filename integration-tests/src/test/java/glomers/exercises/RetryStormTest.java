@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-/** The numbers of chapter 5: a node has 1,000 values for a peer that pauses for 15 seconds. */
+/** The numbers of chapter 9: a node has 1,000 values for a peer that pauses for 15 seconds. */
 class RetryStormTest {
   private static final int TICKS_PER_SECOND = 10;
 

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -43,10 +45,14 @@ final class ManualCommand implements Callable<Integer> {
   public Integer call() throws UserException {
     Path web = Programs.HOME.resolve("manual");
     boolean isPackage = Files.isDirectory(web);
-    Path file =
-        isPackage
-            ? file(web, ".html", "index")
-            : file(Programs.HOME.resolve("docs"), ".md", "README");
+    Path docs = Programs.HOME.resolve("docs");
+    Path file = isPackage ? web.resolve("index.html") : docs.resolve("README.md");
+    if (page.isPresent()) {
+      file =
+          find(
+              page.get(),
+              isPackage ? pages(".html", web) : pages(".md", docs, docs.resolve("reference")));
+    }
     System.out.println(file.toAbsolutePath().normalize());
     if (isPackage) {
       WebBrowser.open(file);
@@ -54,23 +60,18 @@ final class ManualCommand implements Callable<Integer> {
     return 0;
   }
 
-  /**
-   * Returns the file of the requested page, or of the contents page by default. A unique substring
-   * of the page's name, such as "3a", is enough.
-   */
-  private Path file(Path directory, String extension, String contentsPage) throws UserException {
-    // Also accept a file path, by stripping its directory and extension.
-    String word =
-        page.orElse(contentsPage).replaceFirst(".*/", "").replaceFirst("\\.(md|html)$", "");
-    String requested = Challenge.of(word.toLowerCase(Locale.ROOT)).map(Chapter::page).orElse(word);
-    List<String> names = pageNames(directory, extension);
+  /** Returns a page's file. A unique substring of the page's name, such as "3a", is enough. */
+  private static Path find(String argument, SortedMap<String, Path> pages) throws UserException {
+    String name = pageName(argument);
+    String requested = Challenge.of(name.toLowerCase(Locale.ROOT)).map(Chapter::page).orElse(name);
+    List<String> names = List.copyOf(pages.keySet());
     List<String> exactMatches = names.stream().filter(requested::equalsIgnoreCase).toList();
     List<String> found = exactMatches.isEmpty() ? containing(requested, names) : exactMatches;
-    if (page.isPresent() && found.size() != 1) {
+    if (found.size() != 1) {
       throw new UsageException(
-          "the manual has no page '" + page.get() + "': its pages are " + String.join(", ", names));
+          "the manual has no page '" + argument + "': its pages are " + String.join(", ", names));
     }
-    return directory.resolve((page.isPresent() ? found.get(0) : contentsPage) + extension);
+    return pages.get(found.get(0));
   }
 
   private static List<String> containing(String requested, List<String> names) {
@@ -78,16 +79,26 @@ final class ManualCommand implements Callable<Integer> {
     return names.stream().filter(name -> name.toLowerCase(Locale.ROOT).contains(part)).toList();
   }
 
-  private static List<String> pageNames(Path directory, String extension) throws UserException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.endsWith(extension))
-          .map(name -> name.substring(0, name.length() - extension.length()))
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw new UserException(e);
+  /** Returns the pages in the directories, keyed by name. */
+  private static SortedMap<String, Path> pages(String extension, Path... directories)
+      throws UserException {
+    SortedMap<String, Path> pages = new TreeMap<>();
+    for (Path directory : directories) {
+      try (Stream<Path> files = Files.list(directory)) {
+        files
+            .filter(file -> file.toString().endsWith(extension))
+            .forEach(file -> pages.put(pageName(file.toString()), file));
+      } catch (IOException e) {
+        throw new UserException(e);
+      }
     }
+    return pages;
+  }
+
+  /** Strips the directory, the chapter's number and the extension from a page's path. */
+  private static String pageName(String path) {
+    return path.replaceFirst(".*/", "")
+        .replaceFirst("^\\d+-", "")
+        .replaceFirst("\\.(md|html)$", "");
   }
 }

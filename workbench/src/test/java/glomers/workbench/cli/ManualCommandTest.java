@@ -23,6 +23,7 @@ class ManualCommandTest {
     write("manual/index.html", "manual/part-3a.html", "manual/part-3b.html");
     assertThat(manual().out()).isEqualTo(home.resolve("manual/index.html") + "\n");
     assertThat(manual("part-3a").out()).isEqualTo(home.resolve("manual/part-3a.html") + "\n");
+    assertThat(manual("03-part-3a").out()).isEqualTo(home.resolve("manual/part-3a.html") + "\n");
     CommandLineRun shortened = manual("3b");
     assertThat(shortened.out()).isEqualTo(home.resolve("manual/part-3b.html") + "\n");
     assertThat(shortened.err()).contains("can't run 'no-such' to open the page");
@@ -31,22 +32,34 @@ class ManualCommandTest {
 
   @Test
   void a_clone_names_the_markdown() throws Exception {
-    write("docs/README.md", "docs/part-3a.md", "docs/beyond.md", "docs/pom.xml");
-    assertThat(manual("3e").out()).isEqualTo(home.resolve("docs/beyond.md") + "\n");
+    write(
+        "docs/README.md",
+        "docs/reference/test.md",
+        "docs/03-part-3a.md",
+        "docs/11-beyond.md",
+        "docs/pom.xml");
+    assertThat(manual("test").out()).isEqualTo(home.resolve("docs/reference/test.md") + "\n");
+    assertThat(manual("3e").out()).isEqualTo(home.resolve("docs/11-beyond.md") + "\n");
     assertThat(manual().out()).isEqualTo(home.resolve("docs/README.md") + "\n");
-    assertThat(manual("3a").out()).isEqualTo(home.resolve("docs/part-3a.md") + "\n");
+    assertThat(manual("3a").out()).isEqualTo(home.resolve("docs/03-part-3a.md") + "\n");
   }
 
   @Tag("slow")
   @Test
   void every_page_that_is_listed_has_its_name_whatever_its_letters_and_its_ending()
       throws Exception {
-    write("docs/README.md", "docs/part-3a.md");
+    write("docs/README.md", "docs/reference/test.md", "docs/03-part-3a.md");
     for (String word :
         new String[] {
-          "README", "readme", "README.md", "Part-3A", "part-3a.html", "docs/part-3a.md"
+          "README",
+          "readme",
+          "README.md",
+          "Part-3A",
+          "part-3a.html",
+          "docs/part-3a.md",
+          "docs/03-part-3a.md"
         }) {
-      String page = word.toLowerCase(Locale.ROOT).startsWith("readme") ? "README" : "part-3a";
+      String page = word.toLowerCase(Locale.ROOT).startsWith("readme") ? "README" : "03-part-3a";
       assertThat(manual(word).out()).isEqualTo(home.resolve("docs/" + page + ".md") + "\n");
     }
   }
