@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Wrong: it takes a peer for dead after three tries. Chapter 5 reads its trace. */
+/** Wrong: it gives up after three tries. Chapter 5 reads its trace. */
 public final class BroadcastNode implements NodeProgram {
   private final Set<Long> values = ConcurrentHashMap.newKeySet();
+  private final Set<Delivery> acked = ConcurrentHashMap.newKeySet();
   private Node node;
+
+  private record Delivery(long value, String peer) {}
 
   public static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
@@ -40,19 +43,16 @@ public final class BroadcastNode implements NodeProgram {
     values.add(value);
     node.reply(request, new BroadcastOk());
     if (!node.peers().contains(request.src())) {
-      node.peers().forEach(peer -> send(peer, value, 1));
+      node.peers().forEach(peer -> send(peer, value, 0));
     }
   }
 
   private void send(String peer, long value, int tries) {
-    var retry = node.runLater(Duration.ofMillis(500), () -> retry(peer, value, tries));
-    node.rpc(peer, new Broadcast(value), BroadcastOk.class, Duration.ofSeconds(10))
-        .thenAccept(ok -> retry.cancel());
-  }
-
-  private void retry(String peer, long value, int tries) {
-    if (tries < 3) {
-      send(peer, value, tries + 1);
+    Delivery delivery = new Delivery(value, peer);
+    if (!acked.contains(delivery) && tries < 3) {
+      node.rpc(peer, new Broadcast(value), BroadcastOk.class, Duration.ofSeconds(10))
+          .thenAccept(ok -> acked.add(delivery));
+      node.runLater(Duration.ofMillis(500), () -> send(peer, value, tries + 1));
     }
   }
 }

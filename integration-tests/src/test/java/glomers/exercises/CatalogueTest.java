@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +37,7 @@ class CatalogueTest {
     "3c-short-circuit-merge, peers, 49",
     "3c-short-timeout, quiet, 0",
     "3c-ten-tries, challenge-3c, 0",
-    "3c-three-tries, partition, 54",
+    "3c-three-tries, partition, 52",
     "3d-missing-child, targets-3d, 50",
     "3e-slow-tree, targets-3e, 0",
     "crash-acknowledges-early, safe, 0",
@@ -57,6 +58,14 @@ class CatalogueTest {
   void an_umlaut_in_the_name_of_the_class_changes_nothing(String name) throws Exception {
     assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "needs a UTF-8 locale");
     assertThat(learn(name, "Lösung").replace("Lösung", "Answer")).isEqualTo(learn(name, "Answer"));
+  }
+
+  @Test
+  void the_node_of_chapter_5_passes_without_its_limit() throws Exception {
+    String source = Files.readString(MISTAKES.resolve("3c-three-tries/BroadcastNode.java"));
+    Files.writeString(directory.resolve("BroadcastNode.java"), source.replace(" && tries < 3", ""));
+    CommandRun run = CommandRun.of(directory, "learn", ".", "--challenge", "3c", "--once");
+    assertThat(run.status()).as(run.output()).isZero();
   }
 
   /** Tests a copy of the program, and returns the output without the steps' times. */
