@@ -391,8 +391,9 @@ public final class ProgramGuard {
 
   /**
    * Ends the code that the current thread runs if it is about to wait for another thread, which a
-   * simulation does not have. Compiled programs call this before they may wait. Called on any
-   * thread.
+   * simulation does not have. Compiled programs call this before they may wait. If the program
+   * catches the exception, its next loop or method throws an error, so it can't retry. Called on
+   * any thread.
    *
    * @param of a future, a queue, a latch, or what only another thread can end: a condition, or an
    *     object whose monitor is released

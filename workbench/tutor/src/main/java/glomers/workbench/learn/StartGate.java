@@ -11,6 +11,9 @@ import java.util.concurrent.Semaphore;
  * Limits how many nodes start at once, by making runs take turns. A JVM may need a second of
  * processor time to start, so dozens starting together would time out, and delay the nodes that are
  * already running. Thread-safe.
+ *
+ * <p>A run's clock starts with its turn. The first three steps don't wait for a turn, and neither
+ * does a node that restarts after a crash.
  */
 final class StartGate {
   private static final int NODES_PER_PROCESSOR = 3;

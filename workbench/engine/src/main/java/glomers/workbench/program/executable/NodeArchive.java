@@ -28,6 +28,8 @@ import java.util.stream.Stream;
  * <p>The jars go on the boot class path, because JDK 17 archives no other jars if their path has a
  * space in it.
  *
+ * <p>An ahead-of-time cache is not used, because some JVMs run outdated code from it.
+ *
  * @param jars the archived jars, in the order of that path
  */
 public record NodeArchive(Path directory, List<Path> jars) {

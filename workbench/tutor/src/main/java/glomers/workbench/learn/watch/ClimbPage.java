@@ -21,6 +21,9 @@ import java.util.Optional;
  * The web page that shows the result of each climb (one pass over the steps). The learner can keep
  * it open beside the editor, because it updates itself. {@code learn.js} documents the data format.
  * Not thread-safe.
+ *
+ * <p>New data is written as scripts beside the page, because a page that was opened as a file can
+ * load scripts, but can't read other files.
  */
 final class ClimbPage {
   private final Source source;
