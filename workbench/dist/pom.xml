@@ -100,6 +100,7 @@
                   <arg value="${webjars}/prismjs/${prismjs.version}/components/prism-bash.min.js"/>
                   <arg value="${webjars}/prismjs/${prismjs.version}/components/prism-go.min.js"/>
                   <arg value="${webjars}/prismjs/${prismjs.version}/components/prism-rust.min.js"/>
+                  <arg value="${webjars}/prismjs/${prismjs.version}/components/prism-clojure.min.js"/>
                 </java>
               </target>
             </configuration>

@@ -41,7 +41,7 @@ class ReferencesTest {
           "diff parts", // from one part to the next: SideBySideTest
           "(java|python)( [\\w./-]+)?", // a piece of any source file, or of the one named:
           // PagesTest
-          "edn [\\w./-]+", // lines of the named file, with comments: here
+          "clojure [\\w./-]+", // lines of the named EDN file, with comments: here
           "json", // a file of the workbook: here
           "json message", // a message of the protocol: ProtocolPageTest
           "yaml"); // an example for other systems: ShardExamplesTest
@@ -123,8 +123,8 @@ class ReferencesTest {
   @MethodSource("pages")
   void every_excerpt_of_edn_is_in_its_file_except_for_the_comments(Page page) throws IOException {
     for (Fence edn : Fence.of(page)) {
-      if (edn.info().startsWith("edn ")) {
-        Path file = page.path().resolveSibling(edn.info().substring("edn ".length()));
+      if (edn.info().startsWith("clojure ")) {
+        Path file = page.path().resolveSibling(edn.info().substring("clojure ".length()));
         String[] pieces = edn.text().replaceAll(" +;.*", "").split("(?m)^\\.\\.\\.\n", -1);
         assertThat(file).content().as(edn.place(0)).containsSubsequence(pieces);
       }

@@ -33,7 +33,7 @@ public final class Manual {
   private static final Path OVERVIEW = Path.of("README.md");
   private static final Path CONTENTS = Path.of("docs/README.md");
   private static final Path GLOSSARY = Path.of("docs/reference/glossary.md");
-private static final Path REFERENCE = Path.of("docs/reference");
+  private static final Path REFERENCE = Path.of("docs/reference");
   private static final int TERM_LEVEL = 3; // the heading level of a term in the glossary
   private static final Path PICTURES = Path.of("docs/pictures");
 
@@ -82,7 +82,7 @@ private static final Path REFERENCE = Path.of("docs/reference");
     pages.put(CONTENTS, "contents.html");
     pages.put(Path.of("CONTRIBUTING.md"), "contributing.html");
     addPages(Path.of("docs"));
-addPages(REFERENCE);
+    addPages(REFERENCE);
     Markdown contents = markdown(CONTENTS);
     for (Section term : markdown(GLOSSARY).sections()) {
       if (term.level() == TERM_LEVEL) {
@@ -112,15 +112,19 @@ addPages(REFERENCE);
     }
   }
 
-  /** Names a directory's pages. A name omits the chapter's number, so bookmarks survive a new order. */
-private void addPages(Path directory) throws IOException {
-for (Path file : list(directory)) {
-String name = file.getFileName().toString();
-if (name.endsWith(".md")) {
-pages.putIfAbsent(file, name.replaceFirst("^\\d+-", "").replace(".md", ".html"));
-}}}
+  /**
+   * Names a directory's pages. A name omits the chapter's number, so bookmarks survive a new order.
+   */
+  private void addPages(Path directory) throws IOException {
+    for (Path file : list(directory)) {
+      String name = file.getFileName().toString();
+      if (name.endsWith(".md")) {
+        pages.putIfAbsent(file, name.replaceFirst("^\\d+-", "").replace(".md", ".html"));
+      }
+    }
+  }
 
-private Markdown markdown(Path page) throws IOException {
+  private Markdown markdown(Path page) throws IOException {
     Path directory = page.getParent() == null ? Path.of("") : page.getParent();
     return new Markdown(
         read(page), link -> manualPath(directory.resolve(link).normalize()), definitions);

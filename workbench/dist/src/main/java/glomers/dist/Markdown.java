@@ -3,6 +3,7 @@ package glomers.dist;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.commonmark.Extension;
@@ -18,6 +19,7 @@ import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.ListBlock;
 import org.commonmark.node.Node;
+import org.commonmark.node.OrderedList;
 import org.commonmark.node.Paragraph;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.Text;
@@ -47,6 +49,9 @@ final class Markdown {
 
   /** A link to a page. */
   record Entry(String title, String target) {}
+
+  /** A list of links. {@code start} is the first link's number, if the list is numbered. */
+  record LinkList(OptionalInt start, List<Entry> entries) {}
 
   /**
    * A heading and the text up to the next heading.
@@ -138,8 +143,8 @@ final class Markdown {
   }
 
   /** Returns the links in the page's top-level lists, grouped by list. */
-  List<List<Entry>> lists() {
-    List<List<Entry>> lists = new ArrayList<>();
+  List<LinkList> lists() {
+    List<LinkList> lists = new ArrayList<>();
     for (Node node = document.getFirstChild(); node != null; node = node.getNext()) {
       if (node instanceof ListBlock list) {
         List<Entry> entries = new ArrayList<>();
@@ -150,7 +155,11 @@ final class Markdown {
                 entries.add(new Entry(plainText(link), link.getDestination()));
               }
             });
-        lists.add(entries);
+        OptionalInt start =
+            list instanceof OrderedList numbered
+                ? OptionalInt.of(numbered.getMarkerStartNumber())
+                : OptionalInt.empty();
+        lists.add(new LinkList(start, entries));
       }
     }
     return lists;

@@ -1,8 +1,8 @@
 package glomers.dist;
 
 import glomers.dist.Markdown.Entry;
+import glomers.dist.Markdown.LinkList;
 import glomers.dist.Markdown.Section;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Renders a page of the manual, with the table of contents beside its text. */
@@ -46,15 +46,16 @@ final class WebPage {
   static String of(String path, Markdown text, Markdown contents) {
     String root = root(path);
     StringBuilder nav = new StringBuilder();
-    for (List<Entry> list : contents.lists()) {
-      nav.append("<ul>\n");
-      for (Entry entry : list) {
+    for (LinkList list : contents.lists()) {
+      boolean isNumbered = list.start().isPresent();
+      nav.append(isNumbered ? "<ol start=\"" + list.start().getAsInt() + "\">\n" : "<ul>\n");
+      for (Entry entry : list.entries()) {
         boolean isCurrent = entry.target().equals(path);
         nav.append(isCurrent ? "<li aria-current=\"page\">" : "<li>");
         nav.append(link(root + entry.target(), entry.title()));
         nav.append(isCurrent ? sections(text) : "").append("</li>\n");
       }
-      nav.append("</ul>\n");
+      nav.append(isNumbered ? "</ol>\n" : "</ul>\n");
     }
     return TEMPLATE.formatted(escaped(text.title()), root, nav, addHeadingLinks(text.html()));
   }

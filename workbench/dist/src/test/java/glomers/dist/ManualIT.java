@@ -74,7 +74,17 @@ class ManualIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"setup", "part-3a", "part-3b", "part-3c", "crash", "side-by-side", "maelstrom", "alternatives", "beyond"})
+      strings = {
+        "setup",
+        "part-3a",
+        "part-3b",
+        "part-3c",
+        "crash",
+        "side-by-side",
+        "maelstrom",
+        "alternatives",
+        "beyond"
+      })
   void the_first_commands_of_a_chapter_print_no_error(String chapter) throws Exception {
     String page = Files.readString(home.resolve("manual").resolve(chapter + ".html"));
     List<String> commands = new ArrayList<>();

@@ -95,6 +95,14 @@ class ManualInBrowserTest {
   }
 
   @Test
+  void the_menu_numbers_the_further_chapters_after_those_of_the_course() {
+    open("index.html");
+    assertThat(browser.findElements(By.cssSelector("nav > ol")))
+        .extracting(list -> list.getDomProperty("start"))
+        .containsExactly("1", "8");
+  }
+
+  @Test
   void a_found_section_opens_from_a_page_in_a_directory_too() {
     open("files/LICENSE.html");
     assertThat(found("quiescence")).isNotEmpty();
