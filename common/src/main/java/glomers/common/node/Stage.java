@@ -11,8 +11,7 @@ import java.util.function.BiConsumer;
  * <p>If a callback throws an exception, the stage that was derived with that callback completes
  * with the exception. If the program derives a further stage from it, the exception is passed on,
  * and a later callback may handle it. Otherwise no code would see the exception, so it is logged.
- * If a stage returned to {@code thenCompose} fails, its exception is logged unless that inner stage
- * handles it. Thread-safe.
+ * Thread-safe.
  */
 final class Stage<T> extends CompletableFuture<T> implements BiConsumer<T, Throwable> {
   private final FailureLog failures;

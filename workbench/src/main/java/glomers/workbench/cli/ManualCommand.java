@@ -47,7 +47,7 @@ final class ManualCommand implements Callable<Integer> {
     boolean isPackage = Files.isDirectory(web);
     Path docs = Programs.HOME.resolve("docs");
     Path file = isPackage ? web.resolve("index.html") : docs.resolve("README.md");
-    if (page.isPresent()) {
+    if (page.isPresent() && !pageName(page.get()).equalsIgnoreCase("README")) {
       file =
           find(
               page.get(),

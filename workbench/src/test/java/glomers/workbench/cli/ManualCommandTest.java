@@ -23,6 +23,7 @@ class ManualCommandTest {
     write("manual/index.html", "manual/part-3a.html", "manual/part-3b.html");
     assertThat(manual().out()).isEqualTo(home.resolve("manual/index.html") + "\n");
     assertThat(manual("part-3a").out()).isEqualTo(home.resolve("manual/part-3a.html") + "\n");
+    assertThat(manual("README").out()).isEqualTo(home.resolve("manual/index.html") + "\n");
     assertThat(manual("03-part-3a").out()).isEqualTo(home.resolve("manual/part-3a.html") + "\n");
     CommandLineRun shortened = manual("3b");
     assertThat(shortened.out()).isEqualTo(home.resolve("manual/part-3b.html") + "\n");
