@@ -90,8 +90,8 @@ class LayersTest {
   }
 
   @Test
-  void the_map_in_the_docs_lists_the_layers_in_this_order() throws Exception {
-    String page = Files.readString(Path.of("..", "docs", "reference", "design.md"));
+  void the_map_in_the_readme_lists_the_layers_in_this_order() throws Exception {
+    String page = Files.readString(Path.of("README.md"));
     int end = -1;
     for (List<String> layer : LAYERS) {
       for (String name : layer) {
