@@ -38,7 +38,7 @@ class LauncherIT {
         mkdir bin
         (IFS=:; for each in $PATH; do ln -s "$each"/* bin 2>/dev/null; done)
         rm -f bin/kill
-        PATH=$PWD/bin "$0" test 3a --nemesis pause --nemesis-interval 0.5 --time-limit 2
+        PATH=$PWD/bin "$0" test 3a --nemesis pause --nemesis-interval 0.5 --time-limit 2 --seed 1
         """;
     Process process =
         new ProcessBuilder("sh", "-c", script, Part.HOME.resolve("glomers").toString())

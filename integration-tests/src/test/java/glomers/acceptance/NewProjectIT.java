@@ -95,6 +95,8 @@ class NewProjectIT {
             "--bin",
             project.resolve("node").toString(),
             "--time-limit",
+            "1",
+            "--seed",
             "1");
     assertThat(test.status).as(test.output).isZero();
   }

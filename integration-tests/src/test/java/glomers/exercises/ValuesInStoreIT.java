@@ -20,7 +20,8 @@ class ValuesInStoreIT {
         Path.of("../docs/exercises/src/main/java/glomers/exercises/service/ValuesInStore.java"),
         logs.resolve("ValuesInStore.java"));
     CommandRun run =
-        CommandRun.of(logs, "test --program . --node-count 3 --time-limit 4 --rate 10".split(" "));
+        CommandRun.of(
+            logs, "test --program . --node-count 3 --time-limit 4 --rate 10 --seed 1".split(" "));
     assertThat(run.status()).as(run.output()).isZero();
   }
 }

@@ -255,7 +255,16 @@ class ReportPageTest {
     Files.writeString(node, HOSTILE);
     Executables.make(node);
     Report report =
-        Report.of("test", "--bin", node.toString(), "--node-count", "2", "--time-limit", "3");
+        Report.of(
+            "test",
+            "--bin",
+            node.toString(),
+            "--node-count",
+            "2",
+            "--time-limit",
+            "3",
+            "--seed",
+            "1");
     try (Browser page = Browser.open(report.page())) {
       assertThat(page.texts(".verdict").get(0)).contains("<b>node.py");
       assertThat(page.texts("#pick-type option, #diagram option"))

@@ -78,7 +78,8 @@ class SpaceTimeControlsTest {
 
   @Test
   void arrows_to_a_scale_of_time_begin_and_end_where_their_times_are() throws Exception {
-    Report report = Report.of("simulate", "3b", "--latency", "100", "--time-limit", "3");
+    Report report =
+        Report.of("simulate", "3b", "--latency", "100", "--time-limit", "3", "--seed", "1");
     try (Browser page = Browser.openForAllValues(report.page())) {
       page.select("pick-scale", "time");
       page.runAsync(

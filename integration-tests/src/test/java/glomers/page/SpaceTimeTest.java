@@ -237,7 +237,7 @@ class SpaceTimeTest {
 
   @Test
   void what_a_node_said_is_text_wherever_it_is_shown() throws Exception {
-    Report report = Report.of("simulate", "3b", "--time-limit", "2");
+    Report report = Report.of("simulate", "3b", "--time-limit", "2", "--seed", "1");
     try (Browser page = Browser.open(report.page())) {
       page.runAsync(
           """

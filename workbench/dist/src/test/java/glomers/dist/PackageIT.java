@@ -43,7 +43,7 @@ class PackageIT {
     assertThat(run("glomers", "compare"))
         .contains("Each program passes the challenge that it is written for.");
     synchronized (FIVE_NODES) {
-      assertThat(run("glomers", "test", "3c", "--time-limit", "4"))
+      assertThat(run("glomers", "test", "3c", "--time-limit", "4", "--seed", "1"))
           .contains("  to repeat it  glomers test 3c ");
     }
     assertThat(run("glomers", "analyze", "store/latest/history.jsonl"))
@@ -87,7 +87,17 @@ class PackageIT {
       assertThat(learn.status()).isZero();
     }
     synchronized (FIVE_NODES) {
-      assertThat(run("glomers", "test", "3c", "--program", "my 3c", "--time-limit", "1"))
+      assertThat(
+              run(
+                  "glomers",
+                  "test",
+                  "3c",
+                  "--program",
+                  "my 3c",
+                  "--time-limit",
+                  "1",
+                  "--seed",
+                  "1"))
           .contains("Everything looks good!");
     }
     assertThat(run("glomers", "compare", "--program", "my 3c")).contains("my 3c");

@@ -26,9 +26,7 @@ class CasesTest {
 
   /** A program, and the flags of its run. */
   private enum Case {
-    LINE_RETRY(
-        "line_retry.py --challenge 3c --topology line --time-limit 5 --nemesis-interval 2 --seed"
-            + " 1"),
+    LINE_RETRY("line_retry.py --challenge 3c --topology line --time-limit 5 --nemesis-interval 2"),
     SYNC_ON_READ("sync_on_read.py --challenge 3b --time-limit 2"),
     SYNC_ON_READ_STRICT("sync_on_read.py --challenge 3b --time-limit 2 --strict"),
     NEEDS_TOPOLOGY("needs_topology.py --challenge 3b --time-limit 1 --concurrency 2"),
@@ -95,7 +93,7 @@ class CasesTest {
     Path home = Files.createDirectory(directory.resolve(each.name()));
     List<String> command = new ArrayList<>(List.of(each.command.split(" ")));
     command.set(0, copy(command.get(0), home).toString());
-    command.addAll(0, List.of("test", "--bin"));
+    command.addAll(0, List.of("test", "--seed", "1", "--bin"));
     return CommandLineRun.ofProcess(home, each.environment(), command.toArray(String[]::new));
   }
 

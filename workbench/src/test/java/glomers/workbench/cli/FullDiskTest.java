@@ -19,7 +19,7 @@ class FullDiskTest {
 
   @Test
   void a_page_that_does_not_fit_is_not_there_and_one_line_says_why() throws Exception {
-    assertThat(run("simulate", "relay", "--time-limit", "1")).isEqualTo(255);
+    assertThat(run("simulate", "relay", "--time-limit", "1", "--seed", "1")).isEqualTo(255);
     assertThat(directory.resolve("stderr"))
         .content()
         .matches("glomers: store/simulated-relay/.*/report.html can't be written: .*\n");

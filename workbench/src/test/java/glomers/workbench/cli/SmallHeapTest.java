@@ -150,7 +150,9 @@ class SmallHeapTest {
             "--time-limit",
             "2",
             "--rate",
-            "20");
+            "20",
+            "--seed",
+            "1");
     assertThat(run.err()).isEmpty();
     return run;
   }

@@ -42,6 +42,15 @@ class StartableProgramTest {
 
   private CommandLineRun test(String program) throws Exception {
     return CommandLineRun.of(
-        directory, "test", "--bin", program, "--challenge", "3a", "--time-limit", "1");
+        directory,
+        "test",
+        "--bin",
+        program,
+        "--challenge",
+        "3a",
+        "--time-limit",
+        "1",
+        "--seed",
+        "1");
   }
 }

@@ -18,7 +18,7 @@ class StaticStateTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "simulate --challenge 3a --time-limit 1",
+        "simulate --challenge 3a --time-limit 1 --seed 1",
         "simulate --challenge 3a --time-limit 1 --seeds 3",
         "simulate --exhaustive --node-count 1 --values 1 --cuts 0"
       })

@@ -163,7 +163,7 @@ class StopSignalTest {
   private String[] test(String... flags) {
     List<String> words = new ArrayList<>(List.of("test", "--bin", "mine", "--node-count=2"));
     words.addAll(List.of(flags));
-    words.addAll(List.of("--rate", "100"));
+    words.addAll(List.of("--rate", "100", "--seed", "1"));
     return words.toArray(String[]::new);
   }
 
