@@ -3,17 +3,24 @@ package glomers.workbench.faulty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.cluster.Cluster;
+import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.correct.Scripts;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.lines.LineCluster;
 import glomers.workbench.lines.LineProcess;
+import glomers.workbench.loop.EventLoop;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.TestRun;
 import glomers.workbench.run.Timeouts;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Topology;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -198,7 +205,7 @@ class FaultyProgramsTest {
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
   }
 
-  /** It must reply just after the timeout, and a JVM on a busy machine starts too unevenly. */
+  /** The node waits for a file instead of a fixed time because a stall extends the timeout. */
   @Tag("slow")
   @Test
   void a_slow_program_is_called_slow_and_gets_no_advice_to_flush() throws Exception {
@@ -206,13 +213,34 @@ class FaultyProgramsTest {
         """
         read -r line
         src=${line#*'"src":"'}; dest=${line#*'"dest":"'}
-        sleep 4.2
+        until [ -e "$1" ]; do sleep 0.1; done
         printf '{"src":"%s","dest":"%s","body":{"type":"init_ok","in_reply_to":1}}\\n' "${dest%%'"'*}" "${src%%'"'*}"
         read -r line
         """;
-    Outcome outcome = run(List.of("sh", "-c", late), PATIENCE);
+    Path timedOut = directory.resolve("timed-out");
+    List<String> command = List.of("sh", "-c", late, "late", timedOut.toString());
+    Scenario scenario = scenario(true);
+    EventLoop loop = EventLoop.realTime();
+    Cluster processes = new ProcessCluster(loop, command, scenario.nodeIds(), directory);
+    Cluster cluster = creatingWhenExamined(timedOut, processes);
+    Outcome outcome =
+        new TestRun(scenario, loop, cluster, PATIENCE, operation -> {}, Journal.NONE).run();
     assertThat(outcome.findings()).hasSize(1);
     assertNamed(outcome, "no-init-ok", "It replied eventually, so it may just be slow");
+  }
+
+  /** Wraps a cluster so that it creates a file when the workbench examines its silent nodes. */
+  private static Cluster creatingWhenExamined(Path file, Cluster cluster) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("examine")) {
+            Files.createFile(file);
+          }
+          return method.invoke(cluster, arguments);
+        };
+    return (Cluster)
+        Proxy.newProxyInstance(
+            Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, handler);
   }
 
   @Test

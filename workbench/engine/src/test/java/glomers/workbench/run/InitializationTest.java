@@ -33,6 +33,15 @@ class InitializationTest {
           Optional.empty(),
           Optional.empty());
 
+  private final EventLoop loop = EventLoop.virtual();
+
+  /** A later examination would miss a reply that arrives just after the timeout. */
+  @Test
+  void silent_nodes_are_examined_as_soon_as_the_timeout_ends() throws Exception {
+    assertThat(message(run(3, SLOW, request -> Optional.empty()))).contains("It is slow.");
+    assertThat(loop.now()).isEqualTo(Scenario.seconds(10));
+  }
+
   @Test
   void if_all_nodes_are_silent_a_slow_start_is_possible() throws Exception {
     Outcome outcome = run(7, SLOW, request -> Optional.empty());
@@ -104,10 +113,9 @@ class InitializationTest {
     return outcome.reason().orElseThrow().message();
   }
 
-  private static Outcome run(int nodes, Silence silence, Function<Packet, Optional<Body>> replies)
+  private Outcome run(int nodes, Silence silence, Function<Packet, Optional<Body>> replies)
       throws InterruptedException {
     Scenario scenario = ScenarioBuilder.of(Challenge.NONE).nodes(nodes).build();
-    EventLoop loop = EventLoop.virtual();
     Cluster cluster =
         new FakeCluster(
             listener -> {
