@@ -57,7 +57,7 @@ class PlantedRacesTest {
         caught += fails(type, names[1]) ? 1 : 0;
       }
     }
-    System.out.printf("%s, %s: caught in %d of %d runs%n", file, change, caught, RUNS);
+    System.out.printf("%s, %s: caught in %s of %s runs%n", file, change, caught, RUNS);
     assertThat(caught).as("runs that caught %s", change).isGreaterThanOrEqualTo(EXPECTED);
   }
 

@@ -52,7 +52,7 @@ class NewProjectIT {
             "got       n0 did not answer topology within 5 s",
             "debug     the test BroadcastNodeTest#replay_the_last_failure",
             "the step \"acknowledges topology\" still fails in the replayed run",
-            "Tests run: %d, Failures: 2, Errors: 0, Skipped: %d".formatted(steps + 1, steps - 2),
+            "Tests run: %s, Failures: 2, Errors: 0, Skipped: %s".formatted(steps + 1, steps - 2),
             "To continue, run: " + Part.HOME.resolve("glomers") + " learn '" + project + "'")
         .doesNotContainPattern("\\[WARN\\S* (?!Tests run)|COMPILATION ERROR");
     Files.writeString(project.resolve(PROGRAM), solution(challenge, part));
@@ -60,7 +60,7 @@ class NewProjectIT {
     Run finished = maven("verify", project);
     assertThat(finished.status).as(finished.output).isZero();
     assertThat(finished.output)
-        .contains("Tests run: %d, Failures: 0, Errors: 0, Skipped: 1".formatted(steps + 3))
+        .contains("Tests run: %s, Failures: 0, Errors: 0, Skipped: 1".formatted(steps + 3))
         .doesNotContainPattern("\\[WARN\\S* (?!Tests run)"); // Maven warns of a skipped test
   }
 

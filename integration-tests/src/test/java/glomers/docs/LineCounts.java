@@ -37,7 +37,7 @@ final class LineCounts {
       Page page, String file, int lines, MatchResult count, List<String> problems) {
     if (lines != Integer.parseInt(count.group(2))) {
       problems.add(
-          "%s: the page says %s lines of %s, and there are %d"
+          "%s: the page says %s lines of %s, and there are %s"
               .formatted(page.place(page.lineAt(count.start(2))), count.group(2), file, lines));
     }
   }

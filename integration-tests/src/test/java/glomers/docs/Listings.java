@@ -135,7 +135,7 @@ final class Listings {
     }
     String there = start.index + index < all.size() ? all.get(start.index + index) : "its end";
     return Optional.of(
-        "%s: the page shows \"%s\", and %s:%d has \"%s\""
+        "%s: the page shows \"%s\", and %s:%s has \"%s\""
             .formatted(
                 listing.place(index),
                 lines.get(index).strip(),

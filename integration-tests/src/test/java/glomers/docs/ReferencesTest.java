@@ -77,7 +77,7 @@ class ReferencesTest {
         List.of("SingleNodeBroadcast", "MultiNodeBroadcast", "FaultTolerantBroadcast")) {
       lines.add(Files.readAllLines(source(program)).size());
     }
-    String range = "A part is %d to %d lines".formatted(lines.get(0), lines.get(2));
+    String range = "A part is %s to %s lines".formatted(lines.get(0), lines.get(2));
     assertThat(lines).isSorted();
     assertThat(unwrapped(PagesTest.HOME.resolve("docs/reference/common.md"))).contains(range);
   }

@@ -95,7 +95,7 @@ final class Mutants {
         Files.write(Path.of("target/mutants.tsv"), rows);
       }
     }
-    rows.add("stopped %d of %d that lose a value".formatted(losing - missed.size(), losing));
+    rows.add("stopped %s of %s that lose a value".formatted(losing - missed.size(), losing));
     Files.write(Path.of("target/mutants.tsv"), rows);
     assertThat(losing).isGreaterThanOrEqualTo(30);
     assertThat(missed).hasSizeLessThanOrEqualTo(losing / 30);
@@ -111,7 +111,7 @@ final class Mutants {
           List<String> changed = new ArrayList<>(lines);
           changed.set(i, lines.get(i).replaceFirst(change.pattern, change.replacement));
           if (!changed.equals(lines)) {
-            String name = "%s:%d %s".formatted(file.getFileName(), i + 1, change.name);
+            String name = "%s:%s %s".formatted(file.getFileName(), i + 1, change.name);
             mutants.add(new Mutant(program, name, changed));
           }
         }

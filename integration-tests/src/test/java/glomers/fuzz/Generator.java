@@ -116,7 +116,7 @@ final class Generator {
       int at = below(bytes.length);
       int odd = oneOf(List.of(0x00, 0x0a, 0x80, 0xc0, 0xc3, 0xe2, 0xed, 0xf0, 0xf5, 0xff));
       bytes[at] = (byte) odd;
-      shown("with byte %d as %02x".formatted(at, odd));
+      shown("with byte %s as %02x".formatted(at, odd));
     }
     return bytes;
   }

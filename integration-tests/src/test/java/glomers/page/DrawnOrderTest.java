@@ -65,7 +65,7 @@ class DrawnOrderTest {
   void in_a_picture_only_what_has_the_value_is_on_the_bar(String run, @TempDir Path directory)
       throws Exception {
     for (int value = 2; value < 8; value++) {
-      String command = "simulate %s --time-limit 3 --seed 1 --no-report --svg v.svg --svg-value %d";
+      String command = "simulate %s --time-limit 3 --seed 1 --no-report --svg v.svg --svg-value %s";
       Report.run(directory, command.formatted(run, value).split(" "));
       String svg = Files.readString(directory.resolve("v.svg"));
       Map<String, Integer> bars = new HashMap<>();

@@ -117,7 +117,7 @@ public class NodeJvmBenchmark {
     public void prepare() {
       for (int i = 0; i < lines.length; i++) {
         String line =
-            "{\"id\":%1$d,\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"broadcast\",\"message\":%1$d,\"msg_id\":%1$d}}";
+            "{\"id\":%1$s,\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"broadcast\",\"message\":%1$s,\"msg_id\":%1$s}}";
         lines[i] = line.formatted(i).getBytes(StandardCharsets.US_ASCII);
       }
     }

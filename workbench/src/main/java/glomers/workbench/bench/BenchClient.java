@@ -139,7 +139,7 @@ final class BenchClient implements AutoCloseable {
     reads.lazySet(reads.get() + 1);
     if (silent && skipped.isPresent()) {
       throw failure(
-          "did not send %s within %d s. The benchmark drops messages addressed to nodes or services, including this one: %s"
+          "did not send %s within %s s. The benchmark drops messages addressed to nodes or services, including this one: %s"
               .formatted(due, launcher.timeoutSeconds(), quoted(skipped.get())));
     }
     if (silent || line.isEmpty()) {
@@ -236,7 +236,7 @@ final class BenchClient implements AutoCloseable {
           unfinished.isEmpty()
               ? ""
               : " Its last line on STDOUT does not end with a newline: '" + unfinished + "'.";
-      return "did not send %s within %d s.%s".formatted(due, launcher.timeoutSeconds(), hint);
+      return "did not send %s within %s s.%s".formatted(due, launcher.timeoutSeconds(), hint);
     }
     try {
       return process.awaitEnd(END_MILLIS)

@@ -68,7 +68,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   ScalingTable<Outcome> simulatedByNodes() throws BenchException, InterruptedException {
     return new ScalingTable<>(
             "simulated-by-nodes",
-            "simulated: %d operations per second for %d s, %d ms latency"
+            "simulated: %s operations per second for %s s, %s ms latency"
                 .formatted(RATE, config.seconds(), LATENCY_MILLIS),
             "nodes",
             List.of(
@@ -87,7 +87,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   ScalingTable<Outcome> simulatedByRate() throws BenchException, InterruptedException {
     return new ScalingTable<>(
             "simulated-by-rate",
-            "simulated: %d nodes for %d s, %d ms latency"
+            "simulated: %s nodes for %s s, %s ms latency"
                 .formatted(MANY_NODES, config.seconds(), LATENCY_MILLIS),
             "rate",
             List.of(
@@ -106,7 +106,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
     ScalingTable<Outcome> table =
         new ScalingTable<>(
             "simulated-by-values",
-            "simulated: %d nodes, %d operations per second, %d ms latency"
+            "simulated: %s nodes, %s operations per second, %s ms latency"
                 .formatted(FEW_NODES, RATE, LATENCY_MILLIS),
             "values",
             List.of(PER_VALUE, HALF, ALL));
@@ -138,7 +138,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   ScalingTable<Outcome> processesByNodes() throws BenchException, InterruptedException {
     return new ScalingTable<>(
             "processes-by-nodes",
-            "processes: %d operations per second for %d s, no added latency"
+            "processes: %s operations per second for %s s, no added latency"
                 .formatted(RATE_OF_PROCESSES, config.seconds()),
             "nodes",
             List.of(
@@ -157,7 +157,7 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
   ScalingTable<Outcome> processesByRate() throws BenchException, InterruptedException {
     return new ScalingTable<>(
             "processes-by-rate",
-            "processes: %d nodes for %d s, no added latency".formatted(FEW_NODES, config.seconds()),
+            "processes: %s nodes for %s s, no added latency".formatted(FEW_NODES, config.seconds()),
             "rate",
             List.of(LOST, PER_SECOND, PER_VALUE, HALF.withoutExponent(), ALL.withoutExponent()))
         .fill(systems, config.processRates(), (system, rate) -> test(system, FEW_NODES, rate));

@@ -12,6 +12,7 @@ import glomers.workbench.text.Printable;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ public final class Glomers implements Runnable {
     Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT); // some locales have other digits
     StopSignal stop = StopSignal.install();
     PrintStream out = System.out; // a simulation puts another in its place
-    PrintWriter err = new PrintWriter(System.err, true);
+    PrintWriter err = utf8(System.err);
     Thread.setDefaultUncaughtExceptionHandler((thread, e) -> crash(e, err, stop));
     Daemon.start("heap", HeapWatch::watch);
     int status = runToTheEnd(args, stop, err);
@@ -133,7 +134,7 @@ public final class Glomers implements Runnable {
   public static int run(Path directory, OutputStream out, OutputStream err, String... args)
       throws Exception {
     return StandardStreams.capture(
-        out, err, () -> run(directory, args, new StopSignal(), new PrintWriter(System.err, true)));
+        out, err, () -> run(directory, args, new StopSignal(), utf8(System.err)));
   }
 
   /** Runs a command, and writes its errors to {@code err}. */
@@ -144,7 +145,14 @@ public final class Glomers implements Runnable {
     List<String> nodeArgs = end < 0 ? List.of() : words.subList(end + 1, words.size());
     Glomers glomers = new Glomers(directory, nodeArgs, stop);
     List<Class<?>> needed = flags.isEmpty() ? COMMANDS : needed(flags.get(0));
-    return commandLine(glomers, needed).setErr(err).execute(flags.toArray(String[]::new));
+    return commandLine(glomers, needed)
+        .setOut(utf8(System.out))
+        .setErr(err)
+        .execute(flags.toArray(String[]::new));
+  }
+
+  private static PrintWriter utf8(PrintStream stream) {
+    return new PrintWriter(stream, true, StandardCharsets.UTF_8);
   }
 
   /** The command with this name alone, which takes less time, unless it is about all commands. */

@@ -114,7 +114,7 @@ record ExitStatus(Verdict verdict, String text) {
                         : row.name() + " in " + Lesson.column("", row.settings()))
             .collect(Collectors.joining(", "));
     String count = others.isEmpty() ? "" : " (not valid: " + names + ")";
-    return "Verdict for %s: %d of %s valid%s"
+    return "Verdict for %s: %s of %s valid%s"
         .formatted(about, rows.size() - others.size(), Phrases.count(rows.size(), "run"), count);
   }
 }

@@ -141,7 +141,7 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
     Progress now = test.progress();
     line.show(
         TimeUnit.NANOSECONDS.toSeconds(loop.now()),
-        "%s, %d operations, %d messages %s"
+        "%s, %s operations, %s messages %s"
             .formatted(
                 now.phase(), now.operations(), now.messages(), String.join(" ", now.faults())));
     loop.after(

@@ -170,7 +170,7 @@ public record SingleRun(
   }
 
   private static String sizes(Scenario scenario) {
-    return "%d nodes, %d operations, %d faults"
+    return "%s nodes, %s operations, %s faults"
         .formatted(
             scenario.nodeCount(),
             scenario.schedule().invocations().size(),

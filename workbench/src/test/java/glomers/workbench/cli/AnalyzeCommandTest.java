@@ -85,8 +85,8 @@ class AnalyzeCommandTest {
   void a_history_whose_last_operations_all_got_no_answer_says_since_when() throws Exception {
     String silent =
         """
-        {:type :invoke, :f :read, :value nil, :time 200000000, :process %1$d}
-        {:type :fail, :f :read, :value nil, :time 5200000000, :process %1$d, :error :net-timeout}
+        {:type :invoke, :f :read, :value nil, :time 200000000, :process %1$s}
+        {:type :fail, :f :read, :value nil, :time 5200000000, :process %1$s, :error :net-timeout}
         """;
     CommandLineRun run = analyze(GOOD + silent.formatted(0) + silent.formatted(1));
     assertGolden("no-answer", run.out());
@@ -199,8 +199,8 @@ class AnalyzeCommandTest {
 
   private static final String MALFORMED =
       """
-      {:type :invoke, :f :%1$s, :value %2$s, :time 10, :process %3$d}
-      {:type :info, :f :%1$s, :value %2$s, :time 11, :process %3$d, :error "indeterminate: Malformed \
+      {:type :invoke, :f :%1$s, :value %2$s, :time 10, :process %3$s}
+      {:type :info, :f :%1$s, :value %2$s, :time 11, :process %3$s, :error "indeterminate: Malformed \
       RPC response. Maelstrom sent node n0 the following request:\\n\\n{:type \\"%1$s\\", :msg_id 1}\\n\\n\
       And expected a response of the form:\\n\\n{:type (eq \\"%1$s_ok\\"),\\n :in_reply_to Int}\\n\\n\
       ... but instead received\\n\\n{:in_reply_to 1, :type \\"%4$s\\"}\\n\\nThis is malformed because:\

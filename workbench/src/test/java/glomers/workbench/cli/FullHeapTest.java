@@ -33,7 +33,7 @@ class FullHeapTest {
             if (values.size() == 60) {
               Runtime jvm = Runtime.getRuntime();
               System.gc();
-              long room = jvm.maxMemory() * %d / 100 - jvm.totalMemory() + jvm.freeMemory();
+              long room = jvm.maxMemory() * %s / 100 - jvm.totalMemory() + jvm.freeMemory();
               while (kept.size() < room >> 16) kept.add(new byte[1 << 16]);
               for (int i = 0; i < 10_000; i++) garbage = new byte[50_000];
               kept.clear();

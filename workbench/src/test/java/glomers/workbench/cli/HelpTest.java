@@ -11,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +31,14 @@ class HelpTest {
               .split(" "));
 
   @TempDir private Path directory;
+
+  private static String completion;
+
+  /** Uses a process, because picocli needs the locale that the main method sets. */
+  @BeforeAll
+  static void generate_the_completion(@TempDir Path home) throws Exception {
+    completion = CommandLineRun.ofProcess(home, Map.of(), "generate-completion").out();
+  }
 
   @ParameterizedTest
   @ValueSource(
@@ -143,7 +153,7 @@ class HelpTest {
   void a_shell_completes_commands_parts_flags_and_values(String typed, String completed)
       throws Exception {
     Path script = directory.resolve("completion");
-    Files.writeString(script, CommandLineRun.of(directory, "generate-completion").out());
+    Files.writeString(script, completion);
     List<String> words = new ArrayList<>(List.of("./glomers"));
     words.addAll(List.of(typed.split(" ")));
     String shell =
@@ -151,10 +161,10 @@ class HelpTest {
         compopt() { :; }
         source '%s'
         complete -p glomers >/dev/null || exit 1
-        COMP_WORDS=(%s); COMP_CWORD=%d; _complete_glomers; echo "${COMPREPLY[*]}"
+        COMP_WORDS=(%s); COMP_CWORD=%s; _complete_glomers; echo "${COMPREPLY[*]}"
         """
             .formatted(script, String.join(" ", words), words.size() - 1);
-    Process bash = new ProcessBuilder("bash", "-c", shell).redirectErrorStream(true).start();
+    Process bash = new ProcessBuilder("bash", "-c", "exec 2>&1\n" + shell).start();
     assertThat(new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
         .isEqualTo(completed + "\n");
   }

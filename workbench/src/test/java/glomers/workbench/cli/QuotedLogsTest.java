@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("golden")
 class QuotedLogsTest {
   private static final String PANIC =
-      "panic: index %d out of range\n\ngoroutine 6 [running]:\nmain.read()\n\t/src/main.go:%d +0x1a\n";
+      "panic: index %s out of range\n\ngoroutine 6 [running]:\nmain.read()\n\t/src/main.go:%s +0x1a\n";
 
   @TempDir private Path directory;
 

@@ -169,7 +169,7 @@ public final class Anomalies {
     listener.add(
         node,
         FindingKind.FORGOTTEN_VALUE,
-        "%s showed value %d in the read at %s, but not in the read at %s%s%s"
+        "%s showed value %s in the read at %s, but not in the read at %s%s%s"
             .formatted(
                 node,
                 missing.value(),

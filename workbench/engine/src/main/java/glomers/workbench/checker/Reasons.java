@@ -144,7 +144,7 @@ public final class Reasons {
             .orElse("more");
     return new Finding(
         FindingKind.UNAVAILABLE,
-        "%d of %d operations succeeded, but --availability requires %s to succeed. Failures: %s"
+        "%s of %s operations succeeded, but --availability requires %s to succeed. Failures: %s"
             .formatted(
                 stats.all().ok(),
                 stats.invoked(),
@@ -163,7 +163,7 @@ public final class Reasons {
               function.equals(Operation.READ)
                   ? FindingKind.NEVER_OK_READ
                   : FindingKind.NEVER_OK_BROADCAST,
-              "no %s succeeded (%d tried): %s".formatted(function, count.total(), outcome)));
+              "no %s succeeded (%s tried): %s".formatted(function, count.total(), outcome)));
     }
   }
 

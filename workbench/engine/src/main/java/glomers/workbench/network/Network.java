@@ -189,7 +189,7 @@ public final class Network {
       return Optional.empty();
     }
     return Optional.of(
-        "%d messages (%d MiB or more) are in flight between nodes, more than the workbench can hold"
+        "%s messages (%s MiB or more) are in flight between nodes, more than the workbench can hold"
             .formatted(inFlight, bytesInFlight >> 20));
   }
 

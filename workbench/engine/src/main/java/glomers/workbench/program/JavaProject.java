@@ -145,7 +145,7 @@ public record JavaProject(Path directory) {
     int java = Runtime.version().feature();
     if (release().filter(release -> release > java).isPresent()) {
       return Optional.of(
-          "pom.xml requires Java %d, but you are running Java %d. To build with Maven, lower maven.compiler.release"
+          "pom.xml requires Java %s, but you are running Java %s. To build with Maven, lower maven.compiler.release"
               .formatted(release().get(), java));
     }
     try {

@@ -51,7 +51,7 @@ public final class ProgramCompiler {
   private ProgramCompiler(JavaCompiler javac, Path common) {
     this.javac = javac;
     this.common = common;
-    files = javac.getStandardFileManager(null, Locale.ENGLISH, StandardCharsets.UTF_8);
+    files = javac.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
   }
 
   /**
@@ -214,7 +214,9 @@ public final class ProgramCompiler {
       if (diagnostic.getKind() == Diagnostic.Kind.ERROR) {
         SourceFile source =
             diagnostic.getSource() == null ? null : bySource.get(diagnostic.getSource().toUri());
-        String message = diagnostic.getMessage(Locale.ENGLISH);
+        // javac's English messages are its root bundle. ENGLISH would fall back to the user's
+        // language.
+        String message = diagnostic.getMessage(Locale.ROOT);
         if (errors.isEmpty() && "compiler.err.doesnt.exist".equals(diagnostic.getCode())) {
           message +=
               "\n"

@@ -147,7 +147,7 @@ final class UnseededOrders extends TreePathScanner<Void, Void> {
     Optional<TypeMirror> key = keyType(trees.getTypeMirror(getCurrentPath()));
     if (key.isPresent() && (byIdentity || isUnseeded(key.get(), new LinkedHashSet<>()))) {
       String warning =
-          ("%s:%d creates a hash table with %s keys. Their order can change each time Java starts."
+          ("%s:%s creates a hash table with %s keys. Their order can change each time Java starts."
                   + " If your code loops over that table, the same seed may give different runs. Use a"
                   + " LinkedHashSet or LinkedHashMap for a fixed order.")
               .formatted(

@@ -67,7 +67,7 @@ public record Analysis(Scenario scenario, Findings findings) {
   }
 
   private static String unanswered(Packet packet) {
-    return "%s did not answer %s's %s (msg_id %d), which %s keeps resending"
+    return "%s did not answer %s's %s (msg_id %s), which %s keeps resending"
         .formatted(
             packet.dest(), packet.src(), nameOf(packet), packet.msgId().getAsLong(), packet.src());
   }

@@ -116,7 +116,7 @@ final class Initialization implements Watcher {
   }
 
   private Finding finding(List<String> silent, Silence silence) {
-    String which = all == 1 ? "" : " (%d of %d nodes)".formatted(silent.size(), all);
+    String which = all == 1 ? "" : " (%s of %s nodes)".formatted(silent.size(), all);
     long seconds = TimeUnit.NANOSECONDS.toSeconds(timeoutNanos);
     boolean isExplained = silence.isCertain() || silence.heldBack().isPresent();
     boolean mayStart = type.equals("init") && silent.size() == all && !isExplained;
@@ -127,7 +127,7 @@ final class Initialization implements Watcher {
             && !silence.cause().contains(silent.get(0) + " ");
     String text =
         Phrases.sentences(
-            "%s%s did not answer %s within %d s."
+            "%s%s did not answer %s within %s s."
                 .formatted(Phrases.some(silent, NAMED), which, type, seconds),
             needsSubject ? "The workbench examined " + silent.get(0) + "." : "",
             silence.cause(),

@@ -7,7 +7,7 @@ public final class Arguments {
   /**
    * Requires that a condition holds.
    *
-   * @param message says what must be so; it has the arguments in place of {@code %s} and {@code %d}
+   * @param message says what must be so; it has the arguments in place of {@code %s}
    * @throws IllegalArgumentException if it does not hold
    */
   public static void require(boolean condition, String message, Object... args) {

@@ -67,7 +67,7 @@ public record Schedule(
       requireNode(operation.node(), nodes);
       require(
           nodes.indexOf(operation.node()) < concurrency,
-          "an operation is scheduled on %s, which has no client because concurrency is only %d",
+          "an operation is scheduled on %s, which has no client because concurrency is only %s",
           operation.node(),
           concurrency);
     }
@@ -81,7 +81,7 @@ public record Schedule(
             time ->
                 require(
                     time <= timeLimitNanos,
-                    "an operation or fault is scheduled at %d ms, after the time limit of %d ms",
+                    "an operation or fault is scheduled at %s ms, after the time limit of %s ms",
                     TimeUnit.NANOSECONDS.toMillis(time),
                     TimeUnit.NANOSECONDS.toMillis(timeLimitNanos)));
   }

@@ -14,7 +14,7 @@ public record ScheduledFault(long fromNanos, long toNanos, Fault fault, boolean 
   public ScheduledFault {
     if (fromNanos < 0 || toNanos < fromNanos) {
       throw new IllegalArgumentException(
-          "a fault can't begin at %d ms and end at %d ms"
+          "a fault can't begin at %s ms and end at %s ms"
               .formatted(
                   TimeUnit.NANOSECONDS.toMillis(fromNanos),
                   TimeUnit.NANOSECONDS.toMillis(toNanos)));

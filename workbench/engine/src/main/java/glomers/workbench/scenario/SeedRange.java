@@ -34,11 +34,11 @@ public record SeedRange(long first, long last) {
   public SeedRange shard(long index, long count) {
     require(
         index >= 0 && index < count,
-        "counts from 0, so the first number in %d/%d must be less than the second"
+        "counts from 0, so the first number in %s/%s must be less than the second"
             .formatted(index, count));
     require(
         count <= size(),
-        "asks for %d shards, which is more than the number of seeds (%d)",
+        "asks for %s shards, which is more than the number of seeds (%s)",
         count,
         size());
     return new SeedRange(first + size() * index / count, first + size() * (index + 1) / count - 1);

@@ -87,7 +87,7 @@ public final class TextFile {
     String before = new String(bytes, 0, position, StandardCharsets.ISO_8859_1);
     long line = before.chars().filter(next -> next == '\n').count() + 1;
     String letter = new String(bytes, position, 1, Charset.forName("windows-1252"));
-    return "line %d can't be decoded. It contains the byte %02X (%s in Windows-1252). Save the file as UTF-8"
+    return "line %s can't be decoded. It contains the byte %02X (%s in Windows-1252). Save the file as UTF-8"
         .formatted(line, bytes[position], letter);
   }
 }

@@ -136,11 +136,11 @@ public final class BroadcastWorkload {
     return cutOffAt == NEVER
         ? Optional.empty()
         : Optional.of(
-            "the test reached its limit of %d operations, so clients sent no requests"
-                    .formatted(maxOperations)
-                + " for the last "
-                + String.format(Locale.ROOT, "%.3f", (endTime - cutOffAt) / 1e9)
-                + " s");
+            String.format(
+                Locale.ROOT,
+                "the test reached its limit of %d operations, so clients sent no requests for the last %.3f s",
+                maxOperations,
+                (endTime - cutOffAt) / 1e9));
   }
 
   /** The number of operations that have ended. */

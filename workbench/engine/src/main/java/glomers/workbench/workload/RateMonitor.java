@@ -74,11 +74,11 @@ final class RateMonitor {
     }
     long meanMillis = TimeUnit.NANOSECONDS.toMillis(answerNanos / Math.max(1, begun));
     return Optional.of(
-        ("the test started only %d of the %.0f operations that --rate asks for, because %s waiting"
-                + " for replies. An operation took %d ms on average%s")
+        ("the test started only %s of the %s operations that --rate asks for, because %s waiting"
+                + " for replies. An operation took %s ms on average%s")
             .formatted(
                 begun,
-                requested,
+                Math.round(requested),
                 clients == 1 ? "the only client was" : "all clients were",
                 meanMillis,
                 hasTimedOut ? "" : ADVICE));

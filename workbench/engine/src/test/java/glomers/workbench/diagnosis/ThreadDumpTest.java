@@ -151,11 +151,11 @@ class ThreadDumpTest {
 
   private static String locks(int goroutine, int line) {
     return """
-    goroutine %d [semacquire]:
+    goroutine %s [semacquire]:
     sync.(*Mutex).Lock(...)
     \t/usr/lib/go-1.19/src/sync/mutex.go:90
     main.handle()
-    \t/home/me/node/main.go:%d +0x6c
+    \t/home/me/node/main.go:%s +0x6c
 
     """
         .formatted(goroutine, line);

@@ -21,7 +21,7 @@ class MessageColumnsTest {
     StringBuilder lines = new StringBuilder();
     for (int id = 0; id < 10; id++) {
       lines.append(
-          "{\"id\":%d,\"src\":\"%s\",\"dest\":\"n1\",\"sent\":5%s,\"body\":{\"type\":\"é\",\"messages\":[%d,7]}}\n"
+          "{\"id\":%s,\"src\":\"%s\",\"dest\":\"n1\",\"sent\":5%s,\"body\":{\"type\":\"é\",\"messages\":[%s,7]}}\n"
               .formatted(id, id == 3 ? "c0" : "n0", id == 4 ? "" : ",\"received\":6", id));
     }
     return Files.writeString(directory.resolve("messages.jsonl"), lines);

@@ -97,12 +97,12 @@ class ProgramCompilerTest {
   @Test
   void a_program_is_compiled_for_the_release_that_its_pom_names() throws Exception {
     int current = Runtime.version().feature();
-    String pom = "<properties><maven.compiler.release>%d</maven.compiler.release></properties>";
+    String pom = "<properties><maven.compiler.release>%s</maven.compiler.release></properties>";
     for (int release : new int[] {17, current, current + 1}) {
       Files.writeString(directory.resolve("pom.xml"), pom.formatted(release));
       Compiled compiled = (Compiled) Source.compile(directory, "class Mine {}");
       assertThat(compiled.classes().get("Mine")[7])
-          .as("the version of the class file, for %d", release)
+          .as("the version of the class file, for %s", release)
           .isEqualTo((byte) (Math.min(release, current) + 44));
     }
   }

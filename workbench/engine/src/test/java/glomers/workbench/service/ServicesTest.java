@@ -167,7 +167,7 @@ class ServicesTest {
     for (int i = 0; i < 100; i++) {
       String node = "n" + i % 2;
       String cas =
-          "{\"type\":\"cas\",\"key\":\"a\",\"from\":%d,\"to\":%d,\"create_if_not_exists\":true}";
+          "{\"type\":\"cas\",\"key\":\"a\",\"from\":%s,\"to\":%s,\"create_if_not_exists\":true}";
       String done = ask(node, "seq-kv", cas.formatted(i - 1, i));
       while (!done.startsWith("{\"type\":\"cas_ok\"")) { // an old state may refuse
         done = ask(node, "seq-kv", cas.formatted(i - 1, i));

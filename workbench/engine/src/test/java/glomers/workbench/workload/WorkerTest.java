@@ -74,7 +74,7 @@ class WorkerTest {
 
   private static Packet refusal(Packet request, String fields) {
     String line =
-        "{\"src\":\"n0\",\"dest\":\"%s\",\"body\":{\"type\":\"error\",\"in_reply_to\":%d,%s}}"
+        "{\"src\":\"n0\",\"dest\":\"%s\",\"body\":{\"type\":\"error\",\"in_reply_to\":%s,%s}}"
             .formatted(request.src(), request.msgId().orElseThrow(), fields);
     try {
       return Packet.parse(line.getBytes(StandardCharsets.UTF_8));

@@ -114,7 +114,7 @@ final class Attempts {
       parts.add((rest == more ? "none had" : rest + " had not") + " arrived" + deadline);
     }
     return Fact.of(
-        "%s sent it to %s another %d times (most recently at %s), but %s."
+        "%s sent it to %s another %s times (most recently at %s), but %s."
             .formatted(
                 last().src(),
                 last().dest(),

@@ -205,7 +205,7 @@ final class Diagnosis {
           more == 1
               ? Fact.sent(last)
               : messages ->
-                  "There were %d more attempts%s. In the last one, %s"
+                  "There were %s more attempts%s. In the last one, %s"
                       .formatted(more, until, messages.of(last)));
     }
     if (all.stream().allMatch(Attempts::allStopped) && !unseen) {
@@ -276,7 +276,7 @@ final class Diagnosis {
     int more = links.size() - LINKS_REPORTED;
     if (more > 0) {
       say(
-          "It was also sent over %d other %s, but did not arrive%s."
+          "It was also sent over %s other %s, but did not arrive%s."
               .formatted(more, more == 1 ? "link" : "links", question.byThen()));
     }
     if (links.isEmpty() && reported.isEmpty() && holders.size() == 1) {

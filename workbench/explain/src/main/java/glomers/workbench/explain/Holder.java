@@ -155,7 +155,7 @@ final class Holder {
     boolean isSlow = millis >= MIN_TIMEOUT_MILLIS;
     if (isSlow) {
       addFact(
-          "The value reached %s in a reply, %d ms after %1$s had sent the request."
+          "The value reached %s in a reply, %s ms after %1$s had sent the request."
               .formatted(node, millis));
     }
     advice.add(isSlow ? Advice.TIMED_OUT : Advice.lookAt(message));

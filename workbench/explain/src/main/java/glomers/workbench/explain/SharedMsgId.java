@@ -85,7 +85,7 @@ final class SharedMsgId {
     both.retainAll(repliers.getOrDefault(id, Set.of()));
     return both.contains(lost.dest())
         ? Optional.of(
-                "%s sent %s another request with the same msg_id, %d, and %2$s replied to it. Perhaps %1$s matched that reply to the lost request."
+                "%s sent %s another request with the same msg_id, %s, and %2$s replied to it. Perhaps %1$s matched that reply to the lost request."
                     .formatted(lost.src(), lost.dest(), id))
             .filter(sentence -> deliveredIds.contains(id))
             .map(Fact::of)
@@ -94,7 +94,7 @@ final class SharedMsgId {
             .map(
                 other ->
                     Fact.of(
-                        "%s's messages to %s and %s had the same msg_id, %d, and %s replied. Perhaps %s counted that as a reply from %s, too."
+                        "%s's messages to %s and %s had the same msg_id, %s, and %s replied. Perhaps %s counted that as a reply from %s, too."
                             .formatted(
                                 lost.src(),
                                 lost.dest(),

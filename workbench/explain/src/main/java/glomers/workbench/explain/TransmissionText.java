@@ -66,7 +66,7 @@ final class TransmissionText {
   /** The sentences about a link on which nothing was sent since a message was lost. */
   String silence(Transmission last, String byThen) {
     String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "One of %s's last messages to %s%s was sent at %s (message %d%s), but %s. Perhaps %1$s was still waiting for a reply."
+    return "One of %s's last messages to %s%s was sent at %s (message %s%s), but %s. Perhaps %1$s was still waiting for a reply."
         .formatted(
             last.src(),
             last.dest(),

@@ -125,7 +125,7 @@ final class CounterexamplePrinter {
         int number = underWay.get(step.input()).remove();
         recorder.delivered(number);
         String src = space.inputs().message(step.input()).src();
-        yield "%s receives %s from %s (message %d)"
+        yield "%s receives %s from %s (message %s)"
             .formatted(node, text(step.input()), src, number);
       }
       case FIRE -> node + " runs the timer task due at " + millis(before) + " ms";
@@ -175,7 +175,7 @@ final class CounterexamplePrinter {
 
   private String message(int number, int input) {
     Message message = space.inputs().message(input);
-    return "%s from %s to %s (message %d)"
+    return "%s from %s to %s (message %s)"
         .formatted(text(input), message.src(), message.dest(), number);
   }
 

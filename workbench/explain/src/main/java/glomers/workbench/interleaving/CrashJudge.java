@@ -20,7 +20,7 @@ final class CrashJudge {
   private static final List<Long> WAIT_MILLIS = List.of(100L, 900L, 9_000L);
 
   private static final String LOST =
-      "value %d is lost if n0 crashes right after its broadcast_ok to %s: n0 restarts with the records that it had synced by then, and a read does not show the value";
+      "value %s is lost if n0 crashes right after its broadcast_ok to %s: n0 restarts with the records that it had synced by then, and a read does not show the value";
 
   private CrashJudge() {}
 

@@ -139,7 +139,7 @@ final class InterleavingJudge {
         if (!seen.contains(value)) {
           add(
               FindingKind.UNLOCKED,
-              "value %d is lost: %s acknowledged it, but %s%s does not show it"
+              "value %s is lost: %s acknowledged it, but %s%s does not show it"
                   .formatted(
                       value, acknowledging, name, node.equals(acknowledging) ? "" : " on " + node));
         }

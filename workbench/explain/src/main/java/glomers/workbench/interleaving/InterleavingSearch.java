@@ -238,7 +238,7 @@ final class InterleavingSearch implements ProgramGuard.Watched {
       usual = Math.max(usual, run(calls, ThreadSchedule.of(first), Mode.PROLONGED).timers());
     }
     String text =
-        "%s, compared with %d when the threads run one after another"
+        "%s, compared with %s when the threads run one after another"
             .formatted(
                 repeating == 1 ? "1 timer keeps repeating" : repeating + " timers keep repeating",
                 usual);

@@ -41,7 +41,7 @@ final class RetryJudge {
       return Optional.of(UNDECIDED);
     }
     String text =
-        "value %d is lost if the network drops what these calls send to peers: five minutes later, %s still does not show it";
+        "value %s is lost if the network drops what these calls send to peers: five minutes later, %s still does not show it";
     return expected.stream()
         .filter(value -> !shown.get().contains(value))
         .findFirst()

@@ -105,7 +105,7 @@ final class TableLine {
     for (ExecutedLine line : executed) {
       for (int i = 0; i < table.size(); i++) {
         if (line.replacedBy != null && table.get(i).has(line.replacedBy)) {
-          return "  // changes the old `%s`, which step %d replaced"
+          return "  // changes the old `%s`, which step %s replaced"
               .formatted(line.replacedField, i + 1);
         }
       }

@@ -94,7 +94,7 @@ public final class ExplorationText {
     int number = 0;
     for (String step : example.steps()) {
       number++;
-      lines.add(new Line(String.format("    %2d. ", number), step).wrapped());
+      lines.add(new Line(String.format("    %2s. ", number), step).wrapped());
     }
     if (!example.end().isEmpty()) {
       lines.add(

@@ -128,7 +128,7 @@ public final class ResultRows {
             .count();
     return count == 0
         ? counts
-        : counts + "; at the end, some nodes lacked %d of the stable values".formatted(count);
+        : counts + "; at the end, some nodes lacked %s of the stable values".formatted(count);
   }
 
   private static String damage(int missing) {

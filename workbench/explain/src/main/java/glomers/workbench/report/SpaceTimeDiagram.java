@@ -145,7 +145,7 @@ public final class SpaceTimeDiagram {
   private String draw(String about, String title) {
     int height = bottom + (replies.isEmpty() ? 54 : 70);
     svg.append(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\""
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %s %s\" width=\"%s\" height=\"%s\""
             .formatted(width, height, width, height));
     svg.append(" role=\"img\" aria-label=\"").append(escape(title + ". " + about)).append("\">\n");
     svg.append("<title>").append(escape(about)).append("</title>\n").append(STYLE);
@@ -153,7 +153,7 @@ public final class SpaceTimeDiagram {
         "<defs><marker id=\"head\" viewBox=\"0 0 8 8\" refX=\"7\" refY=\"4\" markerWidth=\"7\""
             + " markerHeight=\"7\" orient=\"auto\"><path class=\"head\" d=\"M0 0L8 4L0 8z\"/>"
             + "</marker></defs>\n");
-    svg.append("<rect class=\"paper\" width=\"%d\" height=\"%d\"/>\n".formatted(width, height));
+    svg.append("<rect class=\"paper\" width=\"%s\" height=\"%s\"/>\n".formatted(width, height));
     text("title", 16, 24, about);
     text("note", 16, 43, title);
     faults.forEach(this::band);
@@ -260,7 +260,7 @@ public final class SpaceTimeDiagram {
     int top = top(begin(fault));
     int end = fault.end().isPresent() ? top(fault.end().getAsLong()) : bottom - ROW / 2;
     svg.append(
-        "<rect class=\"band\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n"
+        "<rect class=\"band\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\"/>\n"
             .formatted(LEFT - 24, top, width - LEFT + 8, Math.max(0, end - top)));
   }
 
@@ -299,7 +299,7 @@ public final class SpaceTimeDiagram {
       int endY = fromY + (toY - fromY) * 3 / 5;
       line("lost", fromX, fromY, endX, endY);
       svg.append(
-          "<path class=\"cross\" d=\"M%d %dl10 10m0 -10l-10 10\"/>\n"
+          "<path class=\"cross\" d=\"M%s %sl10 10m0 -10l-10 10\"/>\n"
               .formatted(endX - 5, endY - 5));
     }
   }
@@ -310,7 +310,7 @@ public final class SpaceTimeDiagram {
     boolean broadcast = call.begin().isBroadcast();
     boolean with = broadcast || call.shows(spread.value());
     svg.append(
-        "<circle class=\"%s\" cx=\"%d\" cy=\"%d\" r=\"5\"/>\n"
+        "<circle class=\"%s\" cx=\"%s\" cy=\"%s\" r=\"5\"/>\n"
             .formatted(with ? "mark" : "without", x, y));
     String what = broadcast ? "broadcast" : with ? "read shows it" : "read lacks it";
     boolean last = call.node().equals(nodes.get(nodes.size() - 1)) && nodes.size() > 1;
@@ -362,13 +362,13 @@ public final class SpaceTimeDiagram {
 
   private void line(String type, int x1, int y1, int x2, int y2) {
     svg.append(
-        "<line class=\"%s\" x1=\"%d\" y1=\"%d\" x2=\"%d\" y2=\"%d\"/>\n"
+        "<line class=\"%s\" x1=\"%s\" y1=\"%s\" x2=\"%s\" y2=\"%s\"/>\n"
             .formatted(type, x1, y1, x2, y2));
   }
 
   private void text(String type, int x, int y, String content) {
     svg.append(
-        "<text class=\"%s\" x=\"%d\" y=\"%d\">%s</text>\n".formatted(type, x, y, escape(content)));
+        "<text class=\"%s\" x=\"%s\" y=\"%s\">%s</text>\n".formatted(type, x, y, escape(content)));
   }
 
   private static String seconds(long time) {

@@ -82,7 +82,7 @@ public final class SweepSummary {
     rows.add(
         new Row(
             "runs",
-            "%d: %d valid, %d invalid, %d unknown"
+            "%s: %s valid, %s invalid, %s unknown"
                 .formatted(
                     runs, count(Verdict.VALID), count(Verdict.INVALID), count(Verdict.UNKNOWN))));
     rows.add(new Row("messages", serverMessages + " between nodes"));

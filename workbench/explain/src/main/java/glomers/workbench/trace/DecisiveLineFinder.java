@@ -95,7 +95,7 @@ final class DecisiveLineFinder {
         effect ->
             lost.nodes().contains(effect.node())
                 && effect.event().packet().filter(lost::isIn).isPresent(),
-        "This line threw an exception when value %d arrived. Your code or a CompletionStage caught the exception."
+        "This line threw an exception when value %s arrived. Your code or a CompletionStage caught the exception."
             .formatted(lost.value()));
   }
 

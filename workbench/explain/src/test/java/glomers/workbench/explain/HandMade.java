@@ -250,7 +250,7 @@ final class HandMade {
 
   private HandMade message(String src, String dest, long sent, String fate, String body) {
     journal.append(
-        "{\"id\":%d,\"src\":\"%s\",\"dest\":\"%s\",\"sent\":%d%s,\"body\":%s}\n"
+        "{\"id\":%s,\"src\":\"%s\",\"dest\":\"%s\",\"sent\":%s%s,\"body\":%s}\n"
             .formatted(messages++, src, dest, nanos(sent), fate, body.replace('\'', '"')));
     return this;
   }

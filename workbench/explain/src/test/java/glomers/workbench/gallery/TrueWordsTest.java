@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -252,7 +253,7 @@ class TrueWordsTest {
     }
 
     private static String seconds(long nanos) {
-      return String.format("%.3f", nanos / 1e9);
+      return String.format(Locale.ROOT, "%.3f", nanos / 1e9);
     }
   }
 

@@ -75,7 +75,7 @@ final class WrittenStore implements Journal {
     Iterator<InjectedFault> faults = outcome.injectedFaults().iterator();
     int invoked = 0;
     for (Operation it : outcome.history()) {
-      String line = "{:time %d, :type :%s, :f :%s, ".formatted(it.time(), it.type(), it.function());
+      String line = "{:time %s, :type :%s, :f :%s, ".formatted(it.time(), it.type(), it.function());
       if (it.byClient()) {
         invoked += it.type() == Operation.Type.INVOKE ? 1 : 0;
         boolean isFinal = invoked > outcome.schedule().invocations().size();

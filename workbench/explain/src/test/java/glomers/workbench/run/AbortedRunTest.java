@@ -73,7 +73,7 @@ class AbortedRunTest {
 
   private static Packet replyTo(Packet request) {
     String line =
-        "{'src':'n0','dest':'%s','body':{'type':'%s_ok','in_reply_to':%d}}"
+        "{'src':'n0','dest':'%s','body':{'type':'%s_ok','in_reply_to':%s}}"
             .formatted(request.src(), request.type(), request.msgId().getAsLong());
     return assertDoesNotThrow(
         () -> Packet.parse(line.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));

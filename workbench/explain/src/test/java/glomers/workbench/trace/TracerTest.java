@@ -348,7 +348,7 @@ class TracerTest {
     String ignores =
         """
         if (node.id().equals("n1")) {
-          for (int i = 0; i < %d; i++) large.put(5000 + i, 0);
+          for (int i = 0; i < %s; i++) large.put(5000 + i, 0);
           node.reply(request, new BroadcastOk());
           return;
         }

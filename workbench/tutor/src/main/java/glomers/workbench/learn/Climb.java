@@ -157,7 +157,7 @@ public final class Climb {
   /** A program can fill the heap with its messages, so that the workbench's own code fails. */
   private static StepResult outOfMemory(Step step, Subject subject) {
     String got =
-        "the test needed more memory than the workbench has (%d MB). %s"
+        "the test needed more memory than the workbench has (%s MB). %s"
             .formatted(Runtime.getRuntime().maxMemory() >> 20, HeapWatch.advice());
     Scenario scenario = ScenarioBuilder.of(step.challenge()).build();
     return new StepResult.Failed(

@@ -72,7 +72,7 @@ public final class LadderText {
 
   /** The line before the steps. */
   public String title(String name) {
-    return "%s: challenge %s, %d steps"
+    return "%s: challenge %s, %s steps"
         .formatted(name, ladder.challenge().id(), ladder.steps().size());
   }
 
@@ -196,7 +196,7 @@ public final class LadderText {
     return "["
         + paint("#".repeat(filled), Style.fg_green)
         + "-".repeat(BAR_WIDTH - filled)
-        + "] %d of %d steps".formatted(done, all)
+        + "] %s of %s steps".formatted(done, all)
         + (skipped == 0 ? "" : ", " + skipped + " skipped");
   }
 

@@ -199,7 +199,7 @@ public final class ProjectClimb {
     Step step = last.step();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "step %d of %d for challenge %s fails: \"%s\""
+        "step %s of %s for challenge %s fails: \"%s\""
             .formatted(
                 reports.size(), ladder.steps().size(), ladder.challenge().id(), step.sentence()));
     LadderText text = new LadderText(ladder, Ansi.OFF, 2);

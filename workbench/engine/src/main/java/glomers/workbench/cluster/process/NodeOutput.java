@@ -110,7 +110,7 @@ final class NodeOutput {
     if (line.length > limits.lineBytes()) {
       fail(
           FindingKind.LINE_TOO_LONG,
-          "line %d of %s's STDOUT is longer than %s, the limit for this many nodes. It begins: %s"
+          "line %s of %s's STDOUT is longer than %s, the limit for this many nodes. It begins: %s"
               .formatted(number, id, Limits.text(limits.lineBytes()), MalformedLines.quoted(line)));
       return;
     }

@@ -53,7 +53,7 @@ public final class EndlessAnswers implements Watcher {
       onStorm.add(
           node,
           FindingKind.MESSAGE_STORM,
-          ("%s and %s keep replying to each other's replies. %2$s sent %d requests, but %1$s sent back %d replies. The last reply was %s. A message with in_reply_to is"
+          ("%s and %s keep replying to each other's replies. %2$s sent %s requests, but %1$s sent back %s replies. The last reply was %s. A message with in_reply_to is"
                   + " itself a reply, so don't reply to it")
               .formatted(node, packet.dest(), requests, replies.count(), packet.bodyText()));
     }

@@ -51,7 +51,7 @@ record StormText(boolean realTime) {
     long millis = TimeUnit.NANOSECONDS.toMillis(message.firstInterval());
     return millis < (realTime ? MIN_REAL_PAUSE_MILLIS : MIN_PAUSE_MILLIS)
         ? "Wait between retries (500 ms, for example)"
-        : "The first two attempts were %d ms apart, so the retries sped up. Perhaps the node's timers multiply, or their delays shrink"
+        : "The first two attempts were %s ms apart, so the retries sped up. Perhaps the node's timers multiply, or their delays shrink"
             .formatted(millis);
   }
 

@@ -128,7 +128,7 @@ public final class AnswerMonitor implements Answers, Watcher {
         findings.add(
             node,
             FindingKind.BUSY_MACHINE,
-            "%s. However, the workbench delivered messages up to %d ms late, so the node may not be to blame"
+            "%s. However, the workbench delivered messages up to %s ms late, so the node may not be to blame"
                 .formatted(text, millisLate(excuse)));
       }
       return;
@@ -250,7 +250,7 @@ public final class AnswerMonitor implements Answers, Watcher {
     String cause = onlyRepeats && silence.isOnlyLocation() ? "" : silence.cause();
     String why =
         lateness.deliveries().explain(inFlight)
-            ? "The workbench delivered messages up to %d ms late, so the node may not have received the request."
+            ? "The workbench delivered messages up to %s ms late, so the node may not have received the request."
                 .formatted(millisLate(inFlight))
             : Phrases.sentences(cause, onlyRepeats ? "" : silence.guess(), silence.lastWords());
     String repeats = onlyRepeats ? RepeatedValues.ALONE_LACK_REPLIES : "";

@@ -43,7 +43,7 @@ public final class RoundedIds implements Watcher {
       listener.add(
           node,
           FindingKind.ROUNDED_ID,
-          ("%s replied to %s with in_reply_to %d. That looks like a rounded copy of msg_id %d. Ids"
+          ("%s replied to %s with in_reply_to %s. That looks like a rounded copy of msg_id %s. Ids"
                   + " above 2^53 are rounded when parsed as floating-point numbers. Use smaller ids,"
                   + " such as the time in microseconds")
               .formatted(node, packet.dest(), inReplyTo, byRounded.get((double) inReplyTo)));

@@ -68,7 +68,7 @@ class MessageStormDetectorTest {
   @CsvSource({"values, [], false", "values, [3], false", "count, 3, false", "value, 3, true"})
   void only_a_message_of_one_value_is_said_to_be_passed_on(
       String field, String json, boolean isSaid) throws Exception {
-    String line = "{'src':'n%d','dest':'n%d','body':{'type':'all','msg_id':1,'%s':%s}}";
+    String line = "{'src':'n%s','dest':'n%s','body':{'type':'all','msg_id':1,'%s':%s}}";
     for (int i = 0; i < 6000 && storm.isEmpty(); i++) {
       String text = line.formatted(i % 2, 1 - i % 2, field, json).replace('\'', '"');
       Packet packet = Packet.parse(text.getBytes(StandardCharsets.UTF_8));

@@ -265,7 +265,7 @@ class ScenarioFileTest {
   void the_default_time_limit_lasts_until_the_last_fault_ends(String field, int end, int limit)
       throws Exception {
     String text =
-        "{%s, 'faults': [{'fault': 'slow', 'from': '0 s', 'to': '%d s'}]}".formatted(field, end);
+        "{%s, 'faults': [{'fault': 'slow', 'from': '0 s', 'to': '%s s'}]}".formatted(field, end);
     assertThat(read(text.replace('\'', '"')).scenario().timeLimitNanos())
         .isEqualTo(Scenario.seconds(limit));
   }

@@ -60,7 +60,7 @@ final class EchoDetector implements HabitCheck.Detector {
     }
     long value = values.get(0);
     String text =
-        "%s sent value %d back to %s, the node it came from: %s"
+        "%s sent value %s back to %s, the node it came from: %s"
             .formatted(RECEIVER, value, SENDER, echoes.get(value).text());
     return Optional.of(new Finding(FindingKind.ECHO, Optional.of(RECEIVER), text));
   }

@@ -37,7 +37,7 @@ final class ExpiredRpcs implements NodeLog {
       return Optional.empty();
     }
     String sentence =
-        "The RPC's timeout is too short: the sender waits %d ms, and ignores any reply that arrives later."
+        "The RPC's timeout is too short: the sender waits %s ms, and ignores any reply that arrives later."
             .formatted(log.timeoutMillis);
     return Optional.of(
         new Got(sentence, SourceLines.of(program).onlyLineWith(".rpc(").stream().toList()));

@@ -103,7 +103,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
         subject ->
             SameValues.shownTwice(subject.inProcess().orElseThrow(), subject.program().args())
                 .map(
-                    "a client sent value %d to both n1 and n2, and n0 listed it twice in a read"
+                    "a client sent value %s to both n1 and n2, and n0 listed it twice in a read"
                         ::formatted)
                 .map(
                     got ->

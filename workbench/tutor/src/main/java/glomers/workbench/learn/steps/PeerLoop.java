@@ -36,7 +36,7 @@ final class PeerLoop implements Journal {
     if (sent.count() > 1 && now - sent.first() <= BURST_NANOS) {
       bursts.put(
           sent,
-          "%s sent %d copies of %s to %s at once, and none to any other node. Perhaps a closure captures a loop variable, and so sees only the last peer"
+          "%s sent %s copies of %s to %s at once, and none to any other node. Perhaps a closure captures a loop variable, and so sees only the last peer"
               .formatted(packet.src(), sent.count(), packet.bodyText(), packet.dest()));
     }
   }

@@ -35,11 +35,11 @@ record Costs(List<Program> programs, Optional<String> problem, boolean showsMedi
   private static final int LATENCY_MILLIS = 100;
 
   private static final String SETTINGS =
-      "Measured at %d ms latency with no faults (--seed 0). Delay is how long an acknowledged value stayed missing from reads."
+      "Measured at %s ms latency with no faults (--seed 0). Delay is how long an acknowledged value stayed missing from reads."
           .formatted(LATENCY_MILLIS);
 
   private static final String NOT_KNOWN =
-      "Costs can't be measured because the program fails when the latency is %d ms: "
+      "Costs can't be measured because the program fails when the latency is %s ms: "
           .formatted(LATENCY_MILLIS);
 
   Costs {

@@ -211,7 +211,7 @@ public final class Loop {
     Hints hints = Hints.of(failing.get(), climb.source());
     int all = hints.texts().size();
     int next = climb.progress().shown(hints) % all; // after the last, the first again
-    String label = "hint %d of %d: ".formatted(next + 1, all);
+    String label = "hint %s of %s: ".formatted(next + 1, all);
     out.println(new Line(label, hints.texts().get(next)).wrapped());
     climb.progress().hinted(hints);
   }

@@ -235,7 +235,7 @@ public final class PrintedClimb implements Climb.Listener {
   private List<String> successLines(boolean isSkipping) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "All steps pass%s. Attempts so far: %d."
+        "All steps pass%s. Attempts so far: %s."
             .formatted(isSkipping ? " or are skipped" : "", progress.saves()));
     source.raceAdvice().map(Lines::wrapped).ifPresent(lines::add);
     if (ladder.missesSyncs()) {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class EchoDetectorTest {
-  private static final String TELL = "{\"type\":\"tell\",\"v\":%d,\"msg_id\":%d}";
+  private static final String TELL = "{\"type\":\"tell\",\"v\":%s,\"msg_id\":%s}";
 
   private final EchoDetector detector = new EchoDetector(List.of(59L, 37L));
   private long id;
@@ -36,23 +36,23 @@ class EchoDetectorTest {
 
   @Test
   void a_list_may_be_all_that_a_node_knows() throws Exception {
-    thereAndBack("{\"type\":\"state\",\"values\":[%d],\"msg_id\":%d}", 59, 0);
-    thereAndBack("{\"type\":\"state\",\"values\":[%d],\"msg_id\":%d}", 37, 0);
+    thereAndBack("{\"type\":\"state\",\"values\":[%s],\"msg_id\":%s}", 59, 0);
+    thereAndBack("{\"type\":\"state\",\"values\":[%s],\"msg_id\":%s}", 37, 0);
     assertThat(detector.finding()).isEmpty();
   }
 
   @Test
   void a_digest_that_is_equal_to_a_value_is_no_echo() throws Exception {
-    thereAndBack("{\"type\":\"digest\",\"greatest\":%d,\"msg_id\":%d}", 59, 0);
-    thereAndBack("{\"type\":\"digest\",\"greatest\":%d,\"msg_id\":%d}", 59, 0);
+    thereAndBack("{\"type\":\"digest\",\"greatest\":%s,\"msg_id\":%s}", 59, 0);
+    thereAndBack("{\"type\":\"digest\",\"greatest\":%s,\"msg_id\":%s}", 59, 0);
     assertThat(detector.finding()).isEmpty();
   }
 
   @Test
   void a_reply_is_no_echo() throws Exception {
     for (int value : List.of(59, 37)) {
-      deliver("n0", "n1", "{\"type\":\"tell\",\"v\":%d,\"msg_id\":1}".formatted(value), 0);
-      deliver("n1", "n0", "{\"type\":\"tell\",\"v\":%d,\"in_reply_to\":1}".formatted(value), 0);
+      deliver("n0", "n1", "{\"type\":\"tell\",\"v\":%s,\"msg_id\":1}".formatted(value), 0);
+      deliver("n1", "n0", "{\"type\":\"tell\",\"v\":%s,\"in_reply_to\":1}".formatted(value), 0);
     }
     assertThat(detector.finding()).isEmpty();
   }

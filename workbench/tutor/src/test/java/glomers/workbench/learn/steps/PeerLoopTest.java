@@ -33,7 +33,7 @@ class PeerLoopTest {
 
   private void send(String from, String to, int msgId, long millis) throws Exception {
     String line =
-        "{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":\"gossip\",\"msg_id\":%d,\"value\":7}}"
+        "{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":\"gossip\",\"msg_id\":%s,\"value\":7}}"
             .formatted(from, to, msgId);
     loop.sent(msgId, Packet.parse(line.getBytes(StandardCharsets.UTF_8)), millis * 1_000_000);
   }
