@@ -9,6 +9,7 @@ import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Line;
 import glomers.workbench.text.Lines;
+import glomers.workbench.text.StatusLine;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,8 @@ import picocli.CommandLine.Help.Ansi.Style;
 public final class LadderText {
   private static final int BAR_WIDTH = 30;
   private static final int SENTENCE_WIDTH = 52;
+  private static final int MARK_WIDTH = 10; // with the spaces around it
+
   private static final int MOST_LATER = 3;
   private static final String LABEL = "%-9s "; // as wide as the longest
 
@@ -78,12 +81,18 @@ public final class LadderText {
 
   /** Shows on a terminal why no step has begun, until the next line replaces it. */
   public String building() {
-    return ansi.enabled() ? paint("building", Style.faint) + "\r" : "";
+    return ansi.enabled() ? StatusLine.of(paint("building", Style.faint)) : "";
   }
 
   /** Shows on a terminal which step is tried, until its result takes the line. */
   public String begins(Step step) {
-    return ansi.enabled() ? line(paint("trying", Style.faint), step.sentence(), "") + "\r" : "";
+    String line = line(paint("trying", Style.faint), step.sentence(), "");
+    return ansi.enabled() ? StatusLine.of(line) : "";
+  }
+
+  /** Erases what {@link #building} or {@link #begins} has shown. */
+  public String eraseStatus() {
+    return ansi.enabled() ? StatusLine.ERASE : "";
   }
 
   /**
@@ -104,7 +113,7 @@ public final class LadderText {
   public String step(StepReport report) {
     String time =
         report.isSkipped() ? "" : String.format(Locale.ROOT, "%6.2f s", report.millis() / 1e3);
-    return line(mark(report.result()), report.step().sentence(), time).stripTrailing();
+    return line(mark(report.result()), report.step().sentence(), time);
   }
 
   /** The steps that were not reached. On a terminal, many would push the failure off the screen. */
@@ -113,9 +122,7 @@ public final class LadderText {
     if (ansi.enabled() && rest.size() > MOST_LATER) {
       rest = List.of(rest.get(0), "and " + (rest.size() - 1) + " more steps");
     }
-    return rest.stream()
-        .map(sentence -> line(paint("later ", Style.faint), sentence, "").stripTrailing())
-        .toList();
+    return rest.stream().map(sentence -> line(paint("later ", Style.faint), sentence, "")).toList();
   }
 
   /**
@@ -217,8 +224,12 @@ public final class LadderText {
         : paint("?     ", Style.fg_yellow);
   }
 
-  private static String line(String mark, String sentence, String end) {
-    return ("  %s  %-" + SENTENCE_WIDTH + "s %s").formatted(mark, sentence, end);
+  /** Formats a step's row. If the terminal is too narrow for it, the time is left out. */
+  private static String line(String mark, String sentence, String time) {
+    int width = Math.min(SENTENCE_WIDTH, Lines.width() - MARK_WIDTH - time.length() - 1);
+    int padding = width + 1 - sentence.length();
+    String end = padding > 0 ? " ".repeat(padding) + time : "";
+    return ("  " + mark + "  " + sentence + end).stripTrailing();
   }
 
   private void named(List<String> lines, String label, String text) {

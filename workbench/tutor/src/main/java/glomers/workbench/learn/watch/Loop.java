@@ -27,6 +27,9 @@ public final class Loop {
   /** How long the end waits for a climb to end. */
   private static final long END_SECONDS = 2;
 
+  private static final String NO_COMMANDS =
+      "Only the keys below work here. To run a command, press q first, or use a second terminal.";
+
   private final PrintedClimb climb;
   private final PrintStream out;
   private final BlockingQueue<Character> keys;
@@ -139,6 +142,7 @@ public final class Loop {
     } finally {
       climber.shutdownNow();
       climber.awaitTermination(END_SECONDS, TimeUnit.SECONDS); // it may be writing a file
+      climb.eraseStatus();
     }
   }
 
@@ -195,6 +199,7 @@ public final class Loop {
       case 'h' -> hint();
       case 'p' -> page();
       case 'd' -> ask();
+      case KeyFilter.FIRST_TEXT -> out.println(Lines.wrapped(NO_COMMANDS) + "\n" + keysLine());
       default -> out.println(keysLine());
     }
   }

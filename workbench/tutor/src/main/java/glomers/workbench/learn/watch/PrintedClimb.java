@@ -105,10 +105,14 @@ public final class PrintedClimb implements Climb.Listener {
     startMillis = System.currentTimeMillis();
     done = 0;
     if (subject.inProcess().isEmpty()) {
-      out.println("Testing in real time. The steps run in parallel, but are listed in order.");
+      out.println(
+          Lines.wrapped(
+              "Testing in real time. The steps run in parallel, but are listed in order."));
       if (!hasNamedLimits && subject.program().compiled().isPresent()) {
         hasNamedLimits = true;
-        out.println("With --real, your code is not traced line by line or checked for races.");
+        out.println(
+            Lines.wrapped(
+                "With --real, your code is not traced line by line or checked for races."));
       }
     }
     List<StepReport> reports = climb.run(subject, this);
@@ -191,6 +195,7 @@ public final class PrintedClimb implements Climb.Listener {
     out.print(text.building());
     out.flush();
     Attempt attempt = source.attempt();
+    eraseStatus();
     if (Thread.interrupted()) {
       throw new InterruptedException("the program was saved again");
     }
@@ -215,7 +220,7 @@ public final class PrintedClimb implements Climb.Listener {
 
   @Override
   public void ended(StepReport report) throws IOException {
-    out.println(text.step(report));
+    out.println(text.eraseStatus() + text.step(report));
     if (!report.stops()) {
       done++;
       if (System.currentTimeMillis() - startMillis > PROGRESS_DELAY_MILLIS) {
@@ -278,6 +283,11 @@ public final class PrintedClimb implements Climb.Listener {
 
   PrintStream out() {
     return out;
+  }
+
+  /** Erases the line that says what is running, if the output is a terminal. */
+  void eraseStatus() {
+    out.print(text.eraseStatus());
   }
 
   /** Clears the screen if the output is a terminal. */

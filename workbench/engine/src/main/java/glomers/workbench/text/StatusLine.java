@@ -1,0 +1,19 @@
+package glomers.workbench.text;
+
+/** The escape sequences for a line that a terminal shows only until the next output replaces it. */
+public final class StatusLine {
+  /**
+   * Erases from the cursor's row downwards, because a narrowed window may have wrapped the line.
+   */
+  public static final String ERASE = "\r\033[J";
+
+  private StatusLine() {}
+
+  /**
+   * Returns the output that replaces the status line with {@code text}. It turns wrapping off while
+   * it prints, and returns the cursor to the line's start, so it works at any width.
+   */
+  public static String of(String text) {
+    return ERASE + "\033[?7l" + text + "\033[?7h\r";
+  }
+}
