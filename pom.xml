@@ -81,7 +81,6 @@
     <lunr.version>2.3.9</lunr.version>
     <picocli.version>4.7.7</picocli.version>
     <prismjs.version>1.30.0</prismjs.version>
-    <progressbar.version>0.10.2</progressbar.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <selenium.version>4.55.0</selenium.version>
     <!-- The last line of google-java-format that still runs on JDK 17. -->
@@ -201,11 +200,6 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>prismjs</artifactId>
         <version>${prismjs.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>me.tongfei</groupId>
-        <artifactId>progressbar</artifactId>
-        <version>${progressbar.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>

@@ -44,10 +44,6 @@
       <artifactId>fressian</artifactId>
     </dependency>
     <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
-    </dependency>
-    <dependency>
       <groupId>glomers</groupId>
       <artifactId>workbench-engine</artifactId>
       <type>test-jar</type>
@@ -86,6 +82,10 @@
             </goals>
             <configuration>
               <target>
+                <!-- Maven also keeps the copy of a library that is not a dependency any more. -->
+                <delete quiet="true">
+                  <fileset dir="${project.build.directory}/lib" includes="jline-*.jar,progressbar-*.jar"/>
+                </delete>
                 <delete includeemptydirs="true" quiet="true">
                   <fileset dir="${project.build.outputDirectory}" includes="glomers/workbench/*/**">
                     <present present="srconly" targetdir="${project.build.sourceDirectory}">

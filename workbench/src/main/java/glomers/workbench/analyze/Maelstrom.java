@@ -108,11 +108,8 @@ public final class Maelstrom {
   private static int run(List<String> command) throws UserException, InterruptedException {
     try {
       Process process = new ProcessBuilder(command).inheritIO().start();
-      Thread hook = new Thread(process::destroy, "end-maelstrom");
-      Runtime.getRuntime().addShutdownHook(hook);
-      int status = process.waitFor();
-      Runtime.getRuntime().removeShutdownHook(hook);
-      return status;
+      Runtime.getRuntime().addShutdownHook(new Thread(process::destroy, "end-maelstrom"));
+      return process.waitFor();
     } catch (IOException e) {
       throw new UserException(command.get(0) + " can't be started: " + e.getMessage());
     }

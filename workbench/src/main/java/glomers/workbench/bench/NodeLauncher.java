@@ -7,7 +7,7 @@ import glomers.workbench.machine.Daemon;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.NodeArchive;
 import glomers.workbench.program.executable.ProgramFile;
-import glomers.workbench.text.Directories;
+import glomers.workbench.text.TemporaryFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ final class NodeLauncher implements AutoCloseable {
   NodeLauncher(int timeoutSeconds) {
     this.timeoutSeconds = timeoutSeconds;
     try {
-      directory = Files.createTempDirectory("glomers-bench");
+      directory = TemporaryFiles.add(Files.createTempDirectory("glomers-bench"));
     } catch (IOException e) {
       throw new UncheckedIOException("can't create a temporary directory", e);
     }
@@ -133,10 +133,6 @@ final class NodeLauncher implements AutoCloseable {
   @Override
   public void close() {
     processes.close();
-    try {
-      Directories.delete(directory);
-    } catch (IOException e) {
-      // The system cleans its temporary directory.
-    }
+    TemporaryFiles.delete(directory);
   }
 }

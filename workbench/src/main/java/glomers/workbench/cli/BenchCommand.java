@@ -71,7 +71,9 @@ final class BenchCommand implements Callable<Integer> {
     try {
       return growth ? grow() : compare();
     } catch (BenchException e) {
-      System.err.println("glomers: " + e.getMessage());
+      if (!glomers.stop().isRequestedSoon()) {
+        System.err.println("glomers: " + e.getMessage());
+      }
       return PROGRAM_FAILED;
     }
   }
@@ -79,7 +81,7 @@ final class BenchCommand implements Callable<Integer> {
   private int compare() throws UserException, BenchException, InterruptedException {
     List<SystemUnderTest> systems = systems();
     BenchResult result;
-    try (ProgressLine line = ProgressLine.ofSteps("bench")) {
+    try (ProgressLine line = new ProgressLine("bench")) {
       result = Bench.run(systems, quick ? BenchConfig.QUICK : BenchConfig.FULL, line::begin);
     }
     return show(result::text, result::toMap);
@@ -101,7 +103,7 @@ final class BenchCommand implements Callable<Integer> {
       }
     }
     Scaling result;
-    try (ProgressLine line = ProgressLine.ofSteps("growth")) {
+    try (ProgressLine line = new ProgressLine("growth")) {
       result = Scaling.run(systems, quick ? ScalingConfig.QUICK : ScalingConfig.FULL, line::begin);
     }
     return show(result::text, result::toMap);

@@ -24,7 +24,6 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -39,9 +38,6 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
    * Usual time that a test takes beyond its time limit, in seconds: for start, recovery and end.
    */
   private static final int OVERHEAD_SECONDS = 11;
-
-  /** After Ctrl-C, a node may die this long before the workbench gets the signal. */
-  private static final Duration GRACE = Duration.ofMillis(500);
 
   /**
    * Runs {@code count} tests with one seed after another, prints them, and returns the exit status.
@@ -108,20 +104,17 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
         new ProcessCluster(loop, NodeArchive.command(system), scenario.nodeIds(), store.nodeLogs());
     Runnable stopFollowing = logs.follow(store.nodeLogs(), scenario.nodeIds());
     try (HistoryWriter history = new HistoryWriter(store.history());
-        ProgressLine line =
-            logs.any()
-                ? ProgressLine.none()
-                : ProgressLine.of(system.title(), " s", seconds(scenario))) {
+        ProgressLine line = new ProgressLine(system.title())) {
       loop.at(1, WarmUp::run); // after the start of the nodes' processes, while they initialize
       TestRun test =
           new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, history, logs.journal(journal));
-      if (line.isShown()) {
-        follow(test, loop, line);
+      if (Terminal.STDERR && !logs.any()) {
+        follow(test, loop, line, seconds(scenario));
       }
       meter.measure(test);
       Outcome outcome = test.run();
       cluster.tellStderr(journal);
-      if (!outcome.completed() && stop.isRequestedWithin(GRACE)) {
+      if (!outcome.completed() && stop.isRequestedSoon()) {
         Progress then = test.progress();
         outcome = outcome.asStopped(StopSignal.finding(then.nanos(), then.phase().toString()));
       }
@@ -137,15 +130,18 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
   }
 
   /** Updates the progress line for as long as the loop runs. */
-  private static void follow(TestRun test, EventLoop loop, ProgressLine line) {
+  private static void follow(TestRun test, EventLoop loop, ProgressLine line, long seconds) {
     Progress now = test.progress();
     line.show(
         TimeUnit.NANOSECONDS.toSeconds(loop.now()),
+        seconds,
+        "s",
         "%s, %s operations, %s messages %s"
             .formatted(
                 now.phase(), now.operations(), now.messages(), String.join(" ", now.faults())));
     loop.after(
-        TimeUnit.MILLISECONDS.toNanos(ProgressLine.UPDATE_MILLIS), () -> follow(test, loop, line));
+        TimeUnit.MILLISECONDS.toNanos(ProgressLine.UPDATE_MILLIS),
+        () -> follow(test, loop, line, seconds));
   }
 
   /**

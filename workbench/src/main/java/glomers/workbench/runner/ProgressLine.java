@@ -1,81 +1,80 @@
 package glomers.workbench.runner;
 
-import java.util.Optional;
-import java.util.function.UnaryOperator;
-import me.tongfei.progressbar.ConsoleProgressBarConsumer;
-import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
+import glomers.workbench.text.Lines;
+import glomers.workbench.text.StatusLine;
 
-/** A progress line of a long activity, on STDERR if that is a terminal. Not thread-safe. */
+/**
+ * Shows the progress of a long activity on STDERR, if that is a terminal. It uses no terminal
+ * library, because JLine resets the signal handlers that {@link StopSignal} needs. Not thread-safe.
+ */
 public final class ProgressLine implements AutoCloseable {
   static final int UPDATE_MILLIS = 250;
+  private static final int BAR_WIDTH = 10;
 
-  private final Optional<ProgressBar> bar;
+  private static boolean isEnabled = Terminal.STDERR; // guarded by the class
 
-  private ProgressLine(Optional<ProgressBar> bar) {
-    this.bar = bar;
+  private final String name;
+  private final long startNanos = System.nanoTime();
+  private long nextDrawMillis;
+
+  /** Creates a line that begins with {@code name}. It appears at the first update. */
+  public ProgressLine(String name) {
+    this.name = name;
   }
 
-  /** A line that is not shown. */
-  static ProgressLine none() {
-    return new ProgressLine(Optional.empty());
-  }
-
-  /** A line for an activity with a known number of units. */
-  public static ProgressLine of(String name, String unit, long total) {
-    return of(name, bar -> bar.setUnit(unit, 1).setInitialMax(total).hideEta());
-  }
-
-  /**
-   * A line.
-   *
-   * @param settings further settings of the bar
-   */
-  public static ProgressLine of(String name, UnaryOperator<ProgressBarBuilder> settings) {
-    if (!Terminal.STDERR) {
-      return none();
+  /** Shows a message, unless the line has just been drawn. */
+  public void show(String message) {
+    if (elapsedMillis() >= nextDrawMillis) {
+      nextDrawMillis = elapsedMillis() + UPDATE_MILLIS;
+      String line = name + " " + message;
+      print(StatusLine.of(line.substring(0, Math.min(line.length(), Lines.width()))));
     }
-    ProgressBarBuilder bar =
-        new ProgressBarBuilder()
-            .setTaskName(name)
-            .setStyle(ProgressBarStyle.ASCII)
-            .setUpdateIntervalMillis(UPDATE_MILLIS)
-            .clearDisplayOnFinish()
-            .setConsumer(new ConsoleProgressBarConsumer(System.err));
-    return new ProgressLine(Optional.of(settings.apply(bar).build()));
   }
 
-  /**
-   * A line for an activity in steps. It is updated only at each step, so as not to disturb
-   * measurements.
-   */
-  public static ProgressLine ofSteps(String name) {
-    return of(name, bar -> bar.setUpdateIntervalMillis(4 * UPDATE_MILLIS).hideEta());
+  /** Shows a bar and a message, unless the line has just been drawn. */
+  public void show(long done, long total, String unit, String message) {
+    int percent = (int) Math.min(100, 100.0 * done / total);
+    int filled = BAR_WIDTH * percent / 100;
+    String bar = "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] ";
+    show(percent + "% " + bar + Math.min(done, total) + "/" + total + " " + unit + ", " + message);
   }
 
-  /** Whether the line is shown. */
-  boolean isShown() {
-    return bar.isPresent();
+  /** Adds the remaining time to the bar. The units must take about equally long. */
+  void showWithEstimate(long done, long total, String unit, String message) {
+    long seconds = (long) Math.ceil(elapsedMillis() / 1e3 * (total - done) / done);
+    String time = seconds < 120 ? seconds + " s" : seconds / 60 + " min";
+    show(done, total, unit, time + " left, " + message);
   }
 
-  /** Shows the number of units done, at most the total. */
-  public void show(long done, String message) {
-    bar.ifPresent(
-        shown -> {
-          shown.stepTo(shown.isIndefinite() ? done : Math.min(done, shown.getMax()));
-          shown.setExtraMessage(message);
-        });
-  }
-
-  /** Shows that a step begins. */
+  /** Shows that a step begins, however recently the line was drawn. */
   public void begin(String what, int number, int total) {
-    bar.ifPresent(shown -> shown.maxHint(total));
-    show(number, what);
+    nextDrawMillis = 0;
+    show(number, total, "steps", what);
   }
 
   @Override
   public void close() {
-    bar.ifPresent(ProgressBar::close);
+    erase();
+  }
+
+  /** Erases the current line, to make room for other output. */
+  static void erase() {
+    print(StatusLine.ERASE);
+  }
+
+  /** Erases the current line and the terminal's echo of Ctrl-C, and hides all further progress. */
+  static synchronized void disable() {
+    erase();
+    isEnabled = false;
+  }
+
+  private long elapsedMillis() {
+    return (System.nanoTime() - startNanos) / 1_000_000;
+  }
+
+  private static synchronized void print(String text) {
+    if (isEnabled) {
+      System.err.print(text);
+    }
   }
 }

@@ -1,6 +1,6 @@
 package glomers.workbench.runner;
 
-import java.time.Duration;
+import glomers.workbench.text.TemporaryFiles;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +13,9 @@ import java.util.concurrent.TimeUnit;
 public final class StopSignal {
   /** How long the exit of this process waits for the run to end. */
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 10;
+
+  /** After Ctrl-C, a node may die this long before the workbench gets the signal. */
+  private static final long GRACE_MILLIS = 500;
 
   private final CountDownLatch requested = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -60,8 +63,8 @@ public final class StopSignal {
    * Waits for the signal for a short time; true if it has come. Ctrl-C goes to the nodes as well,
    * and one of them may die before this process gets the signal.
    */
-  boolean isRequestedWithin(Duration time) throws InterruptedException {
-    return requested.await(time.toNanos(), TimeUnit.NANOSECONDS);
+  public boolean isRequestedSoon() throws InterruptedException {
+    return requested.await(GRACE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** The finding of a test that was stopped at this time. */
@@ -90,17 +93,17 @@ public final class StopSignal {
     if (ended.getCount() == 0) {
       return; // the JVM ends normally
     }
-    if (!request()) {
-      System.err.println("glomers: stopped");
-      return;
-    }
+    ProgressLine.disable();
     try {
-      if (!ended.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      if (!request()) {
+        System.err.println("glomers: stopped");
+      } else if (!ended.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         System.err.println("glomers: stopped; some results may not have been stored");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    TemporaryFiles.deleteAll();
   }
 
   /** A run that can be stopped until it is over. */

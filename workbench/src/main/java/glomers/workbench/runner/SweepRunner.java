@@ -32,9 +32,7 @@ public record SweepRunner(SeedRange seeds, Output output, StopSignal stop) {
     AtomicLong failures = new AtomicLong();
     StopSignal.Running running = stop.running(Thread.currentThread()::interrupt);
     output.say(Lines.wrapped(title + ", seeds " + seeds.first() + " to " + seeds.last()));
-    try (ProgressLine line =
-        ProgressLine.of(
-            name, bar -> bar.setUnit(" seeds", 1).setInitialMax(seeds.size()).showSpeed())) {
+    try (ProgressLine line = new ProgressLine(name)) {
       Sweep.runWhile(
           seeds,
           simulate,
@@ -43,9 +41,14 @@ public record SweepRunner(SeedRange seeds, Output output, StopSignal stop) {
             long seed = results.get(0).seed();
             failures.addAndGet(
                 results.stream().filter(it -> it.verdict() != Verdict.VALID).count());
-            line.show(seed - seeds.first() + 1, failures + " failed");
+            // On a terminal, JSON lines show the progress, and a bar would get in their way.
+            if (!output.json() || !Terminal.STDOUT) {
+              long done = seed - seeds.first() + 1;
+              line.showWithEstimate(done, seeds.size(), "seeds", failures + " failed");
+            }
             boolean hangs = results.stream().anyMatch(SeedResult::isHandlerTimeout);
             if (hangs) {
+              ProgressLine.erase();
               output.say(new Row("stopped", "after seed " + seed + ", because that run hangs"));
             }
             boolean isRead = !output.json() || !System.out.checkError(); // not after | head -1

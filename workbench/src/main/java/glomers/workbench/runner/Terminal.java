@@ -8,9 +8,11 @@ import picocli.CommandLine.Help.Ansi;
  * of the JVM can find out.
  */
 public final class Terminal {
-  static final boolean STDERR = Boolean.getBoolean("glomers.terminal");
+  /** Whether STDERR is a terminal that understands escape sequences. */
+  static final boolean STDERR =
+      Boolean.getBoolean("glomers.terminal") && !"dumb".equals(System.getenv("TERM"));
 
-  private static final boolean STDOUT = Boolean.getBoolean("glomers.stdout.terminal");
+  static final boolean STDOUT = Boolean.getBoolean("glomers.stdout.terminal");
 
   private Terminal() {}
 

@@ -43,11 +43,8 @@ public record ExhaustiveRun(SystemUnderTest system, Supplier<NodeProgram> node, 
     try {
       String title = system.title() + ": " + ExplorationText.bound(exploration.bound());
       output.say(Lines.wrapped(title));
-      try (ProgressLine line =
-          ProgressLine.of(
-              system.title() + " exhaustively",
-              bar -> bar.setUnit(" states", 1).setInitialMax(-1).showSpeed().hideEta())) {
-        explored = exploration.onProgress(states -> line.show(states, "")).run();
+      try (ProgressLine line = new ProgressLine(system.title() + " exhaustively:")) {
+        explored = exploration.onProgress(states -> line.show(states + " states")).run();
         if (explored.verdict() == Verdict.INVALID && LoadedProgram.stopPooling(node)) {
           explored = exploration.run(); // pooled classes can be wrong
         }

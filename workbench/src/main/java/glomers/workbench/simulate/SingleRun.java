@@ -133,8 +133,9 @@ public record SingleRun(
         (smaller, journal, loop) ->
             Simulation.run(smaller, node, system.args(), call -> {}, journal, NodeLog.NONE, loop);
     Optional<SmallestFailure> shrunk;
-    try (ProgressLine line = ProgressLine.of("shrinking", " runs", Budget.MOST_RUNS)) {
-      Shrinker.Progress progress = (runs, failing) -> line.show(runs, sizes(failing));
+    try (ProgressLine line = new ProgressLine("shrinking")) {
+      Shrinker.Progress progress =
+          (runs, failing) -> line.show(runs, Budget.MOST_RUNS, "runs", sizes(failing));
       shrunk =
           SmallestFailure.of(
               system, outcome, Budget.ample(run), progress, directory.shrunkMessages());

@@ -21,15 +21,16 @@ public final class WholeFile {
 
   /** Creates or replaces a file atomically. Exception messages are suitable for the user. */
   public static void write(Path file, Content content) throws IOException {
-    Path temporary = createTemporary(file);
+    Path temporary = TemporaryFiles.add(createTemporary(file));
     try {
       try (Writer out = Files.newBufferedWriter(temporary)) {
         content.writeTo(out);
       }
+      TemporaryFiles.keep(temporary);
       Files.move(
           temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      Files.deleteIfExists(temporary);
+      TemporaryFiles.delete(temporary);
       throw failed(file, e);
     }
   }

@@ -8,6 +8,7 @@ import glomers.workbench.journal.Journal;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
+import glomers.workbench.text.TemporaryFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ public final class LateValues {
       List<Long> missing, FinalReads end, Recording.Run<RuntimeException> longer)
       throws IOException {
     Map<Long, List<String>> late = new LinkedHashMap<>();
-    Path file = Files.createTempFile("glomers-messages", ".jsonl");
+    Path file = TemporaryFiles.add(Files.createTempFile("glomers-messages", ".jsonl"));
     try {
       Outcome outcome = Recording.of(file, longer).outcome();
       Optional<TracedRun> traced = TracedRun.of(outcome, file, Long.MAX_VALUE);
@@ -66,7 +67,7 @@ public final class LateValues {
       }
       return late;
     } finally {
-      Files.deleteIfExists(file);
+      TemporaryFiles.delete(file);
     }
   }
 

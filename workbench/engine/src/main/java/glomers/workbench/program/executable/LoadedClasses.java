@@ -1,7 +1,7 @@
 package glomers.workbench.program.executable;
 
 import glomers.workbench.machine.ProcessTree;
-import glomers.workbench.text.Directories;
+import glomers.workbench.text.TemporaryFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -68,11 +68,11 @@ final class LoadedClasses {
    * @return empty if no JVM loaded a class whose source is known
    */
   static Optional<BuiltFile> of(Path launcher, List<String> args) throws IOException {
-    Path logs = Files.createTempDirectory("glomers-classes");
+    Path logs = TemporaryFiles.add(Files.createTempDirectory("glomers-classes"));
     try {
       return new LoadedClasses(launcher).watch(start(launcher, args, logs), logs);
     } finally {
-      Directories.delete(logs);
+      TemporaryFiles.delete(logs);
     }
   }
 

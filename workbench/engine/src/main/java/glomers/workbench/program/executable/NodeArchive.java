@@ -4,7 +4,7 @@ import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.NodeClassPath;
 import glomers.workbench.program.ProgramProcess;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.text.Directories;
+import glomers.workbench.text.TemporaryFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,7 +119,9 @@ public record NodeArchive(Path directory, List<Path> jars) {
   /** Makes the files in a directory of their own, so that no node sees half of one. */
   private void make() throws InterruptedException {
     try {
-      Path work = Files.createTempDirectory(Files.createDirectories(directory), "archive");
+      Path work =
+          TemporaryFiles.add(
+              Files.createTempDirectory(Files.createDirectories(directory), "archive"));
       try {
         dump(work);
         Files.writeString(work.resolve(STAMP), stamp(work.resolve(FILE)));
@@ -128,7 +130,7 @@ public record NodeArchive(Path directory, List<Path> jars) {
           Files.move(work.resolve(name), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         }
       } finally {
-        Directories.delete(work);
+        TemporaryFiles.delete(work);
       }
     } catch (IOException e) {
       // The directory is read-only, or this JVM makes no archives. Nodes also start without one.
