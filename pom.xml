@@ -48,6 +48,8 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- How many seeds the parts' simulation tests run. -->
     <seeds>100</seeds>
+    <!-- Whether a browser that is installed, but can't start, fails its tests instead of skipping them. -->
+    <browser.must.start>false</browser.must.start>
     <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down.
          Most tests run a lot of code, but only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM
          reserves too little room for compiled code. The initial sizes save the full collections with which a JVM would grow. -->
@@ -395,6 +397,7 @@
             <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <seeds>${seeds}</seeds>
+              <browser.must.start>${browser.must.start}</browser.must.start>
             </systemPropertyVariables>
             <properties>
               <configurationParameters>${junit.configuration}</configurationParameters>
@@ -648,6 +651,7 @@
       <properties>
         <excludedGroups/>
         <seeds>1000</seeds>
+        <browser.must.start>true</browser.must.start>
         <!-- Long tests benefit from C2. It must keep an exception's stack, which explanations need. -->
         <long.tests>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</long.tests>
         <if.warned>-Werror</if.warned>

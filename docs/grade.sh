@@ -20,7 +20,7 @@ trap 'rm -f "$errors"' EXIT
 status=0
 result=$(
   exec </dev/null 2>"$errors"
-  cd -- "$1" || exit
+  CDPATH='' cd -- "$1" || exit
   # The directories that everybody can write are the submission's own, and so are its processes: all end with it.
   # shellcheck disable=SC2016 # the inner shell expands them
   unshare --mount --net --ipc --pid --fork --kill-child --mount-proc bash -euc '

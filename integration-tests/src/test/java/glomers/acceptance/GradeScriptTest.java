@@ -61,7 +61,9 @@ class GradeScriptTest {
 
   @BeforeEach
   void make_a_workbook() throws Exception {
-    assumeTrue(Shell.has("unshare") && Shell.has("setpriv"), "it is for Linux");
+    Shell.assumeRuns("unshare --version");
+    Shell.assumeRuns("setpriv --version");
+    Shell.assumeRuns("script -qec true /dev/null");
     assumeTrue(
         Stream.of("/tmp", "/var/tmp", "/dev/shm").noneMatch(Part.HOME::startsWith),
         "the workbook must not be in a directory that the script hides");
@@ -96,6 +98,13 @@ class GradeScriptTest {
   }
 
   @Test
+  void the_teachers_cdpath_changes_nothing() throws Exception {
+    assumeNamespaces();
+    assertThat(grade(List.of("env", "CDPATH=.:/tmp"), "anna/3a", "3a", "root").text("status"))
+        .isEqualTo("passed");
+  }
+
+  @Test
   void a_submission_gets_no_terminal() throws Exception {
     assumeNamespaces();
     assertThat(grade("anna/3a", "3a", "root").text("terminals")).isEmpty();
@@ -114,7 +123,7 @@ class GradeScriptTest {
   @Test
   void a_user_that_does_not_exist_is_no_fault_of_the_student() throws Exception {
     assumeNamespaces();
-    assertNotGraded(grade("anna/3a", "3a", "no-such-user"), "invalid user");
+    assertNotGraded(grade("anna/3a", "3a", "no-such-user"), "no-such-user");
   }
 
   @Test

@@ -2,7 +2,7 @@ package glomers.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
+import glomers.docs.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -45,7 +45,7 @@ class LauncherIT {
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = Shell.text(process.getInputStream().readAllBytes());
     assertThat(process.waitFor()).as(output).isIn(0, 2); // valid, or nothing proved
     assertThat(directory.resolve("store/latest/history.jsonl")).content().contains("pause");
   }
@@ -58,7 +58,7 @@ class LauncherIT {
     builder.environment().merge("PATH", directory + ":", (path, first) -> first + path);
     builder.environment().putAll(environment);
     Process process = builder.redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = Shell.text(process.getInputStream().readAllBytes());
     assertThat(process.waitFor()).as(output).isZero();
     return output;
   }

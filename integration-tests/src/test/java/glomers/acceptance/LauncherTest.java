@@ -1,10 +1,9 @@
 package glomers.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.docs.Shell;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -203,7 +201,7 @@ class LauncherTest {
 
   @Test
   void the_launcher_runs_in_a_clone_that_git_for_windows_made() throws Exception {
-    assumeTrue(start("sh", "-c", "command -v git").status() == 0, "needs git");
+    Shell.assumeRuns("git --version");
     Files.copy(Part.HOME.resolve(".gitattributes"), home.resolve(".gitattributes"));
     String checkOut =
         "git init && git add glomers && rm glomers && git -c core.autocrlf=true checkout glomers";
@@ -385,9 +383,7 @@ class LauncherTest {
     assertThat(launch().output())
         .contains("-Dglomers.terminal=false\n-Dglomers.stdout.terminal=false\n");
     // On Linux, script(1) runs a command on a terminal.
-    assumeTrue(
-        Files.isExecutable(Path.of("/usr/bin/script")) && OS.LINUX.isCurrentOs(),
-        "needs the script(1) of Linux");
+    Shell.assumeRuns("script -qec true /dev/null");
     String launcher = "'" + home.resolve("glomers") + "'";
     assertThat(start("script", "-qec", launcher, "/dev/null").output())
         .contains("-Dglomers.terminal=true\r\n-Dglomers.stdout.terminal=true\r\n");
@@ -466,7 +462,7 @@ class LauncherTest {
     builder.environment().put("JAVA_HOME", home.resolve("jdk").toString());
     builder.environment().merge("PATH", home.resolve("bin") + ":", (path, bin) -> bin + path);
     Process process = builder.redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = Shell.text(process.getInputStream().readAllBytes());
     return new Run(process.waitFor(), output);
   }
 

@@ -1,7 +1,6 @@
 package glomers.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.docs.Shell;
 import java.nio.file.Files;
@@ -30,7 +29,7 @@ class NodesTest {
   @CsvSource({"node.py, python3", "node.js, node", "java-node, java"})
   void a_node_of_25_lines_speaks_the_protocol_and_nothing_more(String name, String interpreter)
       throws Exception {
-    assumeTrue(Shell.has(interpreter), "there is no " + interpreter);
+    Shell.assumeRuns(interpreter + " --version");
     Path node = Part.HOME.resolve("docs/nodes").resolve(name);
     Path input = Files.write(directory.resolve("input"), CONVERSATION);
     Process process =
@@ -70,7 +69,7 @@ class NodesTest {
             + "\"nodes\":[\"n0\",\"n1\"]}]}"
       })
   void a_solution_in_python_solves_its_challenge(String name, String settings) throws Exception {
-    assumeTrue(Shell.has("python3"), "there is no python3");
+    Shell.assumeRuns("python3 --version");
     Path node = Path.of("../docs/exercises/python", name).toAbsolutePath();
     CommandRun run = CommandRun.of(directory, ("test --bin " + node + " " + settings).split(" "));
     assertThat(run.output()).contains("Everything looks good!");

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.File;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.openqa.selenium.SessionNotCreatedException;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -31,7 +32,7 @@ public final class Chromium {
   /**
    * Starts the first browser whose version the {@code chromedriver} on the {@code PATH} supports.
    * Skips the test if there is no such browser or no driver. Any other failure to start fails the
-   * test.
+   * test with {@code -Pall}, and otherwise skips it.
    *
    * @param options the caller's options, to which this method adds those for a headless browser
    */
@@ -50,18 +51,21 @@ public final class Chromium {
     if (System.getProperty("user.name").equals("root")) {
       options.addArguments("--no-sandbox"); // root can't start Chromium otherwise
     }
+    List<String> failures = new ArrayList<>();
     for (File browser : browsers) {
       try {
         return new ChromeDriver(
             new ChromeDriverService.Builder().usingDriverExecutable(driver).build(),
             options.setBinary(browser));
-      } catch (SessionNotCreatedException e) {
-        if (!e.getMessage().contains(VERSION_MISMATCH)) {
+      } catch (WebDriverException e) {
+        failures.add(browser + ": " + e.getRawMessage());
+        if (Boolean.getBoolean("browser.must.start")
+            && !e.getMessage().contains(VERSION_MISMATCH)) {
           throw e;
         }
       }
     }
-    return abort(driver + " does not support the version of any of these browsers: " + browsers);
+    return abort(driver + " can't start any of these browsers: " + failures);
   }
 
   /** Returns the executables for a command, which is an absolute path or a name on the PATH. */

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The table of contents lists the chapters, and each chapter leads to the next and previous one.
@@ -44,7 +49,7 @@ class ChaptersTest {
   }
 
   @Test
-  void the_folder_lists_only_the_contents_and_the_chapters_with_their_numbers() throws IOException {
+  void the_pages_in_docs_are_the_contents_and_the_chapters_with_their_numbers() throws IOException {
     List<String> expected = new ArrayList<>();
     for (Chapter chapter : chapters()) {
       assertThat(chapter.file).startsWith(String.format(Locale.ROOT, "%02d-", chapter.number));
@@ -65,14 +70,13 @@ class ChaptersTest {
         .allMatch(page -> page.lines().get(2).equals("[Contents](../README.md)"));
   }
 
-  @Test
-  void every_page_is_in_the_table_of_contents() throws IOException {
-    Page contents = Page.of(PagesTest.HOME.resolve("docs/README.md"));
-    for (Page page : Page.all()) {
-      String name = page.path().getFileName().toString();
-      if (!name.equals("README.md")) {
-        assertThat(contents.text()).as(page.name()).contains(name + ")");
-      }
+  @Tag("slow") // only for contributors, because a reader may keep notes here
+  @ParameterizedTest
+  @ValueSource(strings = {"docs", "docs/reference"})
+  void every_page_is_in_the_table_of_contents(String directory) throws IOException {
+    try (Stream<Path> files = Files.list(PagesTest.HOME.resolve(directory))) {
+      assertThat(files.filter(file -> file.toString().endsWith(".md")))
+          .isSubsetOf(PagesTest.pages());
     }
   }
 

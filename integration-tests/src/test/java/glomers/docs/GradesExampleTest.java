@@ -1,7 +1,6 @@
 package glomers.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,10 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the {@code jq} command that makes a table of grades, from the page for teachers. */
 class GradesExampleTest {
-  private static final int COMMAND_NOT_FOUND = 127;
 
   @Test
   void no_cell_begins_like_a_formula(@TempDir Path directory) throws Exception {
+    Shell.assumeRuns("jq --version");
     Files.writeString(
         directory.resolve("grades.json"),
         """
@@ -31,7 +30,7 @@ class GradesExampleTest {
             .redirectErrorStream(true)
             .start();
     String table = new String(jq.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assumeFalse(jq.waitFor() == COMMAND_NOT_FOUND, "jq is not installed");
+
     assertThat(table.lines())
         .containsExactly(
             "'=1+1\tfailed\t0\t\t'@A1\\t=2", "'-1+1\trefused\t\t\t' +1", "Émile\tpassed\t9\t4.5\t");

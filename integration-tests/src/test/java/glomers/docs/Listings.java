@@ -1,6 +1,7 @@
 package glomers.docs;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,7 +76,9 @@ final class Listings {
     for (String root : ROOTS) {
       try (Stream<Path> files = Files.walk(PagesTest.HOME.resolve(root))) {
         for (Path file : files.filter(Listings::isCode).toList()) {
-          sources.put(PagesTest.HOME.relativize(file).toString(), Files.readString(file));
+          // Unlike readString, this accepts a reader's file that is not UTF-8.
+          String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+          sources.put(PagesTest.HOME.relativize(file).toString(), text);
         }
       }
     }

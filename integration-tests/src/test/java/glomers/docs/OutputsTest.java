@@ -2,7 +2,6 @@ package glomers.docs;
 
 import static glomers.workbench.golden.GoldenFile.REWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.acceptance.CommandRun;
 import java.io.IOException;
@@ -47,9 +46,9 @@ class OutputsTest {
   @ParameterizedTest
   @MethodSource("outputs")
   void a_command_prints_what_its_page_shows(Output shown) throws Exception {
-    assumeTrue(
-        !shown.command().contains(".py") || Shell.has("python3"),
-        "the page runs a Python program, and there is no python3");
+    if (shown.command().contains(".py")) {
+      Shell.assumeRuns("python3 --version");
+    }
     Optional<Path> broken = BrokenPart.of(shown.fence(), directory.resolve("broken"));
     Shell shell = Shell.in(directory, broken);
     String script = shown.before() + shown.command();

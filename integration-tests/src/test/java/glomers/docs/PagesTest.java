@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,27 +19,28 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PagesTest {
   static final Path HOME = Path.of("..").toAbsolutePath().normalize();
 
+  /** Returns the READMEs and the pages in the table of contents, but not a reader's own notes. */
   static List<Path> pages() throws IOException {
-    try (Stream<Path> files = Files.list(HOME.resolve("docs"));
-        Stream<Path> reference = Files.list(HOME.resolve("docs/reference"))) {
-      Stream<Path> readmes =
-          Stream.of(
-                  "",
-                  "common",
-                  "part-3a",
-                  "part-3b",
-                  "part-3c",
-                  "workbench",
-                  "workbench/engine",
-                  "workbench/explain",
-                  "workbench/tutor")
-              .map(directory -> HOME.resolve(directory).resolve("README.md"));
-      return Stream.of(files, reference, readmes, Stream.of(HOME.resolve("CONTRIBUTING.md")))
-          .flatMap(some -> some)
-          .filter(file -> file.toString().endsWith(".md"))
-          .sorted()
-          .toList();
-    }
+    Path contents = HOME.resolve("docs/README.md");
+    Stream<Path> listed =
+        Pattern.compile("]\\(([^)]+\\.md)\\)")
+            .matcher(Files.readString(contents))
+            .results()
+            .map(link -> contents.resolveSibling(link.group(1)).normalize());
+    Stream<Path> readmes =
+        Stream.of(
+                "",
+                "common",
+                "docs",
+                "part-3a",
+                "part-3b",
+                "part-3c",
+                "workbench",
+                "workbench/engine",
+                "workbench/explain",
+                "workbench/tutor")
+            .map(directory -> HOME.resolve(directory).resolve("README.md"));
+    return Stream.concat(listed, readmes).distinct().sorted().toList();
   }
 
   static List<Page> allPages() throws IOException {

@@ -85,6 +85,7 @@ class PicturesTest {
         .isEmpty();
   }
 
+  @Tag("slow") // only for contributors, because a reader may keep pictures here
   @Test
   void every_picture_is_shown_on_a_page_and_has_its_command() throws Exception {
     List<Path> known =
@@ -94,7 +95,7 @@ class PicturesTest {
             .toList();
     String pages = String.join("\n", PagesTest.pages().stream().map(PicturesTest::read).toList());
     try (Stream<Path> files = Files.list(PICTURES)) {
-      assertThat(files)
+      assertThat(files.filter(file -> !file.toFile().isHidden()))
           .isNotEmpty()
           .allSatisfy(
               file -> {
@@ -106,16 +107,14 @@ class PicturesTest {
 
   @Test
   void a_change_in_any_line_of_a_picture_is_found() throws Exception {
-    try (Stream<Path> files = Files.list(PICTURES)) {
-      for (Path file : files.toList()) {
-        List<String> lines = Files.readAllLines(file);
-        for (int i = 0; i < lines.size(); i++) {
-          List<String> changed = new ArrayList<>(lines);
-          changed.set(i, lines.get(i) + "~");
-          assertThat(
-                  problem(file, String.join("\n", changed), String.join("\n", lines)).orElseThrow())
-              .startsWith(PagesTest.HOME.relativize(file) + ":" + (i + 1) + ": ");
-        }
+    for (Path file : drawn().map(Drawn::file).toList()) {
+      List<String> lines = Files.readAllLines(file);
+      for (int i = 0; i < lines.size(); i++) {
+        List<String> changed = new ArrayList<>(lines);
+        changed.set(i, lines.get(i) + "~");
+        assertThat(
+                problem(file, String.join("\n", changed), String.join("\n", lines)).orElseThrow())
+            .startsWith(PagesTest.HOME.relativize(file) + ":" + (i + 1) + ": ");
       }
     }
   }

@@ -6,7 +6,6 @@ import glomers.acceptance.Executables;
 import glomers.workbench.cli.SeedRangeText;
 import glomers.workbench.scenario.SeedRange;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,8 +47,7 @@ class ShardExamplesTest {
   private void run(String command) throws Exception {
     ProcessBuilder shell = new ProcessBuilder("bash", "-c", command).directory(directory.toFile());
     Process process = shell.redirectErrorStream(true).start();
-    assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-        .isEmpty();
+    assertThat(Shell.text(process.getInputStream().readAllBytes())).isEmpty();
     assertThat(process.waitFor()).isZero();
   }
 

@@ -1,5 +1,7 @@
 package glomers.docs;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import glomers.acceptance.CommandRun;
 import glomers.acceptance.Executables;
 import java.io.File;
@@ -30,7 +32,7 @@ public final class Shell {
    * @param classes classes that precede those of the workbook on the class path; a directory of the
    *     workbook that it contains, with their source, takes the place of the real one
    */
-  static Shell in(Path directory, Optional<Path> classes) throws IOException {
+  public static Shell in(Path directory, Optional<Path> classes) throws IOException {
     for (String name : DIRECTORIES) {
       Files.createSymbolicLink(
           directory.resolve(name),
@@ -52,16 +54,20 @@ public final class Shell {
     return first.map(path -> path + File.pathSeparator + all).orElse(all);
   }
 
-  /** Whether there is such a program. */
-  public static boolean has(String program) throws IOException, InterruptedException {
-    return new ProcessBuilder("bash", "-c", "command -v " + program + " >/dev/null")
-            .start()
-            .waitFor()
-        == 0;
+  /** Skips the test unless a trial of an optional tool, such as {@code jq --version}, succeeds. */
+  public static void assumeRuns(String command) throws IOException, InterruptedException {
+    Process trial = new ProcessBuilder("sh", "-c", command + " </dev/null >/dev/null 2>&1").start();
+    assumeTrue(trial.waitFor() == 0, "a tool is missing or can't start: " + command);
+  }
+
+  /** Decodes a script's output, without bash's warnings that the user's locale is not installed. */
+  public static String text(byte[] output) {
+    return new String(output, StandardCharsets.UTF_8)
+        .replaceAll("(?m)^.*warning: setlocale: .*\\R", "");
   }
 
   /** Runs a command, and returns its STDOUT and STDERR, interleaved as on a terminal. */
-  String run(String command) throws IOException, InterruptedException {
+  public String run(String command) throws IOException, InterruptedException {
     Path out = Files.createTempFile(directory, "out", ".txt");
     new ProcessBuilder("bash", "-c", command)
         .directory(directory.toFile())
@@ -70,6 +76,6 @@ public final class Shell {
         .redirectOutput(out.toFile())
         .start()
         .waitFor();
-    return Files.readString(out, StandardCharsets.UTF_8);
+    return text(Files.readAllBytes(out));
   }
 }

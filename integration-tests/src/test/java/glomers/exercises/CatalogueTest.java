@@ -2,12 +2,13 @@ package glomers.exercises;
 
 import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.acceptance.CommandRun;
+import glomers.docs.Shell;
 import glomers.workbench.learn.steps.Ladder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +45,7 @@ class CatalogueTest {
     "crash-skips-last-record, safe, 41"
   })
   void a_mistake_fails_its_step(String name, String step, int markedLine) throws Exception {
-    String output = learn(name, "BroadcastNode");
+    String output = learn(name);
     assertGolden(MISTAKES.resolve(name).resolve("learn.txt"), output);
     String title =
         Ladder.all().stream().filter(it -> it.id().equals(step)).findAny().orElseThrow().sentence();
@@ -56,8 +57,9 @@ class CatalogueTest {
   @ParameterizedTest
   @ValueSource(strings = {"3a-endless-loop", "3a-unlocked-log-line", "3d-missing-child"})
   void an_umlaut_in_the_name_of_the_class_changes_nothing(String name) throws Exception {
-    assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "needs a UTF-8 locale");
-    assertThat(learn(name, "Lösung").replace("Lösung", "Answer")).isEqualTo(learn(name, "Answer"));
+    assertThat(learnAs(name, "Lösung").replace("Lösung", "Answer"))
+        .contains("  fails   ")
+        .isEqualTo(learnAs(name, "Answer"));
   }
 
   @Test
@@ -69,15 +71,35 @@ class CatalogueTest {
   }
 
   /** Tests a copy of the program, and returns the output without the steps' times. */
-  private String learn(String name, String className) throws Exception {
+  private String learn(String name) throws Exception {
     String source = Files.readString(MISTAKES.resolve(name).resolve("BroadcastNode.java"));
     Path copy = Files.createDirectories(Files.createTempDirectory(directory, "").resolve(name));
-    Files.writeString(
-        copy.resolve(className + ".java"), source.replace("BroadcastNode", className));
+    Files.writeString(copy.resolve("BroadcastNode.java"), source);
     String challenge = name.substring(0, name.indexOf('-'));
     CommandRun run =
         CommandRun.of(copy.getParent(), "learn", name, "--challenge", challenge, "--once");
     assertThat(run.status()).as(run.output()).isOne();
-    return run.output().replaceAll(",? +\\d+\\.\\d\\d s\n", "\n");
+    return withoutTimes(run.output());
+  }
+
+  /**
+   * Tests a renamed copy in a shell, because this JVM may lack the locale that the launcher
+   * ensures.
+   */
+  private String learnAs(String name, String className) throws Exception {
+    Path copy = Files.createTempDirectory(directory, "");
+    Files.writeString(
+        copy.resolve("learn.sh"),
+        """
+        mkdir mine
+        sed s/BroadcastNode/%2$s/g docs/mistakes/%1$s/BroadcastNode.java >mine/%2$s.java
+        LC_ALL=C.UTF-8 ./glomers learn mine --challenge %1$.2s --once
+        """
+            .formatted(name, className));
+    return withoutTimes(Shell.in(copy, Optional.empty()).run("sh learn.sh"));
+  }
+
+  private static String withoutTimes(String output) {
+    return output.replaceAll(",? +\\d+\\.\\d\\d s\n", "\n");
   }
 }

@@ -1,10 +1,10 @@
 package glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.acceptance.CommandRun;
 import glomers.acceptance.Executables;
+import glomers.docs.Shell;
 import glomers.workbench.scenario.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -249,8 +249,7 @@ class ReportPageTest {
   @Tag("slow")
   @Test
   void what_a_node_says_stays_text() throws Exception {
-    assumeTrue(
-        new ProcessBuilder("sh", "-c", "python3 -c ''").start().waitFor() == 0, "it needs python3");
+    Shell.assumeRuns("python3 --version");
     Path node = directory.resolve("<b>node.py");
     Files.writeString(node, HOSTILE);
     Executables.make(node);

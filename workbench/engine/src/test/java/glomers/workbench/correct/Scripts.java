@@ -60,7 +60,8 @@ public final class Scripts {
         Process process =
             new ProcessBuilder("python3", "-c", "import sys; print(sys.executable)").start();
         String file = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-        return Optional.of(file).filter(found -> !found.isEmpty());
+        return Optional.of(file)
+            .filter(found -> !found.isEmpty() && process.onExit().join().exitValue() == 0);
       } catch (IOException e) {
         return Optional.empty();
       }
