@@ -35,6 +35,7 @@ class TerminalIT {
       textBlock =
           """
           test 3a --time-limit 600             | running       | Stopped: no verdict.
+          compare --real                       | running       | Stopped: no verdict.
           simulate 3c --seeds 10000000         | 0% .* left    | Stopped: no verdict.
           simulate 3c --exhaustive --values 8  | exhaustively  | glomers: stopped
           bench 3a                             | round         | glomers: stopped
@@ -49,7 +50,7 @@ class TerminalIT {
 
     assertThat(terminal.await(PROMPT))
         .endsWith("\n" + lastLine + "\n130>")
-        .doesNotContain("^C", "% [", "exhaustively");
+        .doesNotContain("^C", "% [", "exhaustively", "Verdict for");
     assertThat(temporary).isEmptyDirectory();
   }
 
@@ -63,13 +64,22 @@ class TerminalIT {
     assertThat(terminal.await(PROMPT)).doesNotContain("% [", "running");
   }
 
-  @Test
-  void json_lines_are_not_mixed_with_a_bar() throws Exception {
-    terminal.send("glomers simulate 3a --seeds 20 --json", "Enter");
+  @ParameterizedTest
+  @ValueSource(strings = {"", " | while read -r l; do echo ${l%%,*}; done"})
+  void json_lines_are_not_mixed_with_a_bar(String pipe) throws Exception {
+    terminal.send("glomers simulate 3a --seeds 20 --json" + pipe, "Enter");
 
     assertThat(terminal.await(PROMPT).lines())
+        .noneMatch(line -> line.contains(" failed"))
         .filteredOn(line -> line.startsWith("{\"seed\""))
         .hasSize(20);
+  }
+
+  @Test
+  void a_bar_in_the_top_row_leaves_nothing_in_the_history() throws Exception {
+    terminal.send("clear; glomers simulate 3a --seeds 20 >out; echo", "Enter");
+
+    assertThat(terminal.await(PROMPT)).doesNotContain("% [");
   }
 
   @Test

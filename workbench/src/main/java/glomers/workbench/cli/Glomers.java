@@ -13,7 +13,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -111,7 +110,7 @@ public final class Glomers implements Runnable {
 
   /** Whether the disk of the file that STDOUT leads to is full. To close a pipe is no error. */
   private static boolean isCutOff(PrintStream out) {
-    return out.checkError() && Files.isRegularFile(Path.of("/dev/stdout"));
+    return out.checkError() && Terminal.isStdoutFile();
   }
 
   private static void end(int status, StopSignal stop) {

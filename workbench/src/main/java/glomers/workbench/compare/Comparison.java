@@ -159,12 +159,13 @@ public record Comparison(
         System.out.print(new Overview(lessons, costs, lineup.aimsAtTargets()).text(paint));
         notes.stream().map(Overview::wrapped).forEach(System.out::println);
       }
-      printVerdict(status, troubled);
-      printEnd(page, sweeps.isEmpty());
-      System.out.println(
-          stopped
-              ? paint.stopped()
-              : paint.lastLine(status.verdict(), missesTargets(lineup, lessons)));
+      if (stopped) {
+        System.out.println(paint.stopped());
+      } else {
+        printVerdict(status, troubled);
+        printEnd(page, sweeps.isEmpty());
+        System.out.println(paint.lastLine(status.verdict(), missesTargets(lineup, lessons)));
+      }
     }
     output.open(page);
     return status.code();

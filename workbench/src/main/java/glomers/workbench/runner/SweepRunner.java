@@ -32,6 +32,8 @@ public record SweepRunner(SeedRange seeds, Output output, StopSignal stop) {
     AtomicLong failures = new AtomicLong();
     StopSignal.Running running = stop.running(Thread.currentThread()::interrupt);
     output.say(Lines.wrapped(title + ", seeds " + seeds.first() + " to " + seeds.last()));
+    // JSON lines would collide with the bar, even if they reach the terminal through a pipe.
+    boolean showsBar = !output.json() || Terminal.isStdoutFile();
     try (ProgressLine line = new ProgressLine(name)) {
       Sweep.runWhile(
           seeds,
@@ -41,8 +43,7 @@ public record SweepRunner(SeedRange seeds, Output output, StopSignal stop) {
             long seed = results.get(0).seed();
             failures.addAndGet(
                 results.stream().filter(it -> it.verdict() != Verdict.VALID).count());
-            // On a terminal, JSON lines show the progress, and a bar would get in their way.
-            if (!output.json() || !Terminal.STDOUT) {
+            if (showsBar) {
               long done = seed - seeds.first() + 1;
               line.showWithEstimate(done, seeds.size(), "seeds", failures + " failed");
             }

@@ -1,5 +1,7 @@
 package glomers.workbench.runner;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine.Help.Ansi;
 
@@ -12,9 +14,14 @@ public final class Terminal {
   static final boolean STDERR =
       Boolean.getBoolean("glomers.terminal") && !"dumb".equals(System.getenv("TERM"));
 
-  static final boolean STDOUT = Boolean.getBoolean("glomers.stdout.terminal");
+  private static final boolean STDOUT = Boolean.getBoolean("glomers.stdout.terminal");
 
   private Terminal() {}
+
+  /** Whether STDOUT is a file, rather than a terminal or a pipe. */
+  public static boolean isStdoutFile() {
+    return Files.isRegularFile(Path.of("/dev/stdout"));
+  }
 
   /** Whether STDOUT is in colour: on a terminal, unless {@code NO_COLOR} is set. */
   public static Ansi ansi() {

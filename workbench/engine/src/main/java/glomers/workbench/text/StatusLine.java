@@ -3,9 +3,11 @@ package glomers.workbench.text;
 /** The escape sequences for a line that a terminal shows only until the next output replaces it. */
 public final class StatusLine {
   /**
-   * Erases from the cursor's row downwards, because a narrowed window may have wrapped the line.
+   * Erases from the cursor's row downwards, because a narrowed window may have wrapped the line. It
+   * erases the first column separately, or else tmux would copy a line in the top row to its
+   * history.
    */
-  public static final String ERASE = "\r\033[J";
+  public static final String ERASE = "\r\033[K\033[C\033[J\r";
 
   private StatusLine() {}
 

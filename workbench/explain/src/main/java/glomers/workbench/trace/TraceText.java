@@ -17,7 +17,7 @@ final class TraceText {
   /** The maximum number of the program's log messages that get priority when space is short. */
   private static final int MAX_PRIORITY_LOGS = 3;
 
-  private static final int MIN_WIDTH = 60;
+  private static final int MIN_WIDTH = 50;
 
   private final Trace trace;
   private final int width;
