@@ -4,6 +4,8 @@
 #   docs/grade.sh DIR CHALLENGE USER [further arguments for learn, such as --real]
 # If the fault is not the submission's, its status is "not-graded", with the reason, and the script ends with 1.
 set -euo pipefail
+# JSON must be UTF-8, and the reason may quote a tool's error message.
+export LC_ALL=C.UTF-8
 
 name=$(basename -- "$(realpath -m -- "$1")")
 # Prints the object of a submission without a verdict: STATUS REASON.

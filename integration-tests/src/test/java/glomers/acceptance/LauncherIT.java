@@ -1,5 +1,6 @@
 package glomers.acceptance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.docs.Shell;
@@ -47,7 +48,7 @@ class LauncherIT {
             .start();
     String output = Shell.text(process.getInputStream().readAllBytes());
     assertThat(process.waitFor()).as(output).isIn(0, 2); // valid, or nothing proved
-    assertThat(directory.resolve("store/latest/history.jsonl")).content().contains("pause");
+    assertThat(directory.resolve("store/latest/history.jsonl")).content(UTF_8).contains("pause");
   }
 
   private String version(Map<String, String> environment) throws Exception {

@@ -1,5 +1,6 @@
 package glomers.acceptance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.docs.Shell;
@@ -441,7 +442,7 @@ class LauncherTest {
     script("bin/mvn", "echo \"$@\" >arguments\n" + MAVEN);
     launch();
     assertThat(home.resolve("arguments"))
-        .content()
+        .content(UTF_8)
         .endsWith(" -am -pl workbench,part-3a,part-3b,part-3c\n");
   }
 

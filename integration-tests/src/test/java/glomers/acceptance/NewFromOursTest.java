@@ -1,5 +1,6 @@
 package glomers.acceptance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.OurProgram;
@@ -27,7 +28,7 @@ class NewFromOursTest {
     CommandRun.of(
         directory, "new", "3c", "mine", "--from", Part.HOME.resolve("part-3b").toString());
     assertThat(directory.resolve(SOURCE))
-        .content()
+        .content(UTF_8)
         .contains("Challenge 3c:", "node.send(", "StdioNode.main(BroadcastNode::new, args)")
         .doesNotContain("3b");
   }

@@ -93,12 +93,14 @@ class TerminalIT {
     Executables.make(
         Files.writeString(
             directory.resolve("silent"), "#!/bin/sh\nwhile read -r line; do :; done\n"));
-    terminal.send("glomers learn ./silent --challenge 3a", "Enter");
+    terminal.send("glomers learn ./silent --challenge 3a; echo status $?", "Enter");
     terminal.await("trying");
 
     terminal.send(key);
 
-    assertThat(terminal.await("1>|130>")).endsWith(key.equals("q") ? "\n1>" : "\n130>");
+    assertThat(terminal.await(PROMPT))
+        .endsWith("\nstatus " + (key.equals("q") ? 1 : 130) + "\n0>")
+        .doesNotContain("trying");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package glomers.compatibility;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.Executables;
@@ -75,7 +76,7 @@ class StoredProjectIT {
             .start()
             .waitFor();
     assertThat(log)
-        .content()
+        .content(UTF_8)
         .as(Promises.KEEP)
         .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     assertThat(status).isZero();

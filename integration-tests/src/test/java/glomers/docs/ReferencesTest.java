@@ -1,5 +1,6 @@
 package glomers.docs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -126,7 +127,7 @@ class ReferencesTest {
       if (edn.info().startsWith("clojure ")) {
         Path file = page.path().resolveSibling(edn.info().substring("clojure ".length()));
         String[] pieces = edn.text().replaceAll(" +;.*", "").split("(?m)^\\.\\.\\.\n", -1);
-        assertThat(file).content().as(edn.place(0)).containsSubsequence(pieces);
+        assertThat(file).content(UTF_8).as(edn.place(0)).containsSubsequence(pieces);
       }
     }
   }

@@ -1,5 +1,6 @@
 package glomers.page;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
@@ -240,7 +241,7 @@ class ReplayTest {
     Report report = Report.of(words.toArray(String[]::new));
     assertThat(report.run().output())
         .contains("n1 is asked to read (it crashed when the request arrived)\n");
-    assertThat(report.page()).content().contains("\"was down\"");
+    assertThat(report.page()).content(UTF_8).contains("\"was down\"");
   }
 
   @Test

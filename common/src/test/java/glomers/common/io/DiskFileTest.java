@@ -1,5 +1,6 @@
 package glomers.common.io;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -71,7 +72,7 @@ class DiskFileTest {
   void a_line_that_a_crash_cut_is_removed_from_the_file(@TempDir Path disk) throws Exception {
     Path file = Files.writeString(disk.resolve("records"), "7\n12");
     new DiskFile(disk).read();
-    assertThat(file).content().isEqualTo("7\n");
+    assertThat(file).content(UTF_8).isEqualTo("7\n");
   }
 
   /** A file on a disk that has no room for the whole of the first write. */

@@ -46,7 +46,7 @@ class NoisyProcessTest {
             "{\"src\":\"n0\",\"dest\":\"c1\",\"body\":"
                 + "{\"type\":\"read_ok\",\"in_reply_to\":4,\"messages\":[]}}");
     assertThat(err)
-        .content()
+        .content(UTF_8)
         .contains("noise of the constructor")
         .contains("noise of the start")
         .contains("noise of a handler")
@@ -67,7 +67,9 @@ class NoisyProcessTest {
       assertThat(process.waitFor(Threads.PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
     assertThat(process.exitValue()).isOne();
-    assertThat(err).content().contains("STDOUT can't be written, so no more messages are sent: ");
+    assertThat(err)
+        .content(UTF_8)
+        .contains("STDOUT can't be written, so no more messages are sent: ");
   }
 
   private static Process start(Path err) throws IOException {

@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,7 +22,7 @@ class FullDiskTest {
   void a_page_that_does_not_fit_is_not_there_and_one_line_says_why() throws Exception {
     assertThat(run("simulate", "relay", "--time-limit", "1", "--seed", "1")).isEqualTo(255);
     assertThat(directory.resolve("stderr"))
-        .content()
+        .content(UTF_8)
         .matches("glomers: store/simulated-relay/.*/report.html can't be written: .*\n");
     try (var files = Files.walk(directory.resolve("store"))) {
       assertThat(files).noneMatch(file -> file.getFileName().toString().matches("latest|report.*"));
@@ -34,7 +35,7 @@ class FullDiskTest {
     Files.writeString(directory.resolve("stdout"), "x".repeat(BLOCKS * 1024));
     assertThat(run("simulate", "relay", "--seeds", "2", "--json")).isEqualTo(255);
     assertThat(directory.resolve("stderr"))
-        .content()
+        .content(UTF_8)
         .endsWith(
             "glomers: can't write to STDOUT, so the output is incomplete. The disk may be full.\n");
   }

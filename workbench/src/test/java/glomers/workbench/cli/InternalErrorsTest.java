@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ class InternalErrorsTest {
       Path file = files.findFirst().orElseThrow();
       assertThat(lines).hasSize(2).allMatch(line -> line.length() < 500);
       assertThat(lines.get(1)).endsWith(file.toString());
-      assertThat(file).content().contains("\tat glomers.workbench.cli.InternalErrorsTest");
+      assertThat(file).content(UTF_8).contains("\tat glomers.workbench.cli.InternalErrorsTest");
     }
   }
 

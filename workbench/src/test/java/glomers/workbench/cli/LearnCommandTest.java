@@ -277,7 +277,9 @@ class LearnCommandTest {
           .containsExactlyInAnyOrder(
               "counterexample.json", "progress.properties", "index.html", "data.js", "version.js");
     }
-    assertThat(kept.resolve("progress.properties")).content().contains("saves=2", "best=5");
+    assertThat(kept.resolve("progress.properties"))
+        .content(StandardCharsets.UTF_8)
+        .contains("saves=2", "best=5");
   }
 
   @Tag("slow")
@@ -293,7 +295,7 @@ class LearnCommandTest {
       assertThat(files.filter(file -> file.endsWith("progress.properties")))
           .hasSize(3)
           .contains(directory.resolve("store/learn-node/progress.properties"))
-          .allSatisfy(file -> assertThat(file).content().contains("saves=1"));
+          .allSatisfy(file -> assertThat(file).content(StandardCharsets.UTF_8).contains("saves=1"));
     }
   }
 

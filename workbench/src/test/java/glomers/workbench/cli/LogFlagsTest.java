@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ class LogFlagsTest {
   void the_store_has_the_results_as_edn() throws Exception {
     test();
     assertThat(directory.resolve("store/latest/results.edn"))
-        .content()
+        .content(UTF_8)
         .startsWith("{:stats {:valid? true,")
         .contains("\n :valid? false,\n");
   }

@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import static glomers.workbench.golden.GoldenFile.assertGolden;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.text.Directories;
@@ -195,7 +196,7 @@ class MaelstromCausesTest {
     Files.createSymbolicLink(directory.resolve("latest"), run());
     String out = CommandLineRun.of(directory, "analyze", "latest").out();
     assertThat(directory.resolve(out.replaceFirst("(?s).*report +(\\S+).*", "$1")))
-        .content()
+        .content(UTF_8)
         .contains("20260102T100001")
         .doesNotContain("latest");
   }

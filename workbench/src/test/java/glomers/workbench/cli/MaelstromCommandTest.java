@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.analyze.Maelstrom;
@@ -165,7 +166,7 @@ class MaelstromCommandTest {
   void without_a_nemesis_maelstrom_gets_none() throws Exception {
     maelstrom(fake, "3c", "--nemesis", "none");
     assertThat(home.resolve("arguments"))
-        .content()
+        .content(UTF_8)
         .contains("--topology")
         .doesNotContain("nemesis");
   }
@@ -255,7 +256,7 @@ class MaelstromCommandTest {
       throws Exception {
     CommandLineRun run = maelstrom(fake, ("3c " + flags).split(" "));
     assertThat(run.err()).contains(note).hasLineCount(1);
-    assertThat(home.resolve("arguments")).content().doesNotContain(word);
+    assertThat(home.resolve("arguments")).content(UTF_8).doesNotContain(word);
   }
 
   @Tag("slow")
@@ -283,7 +284,7 @@ class MaelstromCommandTest {
   void a_seed_is_left_out_and_a_note_says_so() throws Exception {
     CommandLineRun run = maelstrom(fake, "3c", "--seed", "4");
     assertThat(run.err()).contains("takes no seed").hasLineCount(1);
-    assertThat(home.resolve("arguments")).content().contains("--bin").doesNotContain("seed");
+    assertThat(home.resolve("arguments")).content(UTF_8).contains("--bin").doesNotContain("seed");
     assertThat(maelstrom(fake, "3c").err()).isEmpty();
   }
 

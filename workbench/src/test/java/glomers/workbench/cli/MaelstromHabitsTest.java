@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class MaelstromHabitsTest {
     assertThat(run.status()).as(run.err()).isEqualTo(1);
     assertThat(directory.resolve("store/latest/report.html")).isNotEmptyFile();
     assertThat(directory.resolve("store/latest/node-logs/n0.log"))
-        .content()
+        .content(UTF_8)
         .contains("arguments: lin-kv");
     CommandLineRun again = glomers("analyze store/latest");
     assertThat(again.status()).as(again.err()).isEqualTo(1);

@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import static glomers.workbench.golden.GoldenFile.assertGolden;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.text.Directories;
@@ -40,8 +41,8 @@ class MaelstromStoreTest {
     assertGolden("partition", run.out());
     assertThat(run.status()).isEqualTo(1);
     Path page = directory.resolve(run.out().replaceFirst("(?s).*report +(\\S+).*", "$1"));
-    assertThat(page).content().contains("\"messages\":{").doesNotContain("\"seed\"");
-    assertThat(page.resolveSibling("messages.svg")).content().contains("partition 1");
+    assertThat(page).content(UTF_8).contains("\"messages\":{").doesNotContain("\"seed\"");
+    assertThat(page.resolveSibling("messages.svg")).content(UTF_8).contains("partition 1");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ class NodeFlagsTest {
             "--shrink");
     assertThat(run.out()).contains("Smallest case with the same failure (lost").contains("2 nodes");
     assertThat(directory.resolve("store/latest/shrunk.json"))
-        .content()
+        .content(UTF_8)
         .containsPattern("\"nodes\": \\[\"[uvw]\", \"[uvw]\"]")
         .doesNotContain("n0");
     String again = directory.resolve("store/latest/shrunk.json").toRealPath().toString();

@@ -1,5 +1,6 @@
 package glomers.workbench.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.Source;
@@ -236,18 +237,20 @@ class OwnProgramTest {
   @Test
   void a_project_for_3d_or_3e_remembers_its_challenge() throws Exception {
     assertThat(glomers("new", "3d", "my-3d").status()).isZero();
-    assertThat(directory.resolve("my-3d/README.md")).content().contains("new 3e ../my-3e --from .");
+    assertThat(directory.resolve("my-3d/README.md"))
+        .content(UTF_8)
+        .contains("new 3e ../my-3e --from .");
     assertThat(glomers("new", "3e", "my-3e", "--from", "my-3d").status()).isZero();
     assertThat(glomers("learn", "my-3e", "--steps").out()).startsWith("steps for 3e:");
     assertThat(directory.resolve("my-3e/src/main/java/broadcast/BroadcastNode.java"))
-        .content()
+        .content(UTF_8)
         .contains("Challenge 3e: 25 nodes")
         .doesNotContain("Challenge 3d");
     assertThat(glomers("new", "3d", "loose", "--from", "my-3d/src/main/java/broadcast").status())
         .isZero();
     assertThat(directory.resolve("loose/src/main/java/BroadcastNode.java")).exists();
     assertThat(directory.resolve("loose/README.md"))
-        .content()
+        .content(UTF_8)
         .contains("(src/main/java/BroadcastNode.java)");
   }
 

@@ -82,8 +82,14 @@ class StopSignalTest {
     assertThat(results.get("valid?").stringValue()).isEqualTo("unknown");
     assertThat(results.get("stopped").booleanValue()).isTrue();
     assertThat(results.get("findings")).hasSize(1);
-    assertThat(stopped.resolve("history.jsonl")).content().contains("\"ok\"").endsWith("}\n");
-    assertThat(stopped.resolve("messages.jsonl")).content().contains("read_ok").endsWith("}\n");
+    assertThat(stopped.resolve("history.jsonl"))
+        .content(StandardCharsets.UTF_8)
+        .contains("\"ok\"")
+        .endsWith("}\n");
+    assertThat(stopped.resolve("messages.jsonl"))
+        .content(StandardCharsets.UTF_8)
+        .contains("read_ok")
+        .endsWith("}\n");
     assertThat(nodes).hasSize(2);
     for (String node : nodes) {
       Optional<ProcessHandle> left = ProcessHandle.of(Long.parseLong(node));

@@ -53,7 +53,11 @@ class NewProjectTest {
             ".mvn/maven.config",
             "lib")
         .filteredOn(file -> Files.isRegularFile(project.resolve(file)))
-        .allSatisfy(file -> assertThat(project.resolve(file)).content().doesNotContain("{{"));
+        .allSatisfy(
+            file ->
+                assertThat(project.resolve(file))
+                    .content(StandardCharsets.UTF_8)
+                    .doesNotContain("{{"));
     assertThat(project.resolve("node")).isExecutable();
     Compiled compiled = (Compiled) ProgramCompiler.ofThisJdk().compile(JavaProject.of(project));
     assertThat(compiled.notSimulated()).isEmpty();
@@ -102,12 +106,12 @@ class NewProjectTest {
     new NewProject("3a", old, WORKBOOK).make();
     String source = Files.readString(old.resolve(file));
     Files.writeString(old.resolve(file), source.replaceFirst(" \\* Challenge 3a: .*\n", task));
-    assertThat(old.resolve(file)).content().contains(task);
+    assertThat(old.resolve(file)).content(StandardCharsets.UTF_8).contains(task);
 
     Path copy = directory.resolve("copy");
     new NewProject("3a", copy, WORKBOOK).makeFrom(JavaProject.of(old));
 
-    assertThat(copy.resolve(file)).hasContent(source);
+    assertThat(Files.readString(copy.resolve(file))).isEqualTo(source);
   }
 
   @Test
@@ -115,7 +119,7 @@ class NewProjectTest {
     Path first = directory.resolve("first");
     new NewProject("3a", first, WORKBOOK).make();
     Path source = first.resolve("src/main/java/broadcast/BroadcastNode.java");
-    assertThat(source).content().contains("Challenge 3a: ");
+    assertThat(source).content(StandardCharsets.UTF_8).contains("Challenge 3a: ");
     String changed =
         Files.readString(source).replace("BroadcastNode", "Mine").replace("broadcast;", "my.own;");
     Files.delete(source);
@@ -126,16 +130,20 @@ class NewProjectTest {
     Path next = directory.resolve("next");
     new NewProject("3b", next, WORKBOOK).makeFrom(JavaProject.of(first));
     assertThat(next.resolve("src/main/java/my/own/Mine.java"))
-        .content()
+        .content(StandardCharsets.UTF_8)
         .contains("Challenge 3b: several nodes.", "class Mine")
         .doesNotContain("3a");
     assertThat(next.resolve("src/main/java/broadcast")).doesNotExist();
-    assertThat(next.resolve("node")).content().contains("class=my.own.Mine\n");
+    assertThat(next.resolve("node"))
+        .content(StandardCharsets.UTF_8)
+        .contains("class=my.own.Mine\n");
     assertThat(next.resolve("src/test/java/my/own/MineTest.java"))
-        .content()
+        .content(StandardCharsets.UTF_8)
         .startsWith("package my.own;\n")
         .contains("class MineTest", "(Mine.class)");
-    assertThat(next.resolve("README.md")).content().contains("challenge 3b", "new 3c");
+    assertThat(next.resolve("README.md"))
+        .content(StandardCharsets.UTF_8)
+        .contains("challenge 3b", "new 3c");
   }
 
   @Test
@@ -165,7 +173,9 @@ class NewProjectTest {
         .startsWith(text.substring(0, text.indexOf("3a: ")) + "3b: several nodes.")
         .endsWith("and\r\n * soon.\r\n" + text.substring(text.indexOf(" *\r\n")));
     assertThat(Files.readString(first.resolve(program))).isEqualTo(text);
-    assertThat(next.resolve("README.md")).content().doesNotContain("BroadcastNodeTest");
+    assertThat(next.resolve("README.md"))
+        .content(StandardCharsets.UTF_8)
+        .doesNotContain("BroadcastNodeTest");
   }
 
   @Test
@@ -291,16 +301,19 @@ class NewProjectTest {
     Files.writeString(source, "class A {}");
     new NewProject("3a", project, release).make();
     Path pom = project.resolve("pom.xml");
-    assertThat(pom).content().contains("<version>1.0.0</version>").doesNotContain(WORKBOOK + "/");
+    assertThat(pom)
+        .content(StandardCharsets.UTF_8)
+        .contains("<version>1.0.0</version>")
+        .doesNotContain(WORKBOOK + "/");
     DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(pom.toFile());
     assertThat(project.resolve("lib/glomers/workbench/1.0.0/workbench-1.0.0.pom"))
-        .content()
+        .content(StandardCharsets.UTF_8)
         .contains("<artifactId>common</artifactId>\n      <version>1.0.0</version>");
     Files.delete(project.resolve("lib/common.jar"));
     String version = new NewProject("", project, WORKBOOK).update();
     assertThat(version).matches("1\\.0\\.0-[0-9a-f]{8}"); // a clone's
     assertThat(pom)
-        .content()
+        .content(StandardCharsets.UTF_8)
         .contains("<version>" + version + "</version>")
         .doesNotContain("1.0.0<");
     assertThat(project.resolve("lib/glomers/common/" + version + "/common-" + version + ".jar"))

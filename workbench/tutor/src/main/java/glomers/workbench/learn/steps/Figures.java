@@ -53,7 +53,8 @@ public final class Figures {
             Locale.ROOT, "%.1f messages per operation and ", outcome.messagesPerOperation())
         + (latencies.isEmpty()
             ? "no stable values"
-            : "a median stable latency of %s ms (maximum %s ms)"
-                .formatted(latencies.get("0.5"), latencies.get("1")));
+            : String.format(
+                "a median stable latency of %s ms (maximum %s ms)",
+                latencies.get("0.5"), latencies.get("1")));
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.learn.watch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.learn.FixedSource;
@@ -24,7 +25,7 @@ class ClimbPageTest {
     page.showBroken(List.of("mine does not compile"));
     page.showProgress(3);
     assertThat(directory.resolve("data.js"))
-        .content()
+        .content(UTF_8)
         .contains("\"broken\":[\"mine does not compile\"]", "\"climbing\":3");
   }
 }
