@@ -20,8 +20,10 @@ public interface Cluster {
    */
   Map<String, Network.Endpoint> start(Listener listener);
 
-  /** Called when all nodes are set up, just before the clients' first operation. */
-  default void operationsBegin() {}
+  /** Called when all nodes are set up. Runs {@code operations} as soon as the clients may begin. */
+  default void afterSetup(Runnable operations) {
+    operations.run();
+  }
 
   /** Stops all nodes at once. Idempotent. */
   void stop();

@@ -68,9 +68,16 @@ public final class SimulatedCluster implements Cluster {
     return endpoints;
   }
 
+  /** Waits for the largest timer offset, so that no value waits longer than a timer's own delay. */
   @Override
-  public void operationsBegin() {
+  public void afterSetup(Runnable operations) {
     nodes.values().forEach(node -> node.setTimerPhase(0));
+    long wait = nodes.values().stream().mapToLong(SimulatedNode::largestOffset).max().orElse(0);
+    if (wait == 0) {
+      operations.run();
+    } else {
+      loop.after(wait, operations);
+    }
   }
 
   @Override

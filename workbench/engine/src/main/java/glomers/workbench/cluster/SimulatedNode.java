@@ -63,6 +63,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   private int timersInWindow;
   private NodeTimer firing; // null outside a timer's task
   private double timerPhase;
+  private long largestOffset;
   private boolean paused;
   private String printed = "";
   private final NodeOutputs outputs;
@@ -128,6 +129,11 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
    */
   void setTimerPhase(double fraction) {
     timerPhase = fraction;
+  }
+
+  /** Returns the most that the phase has added to the delay of a timer, in nanoseconds. */
+  long largestOffset() {
+    return largestOffset;
   }
 
   void pause() {
@@ -318,6 +324,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
       this.task = task;
       generation = firing == null ? null : firing.offspring();
       long offset = Math.min((long) (timerPhase * delay.toNanos()), MAX_OFFSET_NANOS);
+      largestOffset = Math.max(largestOffset, offset);
       logFile.setsTimer(offset);
       event = loop.after(Math.min(delay.toNanos(), Long.MAX_VALUE - offset) + offset, this);
     }

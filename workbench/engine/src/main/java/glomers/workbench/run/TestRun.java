@@ -227,13 +227,16 @@ public final class TestRun {
   }
 
   private void announceTopology() {
-    watchers.inThisPhase(initializer.topology(scenario.nodeIds(), this::startWorkload));
+    watchers.inThisPhase(initializer.topology(scenario.nodeIds(), this::endSetup));
+  }
+
+  private void endSetup() {
+    watchers.inThisPhase(Watcher.NONE);
+    cluster.afterSetup(this::startWorkload);
   }
 
   private void startWorkload() {
-    watchers.inThisPhase(Watcher.NONE);
     enter(Phase.RUNNING);
-    cluster.operationsBegin();
     began = loop.now();
     journal.begin(began);
     long limit = scenario.timeLimitNanos();

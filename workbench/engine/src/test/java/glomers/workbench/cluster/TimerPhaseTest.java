@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the timers of five nodes fire. */
 class TimerPhaseTest {
@@ -45,12 +49,62 @@ class TimerPhaseTest {
   }
 
   @Test
-  void a_timer_that_is_set_during_the_operations_is_on_time() {
+  void a_timer_that_is_set_after_the_setup_is_on_time() {
     List<Long> second =
         times(
             Challenge.C3D,
             (node, task) -> after(DELAY).accept(node, () -> after(DELAY).accept(node, task)));
     assertThat(second).map(time -> time - DELAY).isEqualTo(times(Challenge.C3D, after(DELAY)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {30, 110, 400, 900, 1500, 2500})
+  void a_batch_from_the_origin_takes_at_most_one_interval_and_one_latency(long millis) {
+    for (long seed = 0; seed < 3; seed++) {
+      Scenario scenario = ScenarioBuilder.of(Challenge.C3E).nodes(5).seconds(4).seed(seed).build();
+      Outcome outcome = Simulation.run(scenario, () -> new OriginBatches(millis));
+
+      assertThat(outcome.workload().stableLatencies().get("1")).isBetween(millis / 2, millis + 100);
+    }
+  }
+
+  /** At each tick, sends the clients' new values to all peers. */
+  private static final class OriginBatches implements SampleProgram {
+    private final long millis;
+    private final List<Long> values = new ArrayList<>();
+    private final List<Long> fresh = new ArrayList<>();
+
+    record Batch(List<Long> values) implements Body {}
+
+    OriginBatches(long millis) {
+      this.millis = millis;
+    }
+
+    @Override
+    public void start(Node node, List<String> args) {
+      node.on(
+          Body.Topology.class,
+          request -> {
+            node.every(Duration.ofMillis(millis), () -> flush(node));
+            node.reply(request, new Body.TopologyOk());
+          });
+      node.on(
+          Body.Broadcast.class,
+          request -> {
+            values.add(request.body().message());
+            fresh.add(request.body().message());
+            node.reply(request, new Body.BroadcastOk());
+          });
+      node.on(Batch.class, request -> values.addAll(request.body().values()));
+      node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(values)));
+    }
+
+    private void flush(Node node) {
+      if (!fresh.isEmpty()) {
+        node.peers().forEach(peer -> node.send(peer, new Batch(List.copyOf(fresh))));
+        fresh.clear();
+      }
+    }
   }
 
   private static BiConsumer<Node, Runnable> after(long nanos) {

@@ -9,8 +9,8 @@ public final class ThrownText {
   private ThrownText() {}
 
   public static String of(LoggedException thrown) {
-    String when =
-        thrown.time().isPresent() ? "At " + seconds(thrown.time().getAsLong()) + ", " : "";
-    return when + thrown.words() + ".";
+    long time = thrown.time().orElse(0);
+    String when = time < 0 ? "During start-up, " : "At " + seconds(time) + ", ";
+    return (thrown.time().isPresent() ? when : "") + thrown.words() + ".";
   }
 }

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
  */
 public final class Shrinker {
   private static final long LEAST_PLAIN_VALUE = 100;
+  private static final int MANY_NODES = 8;
 
   private static final List<Reduction> REDUCTIONS =
       List.of(new FewerEvents(), new FewerNodes(), Shrinker::simplerSettings, new ShorterTimes());
@@ -115,7 +116,8 @@ public final class Shrinker {
   /** Applies the reductions until none of them helps. */
   private void reduce() {
     // Usually fewer events cost the fewest runs, but fewer nodes make each run much shorter.
-    if (budget.isTight()) {
+    // And once few events remain, a failure among many nodes tends to need those very nodes.
+    if (budget.isTight() || best.nodeCount() >= MANY_NODES) {
       best = new FewerNodes().reduce(best, this::fails);
     }
     Scenario before;

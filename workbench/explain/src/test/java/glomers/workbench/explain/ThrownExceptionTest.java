@@ -30,6 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,22 @@ class ThrownExceptionTest {
   private static final String LOST = "{'type':'broadcast','message':7}";
 
   @TempDir Path directory;
+
+  @Test
+  void an_exception_before_the_first_operation_gets_no_negative_time() {
+    LoggedException thrown =
+        new LoggedException(
+            "n0",
+            OptionalLong.of(-1_000_000),
+            LoggedException.Source.TIMER,
+            "",
+            "Error",
+            Optional.empty(),
+            Optional.empty(),
+            false);
+
+    assertThat(ThrownText.of(thrown)).isEqualTo("During start-up, n0's timer task threw Error.");
+  }
 
   @Test
   void a_timer_task_that_ended_is_named_with_the_values_that_it_did_not_send_again()

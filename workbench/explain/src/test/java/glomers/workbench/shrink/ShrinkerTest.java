@@ -245,6 +245,16 @@ class ShrinkerTest {
         .noneMatch(line -> line.contains("n0 shows"));
   }
 
+  @Test
+  void a_large_cluster_loses_nodes_before_it_loses_events() {
+    Outcome outcome = run(partitioned(1).nodes(8).seconds(4).interval(1).build());
+    List<Scenario> failing = new ArrayList<>();
+
+    Shrinker.shrink(outcome, Budget.ample(ShrinkerTest::run), (runs, best) -> failing.add(best));
+
+    assertThat(failing.stream().distinct().toList().get(1).nodeCount()).isLessThan(8);
+  }
+
   private static ScenarioBuilder partitioned(long seed) {
     return settings(seed).faults(FaultKind.PARTITION);
   }
