@@ -37,7 +37,7 @@ class CatalogueTest {
     "3c-duplicate-on-retry, partition, 0",
     "3c-short-circuit-merge, peers, 49",
     "3c-short-timeout, quiet, 0",
-    "3c-ten-tries, challenge-3c, 0",
+    "3c-ten-tries, partition, 0",
     "3c-three-tries, partition, 52",
     "3d-missing-child, targets-3d, 50",
     "3e-slow-tree, targets-3e, 0",

@@ -28,6 +28,26 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EdgesTest {
   @TempDir private Path directory;
 
+  @ParameterizedTest
+  @CsvSource({
+    "C3B, challenge-3b, '[20.0, 1.5, 19.46]'",
+    "C3C, challenge-3b, [5.0]",
+    "C3C, partition, '[2.0, 4.75, 2.0, 1.0]'",
+    "C3C, challenge-3c, '[20.0, 8.0]'"
+  })
+  void processes_get_long_runs_only_in_the_step_of_their_goal(
+      Challenge goal, String id, String seconds) {
+    Step step =
+        Ladder.ofProcesses(goal).steps().stream()
+            .filter(it -> it.id().equals(id))
+            .findAny()
+            .orElseThrow();
+
+    assertThat(
+            step.check().real().stream().map(run -> run.scenario().timeLimitNanos() / 1e9).toList())
+        .hasToString(seconds);
+  }
+
   @Tag("slow") // the failures are shrunk
   @ParameterizedTest(name = "a program that {0} stops at {1}")
   @CsvSource(
@@ -38,6 +58,7 @@ class EdgesTest {
           stores positions             | peers           | values that don't count up from 0.
           has room for 128 values      | challenge-3b    | 140 values.
           compares sums                | partition       | a partition that leaves n0 with values 0 and 3
+          tries for seven seconds      | partition       | only one value, and a partition of 15 s.
           expects values to grow       | faults          | messages that overtake each other.
           tries for seven seconds      | challenge-3c    | only one value, and a partition of 8 s.
           retries only to ten peers    | targets-3d      | 25 nodes and a partition.

@@ -91,7 +91,7 @@ public record CostSeeds(Challenge challenge, ScenarioCheck seeded, Check edges) 
     }
     Outcome outcome = invalid.get(costs.first(Verdict.INVALID).get().seed());
     StepJudge judge = StepJudge.ofVerdict(outcome);
-    Finding failure = judge.against(outcome).or(outcome::reason).orElseThrow();
+    Finding failure = judge.against(outcome).orElseThrow();
     return new StepResult.Failed(
         new Counterexamples(subject, files).ofSimulation(outcome, failure, judge));
   }

@@ -19,6 +19,9 @@ final class Edges {
    *
    * <p>The rows named {@code faults} try several broadcast intervals, because two values can't be
    * reordered if the program batches them into one message.
+   *
+   * <p>Processes skip the partition of 15 s, which is longer than the other runs of its step. The
+   * one of 8 s is for them.
    */
   private static final String TABLE =
       """
@@ -27,6 +30,7 @@ final class Edges {
       challenge-3b    | 2  | n0 n1       | 140  | 0..139          |                   | 140 values
       partition       | 2  | n0 n1 n1 n0 | 200  | 0..3            | partition 2000    | a partition that leaves n0 with values 0 and 3, and n1 with 1 and 2
       partition       | 2  | n1 n1 n0    | 200  | 1 7 17          | partition 1000    | a partition that lets value 17 reach n0 before values 1 and 7
+      partition       | 2  | n0          | 0    | 7               | partition 15000   | only one value, and a partition of 15 s
       faults          | 2  | n0          | 150  | 0 1             | reorder 2000      | messages that overtake each other
       faults          | 2  | n0          | 330  | 0 1             | reorder 2000      | messages that overtake each other
       faults          | 2  | n0          | 700  | 0 1             | reorder 2000      | messages that overtake each other

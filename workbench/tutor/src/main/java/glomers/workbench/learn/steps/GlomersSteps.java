@@ -93,7 +93,7 @@ final class GlomersSteps {
           Step.solving(
               Challenge.C3A,
               new Guide(
-                  "This is the challenge itself: one node and ten requests per second. The last"
+                  "The challenge has one node and ten requests per second. The last"
                       + " read must show every value that was acknowledged.",
                   List.of(
                       "Your program passed the shorter runs. Does any of its state grow or change"
@@ -189,7 +189,7 @@ final class GlomersSteps {
           Step.solving(
               Challenge.C3B,
               new Guide(
-                  "This is the challenge itself: five nodes and ten requests per second. At the"
+                  "The challenge has five nodes and ten requests per second. At the"
                       + " end, every node must show every value that was acknowledged.",
                   List.of(
                       "Can your program cope with many values? Does anything limit"
@@ -201,12 +201,13 @@ final class GlomersSteps {
               Challenge.C3C,
               "survives a partition",
               new Guide(
-                      "For a few seconds, the network loses all messages between two groups of"
+                      "For up to 15 seconds, the network loses all messages between two groups of"
                           + " nodes. Once the network recovers, every value must reach every node.",
                       List.of(
                           "How can a sender find out that a message has arrived?",
                           "What must the sender remember until every peer has acknowledged a"
-                              + " value?"))
+                              + " value?",
+                          "A node can't know how long a partition will last. Does your program ever give up, or wait longer and longer between attempts?"))
                   .withJavaHint(
                       "The CompletionStage that node.rpc returns tells you whether a reply arrived."
                           + " node.runLater runs a task after a delay, and node.every repeats one."),
@@ -256,7 +257,7 @@ final class GlomersSteps {
                       + " partitions that come and go. At the end, every node must show every value"
                       + " that was acknowledged.",
                   List.of(
-                      "Here, a partition can last for more than ten seconds.",
+                      "Here, a partition can last for more than ten seconds, while many values wait.",
                       "Does your program ever give up?")),
               // This seed produces a 14 s partition, after which a program with a growing backoff
               // may retry too late.

@@ -126,7 +126,8 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
     ALL.stream().filter(this::skips).forEach(next -> fatal.addAll(next.kinds()));
     fatal.removeAll(others);
     others.addAll(fatal);
-    return new StepJudge(others, later, step.extra().isEmpty() ? fatal : Set.of());
+    return new StepJudge(
+        others, later, step.extra().isEmpty() ? fatal : Set.of(), step.solves(step.challenge()));
   }
 
   private static List<String> ids() {
@@ -143,6 +144,10 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
     Step top = all.get(last);
     if (top.check() instanceof ScenarioCheck check && top.challenge().targets().isEmpty()) {
       ScenarioCheck more = check.withRuns(check.runs() + Math.max(0, SEEDS - seeds(steps)));
+      if (top.solves(Challenge.C3B)) { // on the way to a later goal, 3c's run is the long one
+        RealRun whole = RealRun.of(Scenarios.full(Challenge.C3B, 0));
+        more = new ScenarioCheck(more.runs(), more.simulated(), List.of(whole));
+      }
       boolean isSilent =
           steps.stream()
               .flatMap(step -> step.check().real().stream())

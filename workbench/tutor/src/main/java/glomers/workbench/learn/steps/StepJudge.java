@@ -31,9 +31,14 @@ import java.util.stream.Stream;
  * @param later those of them that only a later challenge is about, with the challenge
  * @param fatal those of them that still count if they abort a run, because such a run proves
  *     nothing
+ * @param isChallenge whether a run also fails if {@code test} or {@code simulate} would call it
+ *     invalid
  */
 public record StepJudge(
-    Set<FindingKind> others, Map<FindingKind, Challenge> later, Set<FindingKind> fatal) {
+    Set<FindingKind> others,
+    Map<FindingKind, Challenge> later,
+    Set<FindingKind> fatal,
+    boolean isChallenge) {
   /** Habits that say why a client got no reply. */
   private static final Set<FindingKind> WRONG_REPLIES =
       Set.of(FindingKind.REPLY_TO_NO_REQUEST, FindingKind.REPLY_WITHOUT_IN_REPLY_TO);
@@ -55,7 +60,7 @@ public record StepJudge(
   }
 
   StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> later) {
-    this(others, later, Set.of());
+    this(others, later, Set.of(), false);
   }
 
   /** Returns a judge that counts only the kinds of findings that make this run invalid. */
@@ -64,7 +69,7 @@ public record StepJudge(
     Stream.concat(
             outcome.reason().stream(), outcome.findings().stream().filter(outcome::makesInvalid))
         .forEach(finding -> others.remove(finding.what()));
-    return new StepJudge(others, Map.of());
+    return new StepJudge(others, Map.of(), Set.of(), true);
   }
 
   /** What speaks against the program in a run; empty if nothing does. */
@@ -77,7 +82,12 @@ public record StepJudge(
         .or(() -> refused(outcome))
         .or(() -> lost(outcome))
         .or(() -> first(outcome, finding -> true))
-        .or(() -> missed(outcome));
+        .or(() -> missed(outcome))
+        .or(() -> isChallenge ? whyInvalid(outcome.lenient()) : Optional.empty());
+  }
+
+  private static Optional<Finding> whyInvalid(Outcome outcome) {
+    return outcome.verdict() == Verdict.INVALID ? outcome.reason() : Optional.empty();
   }
 
   /** Whether the step about races, {@code concurrent}, is skipped or has not been reached. */

@@ -16,6 +16,7 @@ import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,41 @@ class StepJudgeTest {
             }
           });
     }
+  }
+
+  /** Correct, except that n0 is never ready for a read. */
+  private static final class RefusesReads implements SampleProgram {
+    private final List<Long> values = new ArrayList<>();
+
+    @Override
+    public void start(Node node, List<String> args) {
+      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
+      node.on(
+          Body.Broadcast.class,
+          request -> {
+            values.add(request.body().message());
+            if (!node.peers().contains(request.src())) {
+              node.peers().forEach(peer -> node.send(peer, request.body()));
+              node.reply(request, new Body.BroadcastOk());
+            }
+          });
+      Body refusal = new Body.Error(11, "not ready");
+      node.on(
+          Body.Read.class,
+          request ->
+              node.reply(request, node.id().equals("n0") ? refusal : new Body.ReadOk(values)));
+    }
+  }
+
+  @Test
+  void a_refused_final_read_fails_only_the_steps_that_solve_a_challenge() {
+    Outcome outcome = Simulation.run(Scenarios.full(Challenge.C3B, 0), RefusesReads::new);
+    Ladder ladder = Ladder.to(Challenge.C3B);
+
+    assertThat(ladder.steps())
+        .filteredOn(step -> ladder.judge(step).against(outcome).isPresent())
+        .extracting(Step::id)
+        .containsExactly("challenge-3a", "challenge-3b");
   }
 
   @Test
