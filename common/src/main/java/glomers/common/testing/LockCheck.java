@@ -117,7 +117,8 @@ public final class LockCheck {
         contents.putIfAbsent(inner, inner.toString());
       } else if (contents.containsKey(inner) && !contents.get(inner).equals(inner.toString())) {
         throw new AssertionError(
-            "only some uses of a collection in " + field.getName() + " hold a lock");
+            "LockCheck requires a lock for each fetch from %s once the program has fetched an inner collection with a lock and changed it. Locking that collection does not count"
+                .formatted(field.getName()));
       }
     }
 

@@ -133,7 +133,7 @@ class LockCheckTest {
       program.outbox.get("n1").add(7L);
     }
     assertThatThrownBy(() -> program.outbox.get("n1").remove(7L))
-        .hasMessage("only some uses of a collection in outbox hold a lock");
+        .hasMessageStartingWith("LockCheck requires a lock for each fetch from outbox once");
   }
 
   @Test

@@ -126,8 +126,8 @@ public enum FindingKind {
       LESSER,
       DEPENDS_ON_TIME),
   /**
-   * None of a node's final reads succeeded. The steps of {@code learn} judge the missing or wrong
-   * reply instead.
+   * None of a node's final reads succeeded. In {@code learn}, this fails only the steps that solve
+   * a challenge; the others judge the missing or wrong reply instead.
    */
   NO_FINAL_READ("no-final-read", "a successful final read on every node", INVALID),
   /**
@@ -337,6 +337,11 @@ public enum FindingKind {
   /** Returns hints for the learner, to be shown one at a time. No hint gives away the solution. */
   public List<String> hints() {
     return hints;
+  }
+
+  /** Says how often a node got a finding of this kind. */
+  String times(int count) {
+    return this == DUPLICATE_IN_READ ? "duplicates in " + count + " reads" : count + " occurrences";
   }
 
   /** Returns the default {@link Excuse}: the delay that could explain a finding of this kind. */

@@ -32,7 +32,7 @@ public final class Findings {
     first.forEach(
         (key, finding) -> {
           int count = counts.get(key);
-          String times = count == 1 ? "" : " (" + count + " occurrences)";
+          String times = count == 1 ? "" : " (" + finding.what().times(count) + ")";
           list.add(
               new Finding(
                   finding.what(),

@@ -133,7 +133,8 @@ final class Envelope {
             continue;
           }
           if (value != JsonToken.START_OBJECT) {
-            throw new MalformedMessageException("body must be an object");
+            String got = value == JsonToken.VALUE_STRING ? ", but is a string" : "";
+            throw new MalformedMessageException("body must be an object" + got);
           }
           if (bodyStart != NOWHERE) {
             throw new MalformedMessageException("it has two bodies");

@@ -47,8 +47,8 @@ public record Analysis(Scenario scenario, Findings findings) {
     Packet packet = repeated.get(0);
     return repeated.stream().anyMatch(one -> one.msgId().isPresent() || one.hasOddMsgId())
         ? "This traffic may grow with each new value. Once a value is acknowledged, stop sending it. Also check whether a node passes on a value that it already had"
-        : "These messages have no msg_id, so %s does not have to reply. Perhaps %s resends them because it gets no acknowledgement, or perhaps it forwards values that it has already seen"
-            .formatted(packet.dest(), packet.src());
+        : "These messages have no msg_id. Perhaps %s gets no acknowledgement, ignores the ones that it gets, or forwards values that it has already seen"
+            .formatted(packet.src());
   }
 
   private static String late(Retransmissions.Late late) {

@@ -93,7 +93,8 @@ class MaelstromsJsonTest {
   @ParameterizedTest
   @ValueSource(strings = {"[1]", "\"a\"", "1", "false"})
   void another_body_that_is_no_object_is_refused(String body) {
-    assertThatThrownBy(() -> parse(HEAD + body + "}")).hasMessage("body must be an object");
+    assertThatThrownBy(() -> parse(HEAD + body + "}"))
+        .hasMessage("body must be an object" + (body.startsWith("\"") ? ", but is a string" : ""));
   }
 
   @ParameterizedTest

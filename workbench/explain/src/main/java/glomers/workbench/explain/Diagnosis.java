@@ -282,6 +282,12 @@ final class Diagnosis {
     if (links.isEmpty() && reported.isEmpty() && holders.size() == 1) {
       say(holders.get(0) + " did not send it to any other node" + question.byThen() + ".");
     }
+    if (isStale && links.isEmpty()) {
+      untried.stream()
+          .flatMap(node -> dissemination.pathTo(node).stream())
+          .flatMap(hop -> dissemination.lostAgainst(hop).stream())
+          .forEach(last -> facts.add(messages -> messages.lastOnLink(last, question.byThen())));
+    }
     holders.stream()
         .filter(this::isHeard)
         .flatMap(holder -> dissemination.silentLinks(holder).stream())

@@ -162,6 +162,15 @@ final class Dissemination {
         .toList();
   }
 
+  /**
+   * The last message in the opposite direction of a hop that began too late, if that message was
+   * lost while the hop's sender had the value. The sender may pass values on only when it is asked.
+   */
+  Optional<Transmission> lostAgainst(Transmission hop) {
+    return Optional.ofNullable(lastLost.getOrDefault(hop.dest(), Map.of()).get(hop.src()))
+        .filter(last -> !had(hop.dest()) && last.arrived() >= hadAt(hop.src()));
+  }
+
   /** Remembers the last message that was sent on its link in time, if it was lost. */
   private void noteLink(Transmission message) {
     if (message.sent() >= question.before()) {

@@ -65,13 +65,18 @@ final class TransmissionText {
 
   /** The sentences about a link on which nothing was sent since a message was lost. */
   String silence(Transmission last, String byThen) {
+    return lastOnLink(last, byThen) + " Perhaps " + last.src() + " was still waiting for a reply.";
+  }
+
+  /** The sentence about the last message on a link, which was lost. */
+  String lastOnLink(Transmission last, String byThen) {
     String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "One of %s's last messages to %s%s was sent at %s (message %s%s), but %s. Perhaps %1$s was still waiting for a reply."
+    return "One of %s's last messages to %s%s was sent %s (message %s%s), but %s."
         .formatted(
             last.src(),
             last.dest(),
             byThen,
-            seconds(last.sent()),
+            last.sent() < 0 ? "during start-up" : "at " + seconds(last.sent()),
             last.id(),
             type,
             lost(last, last.lostBy().orElseThrow(), "it"));

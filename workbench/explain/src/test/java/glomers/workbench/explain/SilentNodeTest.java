@@ -4,11 +4,14 @@ import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.journal.Journal;
+import glomers.workbench.scenario.FaultKind;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An explanation does not blame a node that could not act, or that nobody heard. */
 @Tag("golden")
@@ -30,6 +33,25 @@ class SilentNodeTest {
             .read("n1", 9000, 7L);
 
     assertGolden("unread-later", run.why(7, directory));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, true", "50, false"})
+  void a_lost_request_is_named_if_the_node_could_have_replied_with_the_value(
+      long askedAt, boolean isNamed) throws Exception {
+    HandMade run =
+        HandMade.nodes(2)
+            .fault(FaultKind.PARTITION, "n0 | n1", 0, 800)
+            .broadcast(7, "n0", 100, 110)
+            .lost("n1", "n0", askedAt, "partition 1", "{'type':'ask'}")
+            .read("n1", 500)
+            .delivered("n0", "n1", 900, 910, VALUE)
+            .end()
+            .read("n1", 9000, 7L);
+
+    assertThat(run.why(7, directory))
+        .filteredOn(it -> it.contains("type ask), but partition 1 stopped it"))
+        .hasSize(isNamed ? 1 : 0);
   }
 
   @Test

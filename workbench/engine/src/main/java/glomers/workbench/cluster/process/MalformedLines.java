@@ -1,6 +1,7 @@
 package glomers.workbench.cluster.process;
 
 import glomers.workbench.text.Printable;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -36,7 +37,14 @@ public final class MalformedLines {
   /** The same without its subject, which says where the line is. */
   public static String problem(byte[] line, String problem) {
     String text = quoted(line);
-    return " is not a message (" + problem + "): " + text + (hasTwo(text) ? TWO_MESSAGES : HINT);
+    String hint = hasTwo(text) ? TWO_MESSAGES : isEnvelope(line) ? "" : HINT;
+    return " is not a message (" + problem + "): " + text + hint;
+  }
+
+  /** Whether a line is evidently meant as a message. A log line that quotes one has a prefix. */
+  private static boolean isEnvelope(byte[] line) {
+    String text = new String(line, StandardCharsets.UTF_8).strip();
+    return text.startsWith("{") && text.contains("\"src\"") && text.contains("\"dest\"");
   }
 
   /** A line was taken, although there is more on it than a message. */

@@ -122,7 +122,8 @@ public final class AnswerMonitor implements Answers, Watcher {
             nanos / 1e9,
             request.bodyText(),
             seconds());
-    Excuse excuse = new Excuse(nanos - timeoutNanos, sent, now.getAsLong());
+    // Even a reply at the very moment of the timeout needs some delay to excuse it.
+    Excuse excuse = new Excuse(Math.max(1, nanos - timeoutNanos), sent, now.getAsLong());
     if (lateness.deliveries().explain(excuse)) {
       if (counts || closed) {
         findings.add(

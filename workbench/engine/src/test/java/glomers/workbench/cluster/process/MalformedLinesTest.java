@@ -21,4 +21,13 @@ class MalformedLinesTest {
         .startsWith("line 3 of n0's STDOUT is not a message (not a JSON object): " + line + "\n")
         .contains(hint);
   }
+
+  @ParameterizedTest
+  @CsvSource({"'', false", "'got ', true"})
+  void a_line_with_an_envelope_is_a_stray_print_only_if_it_has_a_prefix(
+      String prefix, boolean isStray) {
+    String line = prefix + "{\"body\":\"" + "x".repeat(200) + "\",\"src\":\"n0\",\"dest\":\"n1\"}";
+    String text = MalformedLines.problem(line.getBytes(StandardCharsets.UTF_8), "why");
+    assertThat(text.contains("stray print")).as(text).isEqualTo(isStray);
+  }
 }

@@ -120,6 +120,15 @@ class AnswerMonitorTest {
   }
 
   @Test
+  void a_machine_that_was_never_late_is_not_blamed_for_a_reply_at_the_timeout() {
+    watch.missing(read(1), BEGAN);
+    now = BEGAN + 5 * SECOND;
+    watch.late(read(1), answer(1), BEGAN, false);
+
+    assertThat(texts()).singleElement().asString().startsWith("late-answer: ");
+  }
+
+  @Test
   void a_late_reply_that_the_machine_may_have_delayed_is_not_held_against_the_node() {
     lateness.add(BEGAN, BEGAN + 11 * SECOND / 10);
     watch.missing(read(1), BEGAN);
