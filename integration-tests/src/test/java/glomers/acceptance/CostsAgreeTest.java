@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code learn} and {@code compare} measure a learner's program with the same seeds. */
 @Tag("slow")
@@ -42,14 +45,16 @@ class CostsAgreeTest {
     }
   }
 
-  @Test
-  void a_failed_seed_makes_the_comparison_invalid_unless_the_user_chose_the_run() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --challenge 3c"})
+  void a_failed_seed_makes_the_comparison_invalid_unless_the_user_chose_the_run(String flag)
+      throws Exception {
     write(
         "RETRY_INTERVAL, ",
         "Duration.ofSeconds(9), ",
         "() -> sendUntilAcked(pending)",
         "() -> node.send(pending.peer, new Broadcast(pending.value))");
-    String command = "compare mine 3b --no-report";
+    String command = "compare mine 3b --no-report" + flag;
     CommandRun run = run(command + " -- --relay origin");
 
     assertThat(run.status()).isOne();
@@ -58,6 +63,25 @@ class CostsAgreeTest {
             "\nThe program mine fails challenge 3c with seed (\\d+)\\.\n.*\n.*simulate .* --seed \\1 -- ");
     assertThat(run(command + " --seed 1 -- --relay origin").status()).isZero();
     assertThat(run(command + " --json -- --relay origin").status()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--challenge 3b, true",
+    "3a 3b --challenge=crash, true",
+    "--challenge 3b --seed 1, false",
+    "--challenge 3b --strict, false",
+    "--challenge 3b --rate 10, false",
+    "--time-limit 1, false",
+    "--challenge 3a, false",
+    "3a 3b --challenge 3e, false"
+  })
+  void a_challenge_with_costs_gets_many_seeds_if_no_flag_changes_it(String flags, boolean isSwept)
+      throws Exception {
+    String output = run("compare --no-report " + flags).output();
+
+    assertThat(output.contains("median over 30 seeds")).as(output).isEqualTo(isSwept);
+    assertThat(output.contains("Results can vary by seed")).as(output).isEqualTo(!isSwept);
   }
 
   /** Writes a copy of part 3c, in which each second text replaces the one before it. */

@@ -31,7 +31,7 @@ class CodePanesTest {
   @Test
   void our_programs_form_a_split_diff_one_pair_after_the_other() throws Exception {
     try (Browser page = compare("--time-limit", "1")) {
-      assertSections(page, "journeys", "costs", "code");
+      assertSections(page, "journeys", "code", "costs");
       assertThat(chosen(page)).containsExactly("3a", "3b");
       assertThat(page.texts(RIGHT + "ins .text"))
           .contains("    if (!node.peers().contains(request.src())) {");
@@ -103,12 +103,11 @@ class CodePanesTest {
   }
 
   @Test
-  void after_an_invalid_verdict_the_code_comes_last_and_two_equal_projects_get_no_marks()
-      throws Exception {
+  void two_equal_projects_get_no_marks() throws Exception {
     project("anna", Files.readString(MULTI));
     project("ben", Files.readString(MULTI));
     try (Browser page = compare("--program", "anna", "--program", "ben", "--challenge", "3c")) {
-      assertSections(page, "journeys", "costs", "code");
+      assertSections(page, "journeys", "code", "costs");
       assertThat(page.texts("#pick-value option:checked").get(0))
           .as("the diagram begins with a loss, whatever the order of the columns")
           .contains("lost in anna, ben, 3b, 3a");

@@ -2,6 +2,7 @@ package glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.acceptance.CommandRun;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +21,7 @@ class SpreadTest {
     String command = "compare 3b-topology 3c-origin --challenge 3c --topology total --seeds 4..8";
 
     try (Browser page = Browser.open(Report.pageOf(directory, command))) {
-      assertThat(page.count("#spread .seeds .seed")).isEqualTo(3 * 2 * 5);
+      assertThat(page.count("#spread .seeds .seed")).isEqualTo(4 * 2 * 5);
       assertThat(page.texts("#one-seed strong")).containsExactly("seed 5");
       assertThat(page.texts("#costs .block .hint").get(0)).endsWith("seed 5");
 
@@ -43,12 +44,30 @@ class SpreadTest {
   }
 
   @Test
-  void the_first_command_shows_the_seeds_of_its_costs_below_the_picture() throws Exception {
+  void the_first_command_shows_the_seeds_of_its_costs_below_the_code() throws Exception {
     try (Browser page = Browser.open(Report.pageOf(directory, "compare"))) {
-      assertThat(page.count("#scoreboard + #journeys + #spread #spread-all .seed"))
+      assertThat(page.count("#scoreboard + #journeys + #code + #spread #spread-all .seed"))
           .isEqualTo(4 * 30);
       assertThat(page.texts("#spread .hint").get(0)).contains("5 nodes", "partition");
 
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void messages_and_delays_are_those_of_the_terminal_and_appear_once() throws Exception {
+    String output = CommandRun.of(directory, "compare", "3c", "--challenge", "3c").output();
+    Path file = directory.resolve(output.replaceFirst("(?s).*The report is in (\\S+).*", "$1"));
+    try (Browser page = Browser.open(file)) {
+      Object[] medians =
+          page.texts("#spread .seeds-label").stream()
+              .filter(label -> label.startsWith("3c origin"))
+              .map(label -> label.replaceAll(".*median: |;.*", ""))
+              .toArray();
+      assertThat(output)
+          .containsPattern("3c origin +30 of 30 +%s +%s ms +%s ms".formatted(medians));
+      assertThat(page.texts("#costs .cost")).containsExactly("Retries", "Time to quiet, ms");
+      assertThat(page.count("#costs .most")).isZero();
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -153,7 +153,10 @@ public record Comparison(
         System.out.print(
             paint.table(ComparisonTable.of(rows))
                 + ComparisonTable.legend(rows)
-                + Lesson.text(lessons));
+                + Lesson.text(lessons, !sweeps.isEmpty()));
+        if (!sweeps.isEmpty()) {
+          System.out.print("\n" + Overview.costText(costs(costed.get(), lessons, sweeps), lessons));
+        }
       } else {
         Optional<CostTable> costs = costed.map(id -> costs(id, lessons, sweeps));
         System.out.print(new Overview(lessons, costs, lineup.aimsAtTargets()).text(paint));
@@ -171,9 +174,11 @@ public record Comparison(
     return status.code();
   }
 
-  /** Returns the latest challenge that counts. 3a has no costs, and 3d has its targets. */
+  /**
+   * Returns the latest challenge that counts. 3a has no costs, and 3d and 3e have their targets.
+   */
   private static Optional<String> challengeWithCosts(List<Entry> counting) {
-    List<String> skipped = List.of(Challenge.C3A.id(), Challenge.C3D.id());
+    List<String> skipped = List.of(Challenge.C3A.id(), Challenge.C3D.id(), Challenge.C3E.id());
     return counting.stream()
         .map(Entry::settings)
         .filter(id -> !skipped.contains(id))
@@ -183,7 +188,9 @@ public record Comparison(
   /** Whether costs come from many seeds. Scripts, and users who chose a run, get only that run. */
   private boolean runsSeeds(Output output) {
     boolean choseSeed = !given.isEmpty() && arguments.settings().contains(Settings.SEED.flag());
-    return !isOneScenario && !isReal() && !output.json() && !choseSeed;
+    boolean choseOnlyChallenge =
+        challenge.isPresent() && arguments.words().size() == 2; // the flag and its value
+    return (!isOneScenario || choseOnlyChallenge) && !isReal() && !output.json() && !choseSeed;
   }
 
   /** Measures each program's costs in a challenge. Returns no runs if the user stops it. */
@@ -209,7 +216,8 @@ public record Comparison(
 
   private void printVerdict(ExitStatus status, List<ProgramSweep> failed) {
     given.forEach(it -> it.staleness().map(Lines::wrapped).ifPresent(System.out::println));
-    System.out.println(isOneScenario ? status.text() : Overview.wrapped(status.text()));
+    System.out.println(
+        isOneScenario ? Lines.wrapped(status.text()) : Overview.wrapped(status.text()));
     failed.forEach(
         it -> it.first(Verdict.INVALID).map(SweepTable::failure).ifPresent(System.out::print));
   }

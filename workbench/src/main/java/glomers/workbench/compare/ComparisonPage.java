@@ -61,10 +61,10 @@ public final class ComparisonPage {
     data.put("programs", programs(lineup));
     data.put("panes", lineup.panes().stream().map(lineup.columns()::indexOf).toList());
     data.put("aimsAtTargets", lineup.aimsAtTargets());
-    data.put("scenarios", scenarios(lineup, runs));
+    data.put("scenarios", scenarios(lineup, runs, sweeps.isEmpty() ? "" : swept));
     data.put("detour", Journeys.of(detour).orElse(null));
     if (!sweeps.isEmpty()) {
-      data.put("swept", ComparisonTable.displayName(swept));
+
       data.put("sweeps", lineup.columns().stream().map(sweeps::get).map(SweepStrips::of).toList());
     }
     List<String> names = lineup.columns().stream().map(it -> it.system().label()).toList();
@@ -119,7 +119,8 @@ public final class ComparisonPage {
     return changes;
   }
 
-  private static List<Object> scenarios(Lineup lineup, List<ComparedRun> runs) throws IOException {
+  private static List<Object> scenarios(Lineup lineup, List<ComparedRun> runs, String swept)
+      throws IOException {
     Map<String, List<ComparedRun>> byScenario = new LinkedHashMap<>();
     for (ComparedRun run : runs) {
       byScenario.computeIfAbsent(run.row().settings(), name -> new ArrayList<>()).add(run);
@@ -142,6 +143,7 @@ public final class ComparisonPage {
       map.put("settings", ScenarioText.settings(scenario));
       map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
       map.put("whoseTargets", Lesson.whoseTargets(lessons));
+      map.put("isSwept", entry.getKey().equals(swept));
       map.put("nodes", scenario.nodeCount());
       // A row of bars has one mark, so programs with different targets get none.
       boolean isShared = lessons.stream().map(Lesson::judgedBy).distinct().count() == 1;

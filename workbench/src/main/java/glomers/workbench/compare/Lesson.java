@@ -44,27 +44,32 @@ record Lesson(ComparedProgram program, List<Row> rows) {
       "%s is missing values in \"%s\". The verdict ignores that run, because even a correct"
           + " program may not get every value to all 25 nodes in time. To include the run, add --challenge 3d.";
 
-  /** Formats each program's result in a single scenario, followed by any {@link #notes}. */
-  static String text(List<Lesson> lessons) {
+  /**
+   * Formats each program's result in a single scenario, followed by any {@link #notes}.
+   *
+   * @param namesSeed whether other seeds ran, too, which may have had other results
+   */
+  static String text(List<Lesson> lessons, boolean namesSeed) {
     List<String> lines = new ArrayList<>();
     lines.add(
         lessons.stream().allMatch(lesson -> lesson.program.isOurs())
             ? "Each of our programs is written for one challenge, and may fail later ones:"
             : "Results by program:");
     int width = ComparisonTable.nameWidth(lessons.stream().map(Lesson::label));
-    lessons.forEach(lesson -> lines.add(lesson.line(width)));
+    lessons.forEach(lesson -> lines.add(lesson.line(width, namesSeed)));
     lessons.forEach(lesson -> lesson.notes().map(Lines::wrapped).forEach(lines::add));
     return String.join("\n", lines) + "\n";
   }
 
   /** Formats the program's summary line, padding its label to {@code width} characters. */
-  String line(int width) {
+  String line(int width, boolean namesSeed) {
+    String seed = namesSeed ? " with seed " + rows.get(0).outcome().scenario().seed() : "";
     return ("%-" + (width + 1 + IDEA_WIDTH) + "s %s")
         .formatted(
             ("%-" + width + "s %s").formatted(label(), idea()),
             rows.isEmpty()
                 ? "did not run"
-                : result(rows.get(0)).formatted("") + findings(rows.get(0)));
+                : result(rows.get(0)).formatted("") + seed + findings(rows.get(0)));
   }
 
   String idea() {

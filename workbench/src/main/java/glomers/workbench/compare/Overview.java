@@ -37,7 +37,7 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
         : ideas()
             + grid(paint)
             + reasons()
-            + costs.map(this::costText).orElse("")
+            + costs.map(table -> costText(table, lessons)).orElse("")
             + largeRunCosts();
   }
 
@@ -117,7 +117,8 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
     return text + "\n";
   }
 
-  private String costText(CostTable table) {
+  /** Formats a table of costs, which has a row for each lesson. */
+  static String costText(CostTable table, List<Lesson> lessons) {
     List<String> lines =
         Columns.ofNumbers(table.rows().stream().map(row -> row.subList(1, row.size())).toList());
     String notes =

@@ -14,11 +14,12 @@ import java.util.stream.Stream;
  * The page data for one program's runs with many seeds. {@code spread.js} draws it. Immutable.
  *
  * @param valid how many runs were valid, as text
+ * @param half the strip for the median stable latency
  * @param all the strip for the maximum stable latency
  * @param cost the strip for the messages per value
  * @param bytes the strip for the bytes per value; null if they were not counted
  */
-record SweepStrips(int runs, String valid, Strip all, Strip cost, Strip bytes) {
+record SweepStrips(int runs, String valid, Strip half, Strip all, Strip cost, Strip bytes) {
   private static final int MAX_DOTS = 200;
 
   /** How many of the first invalid runs, and of the first unknown ones, always get a dot. */
@@ -36,6 +37,7 @@ record SweepStrips(int runs, String valid, Strip all, Strip cost, Strip bytes) {
     return new SweepStrips(
         sweep.runs().size(),
         sweep.valid(),
+        strip(sweep, RunFigures::medianDelay, 0),
         strip(sweep, RunFigures::longestDelay, 0),
         strip(sweep, RunFigures::messagesPerValue, 1),
         Double.isNaN(sweep.median(RunFigures::bytesPerValue))

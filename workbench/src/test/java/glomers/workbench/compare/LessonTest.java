@@ -94,8 +94,8 @@ class LessonTest {
     Lesson own =
         new Lesson(
             new ComparedProgram(system, Optional.empty(), Optional.empty(), List.of()), List.of());
-    assertThat(Lesson.text(List.of(ours))).startsWith("Each of our programs");
-    assertThat(Lesson.text(List.of(own, ours))).startsWith("Results by program:");
+    assertThat(Lesson.text(List.of(ours), false)).startsWith("Each of our programs");
+    assertThat(Lesson.text(List.of(own, ours), false)).startsWith("Results by program:");
   }
 
   @Test
@@ -114,7 +114,7 @@ class LessonTest {
   }
 
   private static String line(Challenge solves, Row row) {
-    return lesson(solves, row).line(9);
+    return lesson(solves, row).line(9, false);
   }
 
   private static String reason(Challenge solves, Row... rows) {

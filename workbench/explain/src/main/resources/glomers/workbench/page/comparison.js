@@ -13,10 +13,9 @@
 //              messages of each kind, "completed" (false if aborted), "intended" (true if our program fails as intended), and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
 //              journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
 //              the values and no others
-//              whoseTargets says which challenge judges which program
+//              whoseTargets says which challenge judges which program; isSwept is true for the scenario of the sweeps
 //   detour     the journeys of the run in Detour.java, or null
 //   sweeps     for each program, its runs with many seeds, as spread.js describes them; missing if there is only one seed
-//   swept      the name of the scenario of the sweeps
 import { commandLine, h } from "glomers/dom";
 import { list } from "glomers/format";
 import { soon } from "glomers/parts";
@@ -45,17 +44,13 @@ function heading(sections) {
 }
 
 function oneSeed() {
-  const why = data["valid?"] === true ? "the first seed" : `the first seed with the verdict "${verdictOf(data["valid?"])[0]}"`;
-  return h("p", { id: "one-seed" }, "The rest of this page shows ", h("strong", {}, `seed ${data.scenarios[0].seed}`), `, ${why}.`);
+  return h("p", { id: "one-seed" }, "The rest of this page shows ", h("strong", {}, `seed ${data.scenarios[0].seed}`), ".");
 }
 
 const value = sameValue(data);
-const title = isOneScenario ? "All seeds" : `Challenge ${data.swept} with many seeds`;
-const seeds = data.sweeps && spread(names, data.sweeps, data.scenarios.find(({ name }) => name === data.swept).settings, title);
+const swept = data.scenarios.find(({ isSwept }) => isSwept);
+const seeds = swept && spread(names, data.sweeps, swept.settings, isOneScenario ? "All seeds" : `Challenge ${swept.name} with many seeds`);
 // With one scenario, the seeds decide the verdict, so they come first. Otherwise, they belong to the costs.
-const figures = [!isOneScenario && seeds, costs(data)];
-// The chapters ask readers to write a program before they read ours, so the code precedes the costs only for those whose own program works.
-const isSolved = data.programs.some(({ isOurs }) => !isOurs) && data["valid?"] === true;
-const sections = [value?.element, ...(isSolved ? [code(data), ...figures] : [...figures, code(data)])].filter(Boolean);
+const sections = [value?.element, code(data), !isOneScenario && seeds, costs(data)].filter(Boolean);
 document.getElementById("page").append(heading(sections), ...(isOneScenario && seeds ? [seeds, oneSeed()] : []), scoreboard(data), ...sections);
 soon(() => value?.draw());

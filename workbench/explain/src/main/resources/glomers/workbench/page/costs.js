@@ -45,8 +45,13 @@ export function blockId(scenario) {
 }
 
 /** Whether a scenario has a cost to show, or a failure to explain. */
-export function hasBlock({ runs }) {
-  return COSTS.some((cost) => !isNothing(cost, runs)) || runs.flatMap(whys).length > 0;
+export function hasBlock(scenario) {
+  return costsOf(scenario).some((cost) => !isNothing(cost, scenario.runs)) || scenario.runs.flatMap(whys).length > 0;
+}
+
+/** The costs that a scenario's single run shows. If many seeds ran, spread.js shows the messages and delays, but not the figure for the messages' target. */
+function costsOf({ isSwept, targets }) {
+  return COSTS.filter(({ id }) => !isSwept || ["retries", "quiet"].includes(id) || (targets && id === "msgs-per-op"));
 }
 
 /** Returns the section, or null if no scenario has a block. */
@@ -77,14 +82,16 @@ function block(scenario, programs) {
     h("h3", {}, scenarioName(scenario).replace(/^challenge /, "Challenge ") + (scenario.heading && scenario.targets ? `, with the targets of ${scenario.targets.challenge}` : "")),
     h("p", { class: "hint" }, `${scenario.settings}, seed ${scenario.seed}`),
     h("ul", { class: "whys" }, runs.flatMap(whys)),
-    h("p", { class: "most" }, costliest(scenario)),
+    scenario.isSwept
+      ? h("p", {}, "For the messages and delays, see ", h("a", { href: "#spread" }, "the runs with many seeds"), ".")
+      : h("p", { class: "most" }, costliest(scenario)),
     chart(scenario, programs),
-    h("p", { class: "note nothing" }, nothing(runs)),
+    h("p", { class: "note nothing" }, nothing(scenario)),
   );
 }
 
 function chart(scenario, programs) {
-  const some = COSTS.filter((cost) => !isNothing(cost, scenario.runs));
+  const some = costsOf(scenario).filter((cost) => !isNothing(cost, scenario.runs));
   return some.length === 0
     ? null
     : h(
@@ -104,8 +111,8 @@ function isNothing(cost, runs) {
   return runs.every((run) => cost.of(run) === 0);
 }
 
-function nothing(runs) {
-  const names = COSTS.filter((cost) => isNothing(cost, runs)).map((cost) => cost.name.toLowerCase().replace(", ms", ""));
+function nothing(scenario) {
+  const names = costsOf(scenario).filter((cost) => isNothing(cost, scenario.runs)).map((cost) => cost.name.toLowerCase().replace(", ms", ""));
   return names.length === 0 ? "" : `Costs that are zero for every program are not shown: ${names.join(", ")}.`;
 }
 

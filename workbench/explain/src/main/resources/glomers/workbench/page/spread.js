@@ -6,11 +6,13 @@ import { legendOf } from "glomers/chart";
 /**
  * @typedef {{ seed: string, verdict: string, figure: string }} Dot
  * @typedef {{ median: string, dots: Dot[] }} Strip
- * @typedef {{ runs: number, valid: string, all: Strip, cost: Strip, bytes: Strip }} Sweep bytes is null if they were not counted
+ * @typedef {{ runs: number, valid: string, half: Strip, all: Strip, cost: Strip, bytes: Strip }} Sweep bytes is null if they were not counted
  * @typedef {(figure: string) => string} Position where a figure is on the axis, as CSS
  */
 
 const { d3 } = /** @type {any} */ (globalThis);
+
+const DELAY = "Delay is how long an acknowledged value was missing from reads.";
 
 /** Where the axis ends, in percent, if some runs have no number; and the middle of the area for those. */
 const [AXIS_END, BEYOND] = [78, 94];
@@ -25,19 +27,20 @@ export function spread(names, sweeps, settings, title) {
   return section(
     "spread",
     title,
-    h("p", { class: "hint" }, `Each dot is one run (${settings}). Hover over a dot to see its seed. `, all.dots.length < runs ? some : null),
+    h("p", { class: "hint" }, `Each dot is one run (${settings}). Hover over a dot to see its seed. ${DELAY} `, all.dots.length < runs ? some : null),
     legendOf([["seed valid", "valid"], ["seed invalid", "invalid"], ["seed unknown", "unknown"], ["median", "median"]]),
     h(
       "div",
       { class: "blocks" },
       chart("cost", "Messages between nodes per value", names, sweeps),
       bytes && chart("bytes", "Bytes between nodes per value", names, sweeps),
-      chart("all", "Longest delay: how long a value was missing from reads, in ms", names, sweeps),
+      chart("half", "Median delay, in ms", names, sweeps),
+      chart("all", "Longest delay, in ms", names, sweeps),
     ),
   );
 }
 
-/** @type {(key: "all" | "cost" | "bytes", title: string, names: string[], sweeps: Sweep[]) => HTMLElement} */
+/** @type {(key: "half" | "all" | "cost" | "bytes", title: string, names: string[], sweeps: Sweep[]) => HTMLElement} */
 function chart(key, title, names, sweeps) {
   const figures = sweeps.flatMap((sweep) => sweep[key].dots.map(({ figure }) => figure));
   const beyond = ["for ever", "-"].filter((word) => figures.includes(word)).slice(0, 1);
@@ -50,7 +53,7 @@ function chart(key, title, names, sweeps) {
     { id: `spread-${key}`, class: "block" },
     h("h3", {}, title),
     sweeps.map((sweep, p) => [
-      h("p", { class: "seeds-label" }, h("strong", {}, names[p]), ` median: ${sweep[key].median}; ${sweep.valid} runs valid`),
+      h("p", { class: "seeds-label" }, h("strong", {}, names[p]), ` median: ${sweep[key].median}`, key === "cost" ? `; ${sweep.valid} runs valid` : null),
       h(
         "div",
         { class: "seeds", role: "img", "aria-label": `The runs of program "${names[p]}"` },
