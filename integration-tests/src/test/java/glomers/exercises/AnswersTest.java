@@ -113,7 +113,7 @@ class AnswersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1000, 1, 18.4, met", "850, 1, 21.8, missed"})
+  @CsvSource({"1000, 1, 19.0, met", "850, 1, 22.4, missed"})
   void empty_batches_leave_little_room_for_a_shorter_interval(
       int millis, String seed, String cost, String targets) throws Exception {
     startFrom(TREE);

@@ -29,6 +29,11 @@ public final class CopiedLog implements NodeLog {
   }
 
   @Override
+  public void waitsUntil(long begin) {
+    log.waitsUntil(begin);
+  }
+
+  @Override
   public boolean wantsDebug() {
     return log.wantsDebug();
   }

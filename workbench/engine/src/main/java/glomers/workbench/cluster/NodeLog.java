@@ -27,6 +27,9 @@ public interface NodeLog {
   /** The running node sets a timer, which will fire this much later than its program asked. */
   default void setsTimer(long offsetNanos) {}
 
+  /** The operations wait for the timers' offsets, and begin at this time on the loop's clock. */
+  default void waitsUntil(long begin) {}
+
   /** Whether it also takes entries of level {@code debug}. */
   default boolean wantsDebug() {
     return false;

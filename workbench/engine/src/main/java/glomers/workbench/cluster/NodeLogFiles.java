@@ -21,6 +21,7 @@ public final class NodeLogFiles implements NodeLog, AutoCloseable {
   private final Path directory;
   private final boolean wantsDebug;
   private final Map<String, Log> logs = new LinkedHashMap<>();
+  private long begin; // times count from here, as the history's do
 
   /**
    * @param directory an existing directory; a node that logs nothing gets no file
@@ -29,6 +30,11 @@ public final class NodeLogFiles implements NodeLog, AutoCloseable {
   public NodeLogFiles(Path directory, boolean wantsDebug) {
     this.directory = directory;
     this.wantsDebug = wantsDebug;
+  }
+
+  @Override
+  public void waitsUntil(long begin) {
+    this.begin = begin;
   }
 
   @Override
@@ -44,7 +50,8 @@ public final class NodeLogFiles implements NodeLog, AutoCloseable {
         log = new Log(Files.newBufferedWriter(directory.resolve(node + ".log")));
         logs.put(node, log);
       }
-      log.add(String.format(Locale.ROOT, "%.6f s: %s%n", now / 1e9, text));
+      String time = String.format(Locale.ROOT, "%.6f s", (now - begin) / 1e9);
+      log.add((now < begin ? "start-up" : time) + ": " + text + "\n");
     } catch (IOException e) {
       throw new UncheckedIOException("the nodes' logs can't be written: " + FileError.text(e), e);
     }

@@ -76,6 +76,7 @@ public final class SimulatedCluster implements Cluster {
     if (wait == 0) {
       operations.run();
     } else {
+      log.waitsUntil(loop.now() + wait);
       loop.after(wait, operations);
     }
   }

@@ -5,17 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
+import glomers.workbench.journal.Journal;
+import glomers.workbench.loop.EventLoop;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.scenario.Schedule;
+import glomers.workbench.scenario.ScheduledOperation;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +73,37 @@ class TimerPhaseTest {
 
       assertThat(outcome.workload().stableLatencies().get("1")).isBetween(millis / 2, millis + 100);
     }
+  }
+
+  @Test
+  void a_log_has_the_times_of_the_history(@TempDir Path directory) throws Exception {
+    Schedule one = Schedule.of(List.of(ScheduledOperation.broadcast(DELAY, "n0", 7)), List.of());
+    Scenario scenario = ScenarioBuilder.of(Challenge.C3E).nodes(2).schedule(one).build();
+    SampleProgram program =
+        (node, args) -> {
+          node.on(
+              Body.Topology.class,
+              request -> {
+                after(DELAY).accept(node, () -> node.log("early"));
+                after(100 * SECOND).accept(node, () -> {});
+                node.reply(request, new Body.TopologyOk());
+              });
+          node.on(Body.Broadcast.class, request -> node.log("got it"));
+        };
+
+    try (NodeLogFiles files = new NodeLogFiles(directory, false)) {
+      Simulation.run(
+          scenario,
+          () -> program,
+          List.of(),
+          call -> {},
+          Journal.NONE,
+          new CopiedLog(files),
+          EventLoop.virtual());
+    }
+
+    assertThat(Files.readAllLines(directory.resolve("n0.log")))
+        .startsWith("start-up: early", "0.100000 s: got it");
   }
 
   /** At each tick, sends the clients' new values to all peers. */
