@@ -286,7 +286,8 @@ final class Diagnosis {
       untried.stream()
           .flatMap(node -> dissemination.pathTo(node).stream())
           .flatMap(hop -> dissemination.lostAgainst(hop).stream())
-          .forEach(last -> facts.add(messages -> messages.lastOnLink(last, question.byThen())));
+          .limit(LINKS_REPORTED)
+          .forEach(lost -> facts.add(messages -> messages.lostToHolder(lost)));
     }
     holders.stream()
         .filter(this::isHeard)

@@ -37,6 +37,8 @@ final class Dissemination {
   private final Map<String, Map<String, Transmission>> lastLost =
       new LinkedHashMap<>(); // by sender and receiver
 
+  // By sender and receiver: the first lost message to a node that had the value.
+  private final Map<List<String>, Transmission> lostToHolders = new LinkedHashMap<>();
   private final Set<String> usedLater = new LinkedHashSet<>(); // links, after the deadline
   private final OmittedZero omittedZero = new OmittedZero();
 
@@ -163,12 +165,12 @@ final class Dissemination {
   }
 
   /**
-   * The last message in the opposite direction of a hop that began too late, if that message was
-   * lost while the hop's sender had the value. The sender may pass values on only when it is asked.
+   * The first lost message in the opposite direction of a hop, while the hop's sender had the value
+   * but had not sent it on that link. The sender may pass values on only when it is asked.
    */
   Optional<Transmission> lostAgainst(Transmission hop) {
-    return Optional.ofNullable(lastLost.getOrDefault(hop.dest(), Map.of()).get(hop.src()))
-        .filter(last -> !had(hop.dest()) && last.arrived() >= hadAt(hop.src()));
+    return Optional.ofNullable(lostToHolders.get(List.of(hop.dest(), hop.src())))
+        .filter(lost -> lost.sent() < hop.sent() && stoppedBefore(hop).isEmpty());
   }
 
   /** Remembers the last message that was sent on its link in time, if it was lost. */
@@ -177,6 +179,9 @@ final class Dissemination {
       return;
     }
     if (message.lostBy().filter(by -> !by.equals(Journal.NO_RECEIPT)).isPresent()) {
+      if (holds(message.dest(), message.sent())) {
+        lostToHolders.putIfAbsent(List.of(message.src(), message.dest()), message);
+      }
       lastLost
           .computeIfAbsent(message.src(), src -> new LinkedHashMap<>())
           .merge(message.dest(), message, (last, next) -> next.sent() > last.sent() ? next : last);

@@ -63,15 +63,20 @@ final class TransmissionText {
         + ".";
   }
 
-  /** The sentences about a link on which nothing was sent since a message was lost. */
-  String silence(Transmission last, String byThen) {
-    return lastOnLink(last, byThen) + " Perhaps " + last.src() + " was still waiting for a reply.";
+  /** The sentence about a lost message from a node without the value to a node with it. */
+  String lostToHolder(Transmission message) {
+    String type = message.type().isEmpty() ? "" : ", type " + message.type();
+    String fate = lost(message, message.lostBy().orElseThrow(), "it");
+    return "While %s had the value, %s sent %1$s a message at %s (message %s%s), but %s."
+        .formatted(
+            message.dest(), message.src(), seconds(message.sent()), message.id(), type, fate);
   }
 
-  /** The sentence about the last message on a link, which was lost. */
-  String lastOnLink(Transmission last, String byThen) {
+  /** The sentences about a link on which nothing was sent since a message was lost. */
+  String silence(Transmission last, String byThen) {
+
     String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "One of %s's last messages to %s%s was sent %s (message %s%s), but %s."
+    return "One of %s's last messages to %s%s was sent %s (message %s%s), but %s. Perhaps %1$s was still waiting for a reply."
         .formatted(
             last.src(),
             last.dest(),

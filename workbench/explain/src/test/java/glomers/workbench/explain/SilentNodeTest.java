@@ -55,6 +55,24 @@ class SilentNodeTest {
   }
 
   @Test
+  void a_lost_request_is_also_named_at_an_earlier_hop() throws Exception {
+    HandMade run =
+        HandMade.nodes(3)
+            .fault(FaultKind.PARTITION, "n0 | n1 n2", 0, 800)
+            .broadcast(7, "n0", 100, 110)
+            .lost("n1", "n0", 300, "partition 1", "{'type':'ask'}")
+            .delivered("n1", "n0", 890, 900, "{'type':'ask'}")
+            .delivered("n0", "n1", 900, 910, VALUE)
+            .read("n2", 1000)
+            .delivered("n1", "n2", 1100, 1110, VALUE)
+            .end()
+            .read("n2", 9000, 7L);
+
+    assertThat(run.why(7, directory))
+        .anyMatch(it -> it.startsWith("While n0 had the value, n1 sent n0 a message at 0.300 s"));
+  }
+
+  @Test
   void a_node_that_stopped_after_it_got_the_value_still_counts_as_reached() throws Exception {
     assertGolden(
         "stopped-later",
