@@ -51,6 +51,22 @@ class LauncherIT {
     assertThat(directory.resolve("store/latest/history.jsonl")).content(UTF_8).contains("pause");
   }
 
+  @Test
+  @Tag("slow")
+  void a_path_with_an_umlaut_works_without_a_locale() throws Exception {
+    Files.writeString(
+        directory.resolve("run.sh"),
+        "LC_ALL=C \"$1\" simulate 3a --seed 1 --store Übung && test -f Übung/latest/results.json");
+    Process process =
+        new ProcessBuilder("sh", "run.sh", Part.HOME.resolve("glomers").toString())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = Shell.text(process.getInputStream().readAllBytes());
+
+    assertThat(process.waitFor()).as(output).isZero();
+  }
+
   private String version(Map<String, String> environment) throws Exception {
     Path mvn = Files.writeString(directory.resolve("mvn"), "#!/bin/sh\necho a build; exit 1\n");
     Executables.make(mvn);

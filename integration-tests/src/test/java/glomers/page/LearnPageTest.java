@@ -26,7 +26,9 @@ class LearnPageTest {
 
   @BeforeEach
   void makeProject() throws Exception {
-    program = Files.createDirectory(directory.resolve("mon projet é #3%20"));
+    // Without a locale, this JVM can't name a file with an accent.
+    String letter = "UTF-8".equals(System.getProperty("sun.jnu.encoding")) ? "é" : "e";
+    program = Files.createDirectory(directory.resolve("mon projet " + letter + " #3%20"));
     Files.writeString(program.resolve("pom.xml"), "<challenge>3b</challenge>");
   }
 

@@ -156,7 +156,9 @@ class PackageIT {
 
   /** Unpacks a package, where the PATH has only what its scripts need. */
   private void install(boolean hasRuntime) throws Exception {
-    Path place = Files.createDirectories(directory.resolve("höme of tools"));
+    // Without a locale, this JVM can't name a file with an umlaut.
+    boolean isUtf8 = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
+    Path place = Files.createDirectories(directory.resolve(isUtf8 ? "höme of tools" : "my tools"));
     Optional<Path> archive = archive(hasRuntime);
     assumeTrue(archive.isPresent() || !hasRuntime, "this JDK can't make a runtime");
     environment = Map.of("PATH", System.getenv("PATH"));
