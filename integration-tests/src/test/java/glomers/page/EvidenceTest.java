@@ -29,7 +29,7 @@ class EvidenceTest {
       assertThat(NodeTableTest.story(page)).doesNotContain("Nobody sent");
       assertThat(page.complaints()).isEmpty();
     }
-    try (Browser page = open("compare mine 3b --challenge 3b")) {
+    try (Browser page = open("compare mine 3b --challenge 3b --seed 1")) {
       assertThat(page.texts("#parting li").get(0))
           .contains(
               "In \"mine\", the value is missing from n0, n1, n2 and n4 at the end. In \"3b\", all"
@@ -42,7 +42,7 @@ class EvidenceTest {
   void an_aborted_run_has_no_latency() throws Exception {
     LearnerProgram.STORMS_LATER.writeTo(directory);
 
-    try (Browser page = open("compare mine 3b --challenge 3b")) {
+    try (Browser page = open("compare mine 3b --challenge 3b --seed 1")) {
       assertThat(page.texts("[data-cost=all] .number")).containsExactly("-", "0");
     }
     try (Browser page = open("simulate mine --challenge 3b --seed 1")) {

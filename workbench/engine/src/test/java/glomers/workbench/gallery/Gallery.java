@@ -32,7 +32,7 @@ public final class Gallery {
         Exhibit.of(EchoesToSender::new, "storm", "the same message again and again. The link n")
             .fails(slow(5), "2 nodes: 0 s n0 100, 0 s n1 101; latency 50 ms", "not-quiet")
             .fails(healthy(5), "2 nodes: 0 s n0 100", "message-storm"),
-        Exhibit.of(ForwardsToItself::new, "storm", "The link n0 -> n0 carried it")
+        Exhibit.of(ForwardsToItself::new, "challenge-3a", "The link n0 -> n0 carried it")
             .fails(
                 slow(6),
                 "1 node: 0 s n0 100, 0 s n0 101; latency 50 ms",
@@ -84,7 +84,7 @@ public final class Gallery {
                 "not-everywhere"),
         Exhibit.of(PassesOnLater::new, "peers", "is lost")
             .fails(healthy(17), "2 nodes: 0 s n1 100, 0 s n0 read", "lost", "not-everywhere"),
-        Exhibit.of(WaitsForPeers::new, "challenge-3c", "Answer each request right away")
+        Exhibit.of(WaitsForPeers::new, "partition", "n0 did not reply in time")
             .fails(
                 lenient(18).faults(FaultKind.PARTITION),
                 "2 nodes: 0 s n0 100, 0 s n0 101; partition n0 -> n1 0 s to 6.0 s",

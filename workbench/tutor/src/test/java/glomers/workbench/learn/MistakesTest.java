@@ -93,7 +93,7 @@ class MistakesTest {
           waits a second for an acknowledgement   | quiet        | The RPC's timeout is too short: the sender waits 1000 ms, and ignores any reply that arrives later.
           counts acknowledgements                 | faults       | lacked values that other nodes had at the end
           takes a sign of life for an acknowledgement | faults       | is lost
-          gives up after ten attempts             | challenge-3c | is lost
+          gives up after ten attempts             | partition    | a partition of 15 s
           waits longer each time                  | challenge-3c | is lost
           """)
   void a_mistake_stops_the_ladder_at_its_step(String mistake, String step, String words)

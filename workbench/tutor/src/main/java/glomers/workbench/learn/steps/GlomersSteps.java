@@ -202,7 +202,7 @@ final class GlomersSteps {
               "survives a partition",
               new Guide(
                       "For up to 15 seconds, the network loses all messages between two groups of"
-                          + " nodes. Once the network recovers, every value must reach every node.",
+                          + " nodes. Answer clients without waiting for peers. Once the network recovers, every value must reach every node.",
                       List.of(
                           "How can a sender find out that a message has arrived?",
                           "What must the sender remember until every peer has acknowledged a"
