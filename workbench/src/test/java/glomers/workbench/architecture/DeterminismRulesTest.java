@@ -55,7 +55,9 @@ class DeterminismRulesTest {
       List.of(
           "loop.EventLoop", // has a real clock, too
           "loop.HeapWatch", // ends a run that has filled the heap, from another thread
-          "guard.ProgramGuard", // these three end a program's endless loop from another thread
+          "guard.ProgramGuard", // these five end a program's endless loop or blocking call
+          "guard.CallWatchdog",
+          "guard.ProgramHooks",
           "guard.StallDetector",
           "guard.Overrun",
           "guard.Orders", // stands in for the JDK's maps and identity hashes

@@ -54,4 +54,7 @@ public interface NodeLog {
   default void restarted(String node, long now) {
     add(node, now, "(started again)");
   }
+
+  /** Reports a node's blocking call, while that call is still on the stack. */
+  default void blocked(String node) {}
 }

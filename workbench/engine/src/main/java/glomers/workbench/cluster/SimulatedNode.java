@@ -6,6 +6,7 @@ import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Message;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.guard.GuardedEnvironment;
+import glomers.workbench.guard.GuardedNode;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.guard.Statics;
@@ -29,7 +30,7 @@ import java.util.random.RandomGenerator;
  * loop's. While it is paused, its messages and timers queue up in order. Confined to the event-loop
  * thread. The class is long because it has all that a program sees of its node.
  */
-final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard.Watched {
+final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode {
   /** The maximum number of messages that queue up while it is paused. */
   static final int MAX_WAITING = 100_000;
 
@@ -182,6 +183,11 @@ final class SimulatedNode implements Environment, Network.Endpoint, ProgramGuard
   }
 
   /** What a program prints is logged. A finding quotes the first line on STDOUT. */
+  @Override
+  public void blocked() {
+    logFile.blocked(id);
+  }
+
   @Override
   public void printed(String line, boolean toStdout) {
     log(line);

@@ -161,7 +161,7 @@ public enum FindingKind {
       "program-failed",
       "handlers that do not fail",
       List.of(
-          "Read the error, then find the first line of your own code in the stack trace.",
+          "Read the error. Which line of your own code led to it?",
           "Which message caused the error? Did your code expect a message like that?"),
       ENDS),
   OUT_OF_MEMORY(
@@ -177,7 +177,8 @@ public enum FindingKind {
       "exception",
       "no uncaught exceptions",
       List.of(
-          PROGRAM_FAILED.hints.get(0), "What would that code have done next if it had not failed?"),
+          "Read the error, then find the first line of your own code in the stack trace.",
+          "What would that code have done next if it had not failed?"),
       LESSER),
   /**
    * An uncaught exception terminated a task. A correct program may let a task die when its request

@@ -132,7 +132,7 @@ public final class Orders {
   private static int salt() {
     return ProgramGuard.running()
         .filter(guard -> !guard.isTrial())
-        .map(guard -> mix(guard.orders().seed * GOLDEN_RATIO + guard.nodeId().hashCode()))
+        .map(guard -> mix(guard.orders().seed * GOLDEN_RATIO + guard.node().id().hashCode()))
         .orElse(0);
   }
 

@@ -225,7 +225,7 @@ public final class RepeatableInitializers {
         code.visitLdcInsn(new Handle(Opcodes.H_INVOKESTATIC, type, INITIALIZER, "()V", false));
         code.visitMethodInsn(
             Opcodes.INVOKESTATIC,
-            Type.getInternalName(ProgramGuard.class),
+            Type.getInternalName(ProgramHooks.class),
             "initialize",
             "(Ljava/lang/invoke/MethodHandle;)V",
             false);

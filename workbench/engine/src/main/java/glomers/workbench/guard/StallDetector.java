@@ -13,6 +13,7 @@ final class StallDetector {
   private final long mostNanos;
   private final int mostWaits;
   private long seen;
+  private boolean wasInCall;
   private long begin; // processor time of the thread when the call was first seen, in nanoseconds
   private long used;
   private int waits;
@@ -29,16 +30,18 @@ final class StallDetector {
   /**
    * Looks once.
    *
-   * @param calls a count that is odd during a call, and grows at its begin and end
+   * @param progress a count that changes whenever the time limit restarts
+   * @param isInCall whether a call is running; may be more recent than {@code progress}
    * @param thread the thread that makes the calls
    */
-  void look(long calls, Thread thread) {
-    boolean isNew = calls != seen;
-    seen = calls;
-    if (isNew || calls % 2 == 0) {
+  void look(long progress, boolean isInCall, Thread thread) {
+    boolean isSameCall = progress == seen && wasInCall && isInCall;
+    seen = progress;
+    wasInCall = isInCall;
+    if (!isSameCall) {
       waits = 0;
       used = 0;
-      begin = calls % 2 == 0 ? 0 : processorTime(thread);
+      begin = isInCall ? processorTime(thread) : 0;
       return;
     }
     waits += thread.getState() == Thread.State.RUNNABLE ? 0 : 1;

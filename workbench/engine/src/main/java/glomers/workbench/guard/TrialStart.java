@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** Starts a program on trial, outside of a test, to find out whether it starts at all. */
 public final class TrialStart {
-  private static final ProgramGuard.Watched TRIAL = () -> "the program";
+  private static final GuardedNode TRIAL = () -> "the program";
 
   private TrialStart() {}
 

@@ -1,7 +1,6 @@
 package glomers.workbench.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
@@ -15,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class ProgramGuardTest {
   private final ProgramGuard guard = new ProgramGuard();
   private final List<String> log = new ArrayList<>();
-  private final ProgramGuard.Watched node =
-      new ProgramGuard.Watched() {
+  private final GuardedNode node =
+      new GuardedNode() {
         @Override
         public String id() {
           return "n0";
@@ -43,8 +42,31 @@ class ProgramGuardTest {
   void a_run_that_uses_a_node_of_an_earlier_run_is_told_the_cause() {
     ProgramGuard earlier = new ProgramGuard();
     earlier.run(() -> true, overrun -> false);
-    assertThat(simulate(() -> assertThatIllegalStateException().isThrownBy(earlier::checkUse)))
+    assertThat(simulate(earlier::checkUse))
         .hasValueSatisfying(problem -> assertThat(problem).contains("from another run", "--real"));
+  }
+
+  @Test
+  void each_earlier_call_allows_a_hundred_more_messages() {
+    int[] sent = {0};
+    Runnable floods =
+        () -> {
+          while (true) {
+            guard.countSend();
+            sent[0]++;
+          }
+        };
+    Optional<String> problem =
+        guard.run(
+            () -> {
+              for (int i = 0; i < 10; i++) {
+                guard.call(node, () -> "handling", () -> {});
+              }
+              return guard.call(node, () -> "handling", floods);
+            },
+            overrun -> Optional.of(overrun.text()));
+    assertThat(problem).get().asString().contains("100000 messages");
+    assertThat(sent[0]).isEqualTo(101_050);
   }
 
   @Test

@@ -18,9 +18,9 @@ class StallDetectorTest {
     while (waiting.getState() != Thread.State.WAITING) {
       Thread.onSpinWait();
     }
-    look(1, waiting, 3);
+    look(true, waiting, 3);
     assertThat(detector.isStalled()).isFalse();
-    look(1, waiting, 1);
+    look(true, waiting, 1);
     assertThat(detector.isStalled()).isTrue();
     end.countDown();
     waiting.join();
@@ -30,7 +30,7 @@ class StallDetectorTest {
   void a_call_that_uses_the_processor_is_stalled_at_last() {
     long looks = 0;
     while (!detector.isStalled()) {
-      detector.look(7, Thread.currentThread());
+      detector.look(7, true, Thread.currentThread());
       looks++;
     }
     assertThat(looks).isGreaterThan(2);
@@ -39,7 +39,7 @@ class StallDetectorTest {
   @Test
   void calls_that_end_are_not_stalled_however_many_there_are() {
     for (int calls = 1; calls < 100_000; calls++) {
-      detector.look(calls, Thread.currentThread());
+      detector.look(calls, true, Thread.currentThread());
       assertThat(detector.isStalled()).isFalse();
     }
   }
@@ -49,13 +49,21 @@ class StallDetectorTest {
     Thread ended = new Thread(() -> {});
     ended.start();
     ended.join();
-    look(2, ended, 100);
+    look(false, ended, 100);
     assertThat(detector.isStalled()).isFalse();
   }
 
-  private void look(long calls, Thread thread, int times) {
+  @Test
+  void a_call_that_is_seen_before_its_progress_is_not_charged_for_earlier_calls() {
+    StallDetector strict = new StallDetector(1, 3);
+    strict.look(2, false, Thread.currentThread());
+    strict.look(2, true, Thread.currentThread());
+    assertThat(strict.isStalled()).isFalse();
+  }
+
+  private void look(boolean isInCall, Thread thread, int times) {
     for (int i = 0; i < times; i++) {
-      detector.look(calls, thread);
+      detector.look(1, isInCall, thread);
     }
   }
 

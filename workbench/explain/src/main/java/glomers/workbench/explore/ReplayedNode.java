@@ -7,6 +7,7 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import glomers.workbench.guard.GuardedEnvironment;
+import glomers.workbench.guard.GuardedNode;
 import glomers.workbench.guard.Orders;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.guard.Statics;
@@ -28,7 +29,7 @@ import java.util.random.RandomGenerator;
  * time when that timer fires. So the node's behaviour depends only on its inputs and their order.
  * Not thread-safe.
  */
-final class ReplayedNode implements Environment, ProgramGuard.Watched {
+final class ReplayedNode implements Environment, GuardedNode {
   /** The client. Partitions never cut its links. */
   static final String CLIENT = "c1";
 

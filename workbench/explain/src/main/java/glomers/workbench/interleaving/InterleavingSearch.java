@@ -2,6 +2,7 @@ package glomers.workbench.interleaving;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.guard.GuardedNode;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.Probe;
 import glomers.workbench.instrumentation.RewrittenProgram;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * are tried first, because a bug seldom needs more than one. Except for hangs, a failure is ignored
  * if it also occurs when the same calls run sequentially. Single-use.
  */
-final class InterleavingSearch implements ProgramGuard.Watched {
+final class InterleavingSearch implements GuardedNode {
   /**
    * The maximum number of runs in one search. For most programs, this is enough to try every
    * schedule that has one preemption.

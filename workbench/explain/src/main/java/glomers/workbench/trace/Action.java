@@ -74,6 +74,9 @@ sealed interface Action {
    */
   record Throw(String exception, SourceLocation location, boolean isCaught) implements Action {}
 
+  /** A blocking call, which ends the simulation. */
+  record Block() implements Action {}
+
   record Append(String record) implements Action {}
 
   /** A disk sync completed. */

@@ -46,6 +46,7 @@ final class DecisiveLineFinder {
   Optional<DecisiveEffect> find() {
     return findException(
             false, effect -> true, "This line threw the run's first uncaught exception.")
+        .or(this::findBlockingCall)
         .or(
             () ->
                 loss.flatMap(
@@ -86,6 +87,11 @@ final class DecisiveLineFinder {
                     && predicate.test(effect))
         .filter(effect -> effect.location().isKnown())
         .map(effect -> new DecisiveEffect(effect, Trace.Rule.EXCEPTION, sentence));
+  }
+
+  private Optional<DecisiveEffect> findBlockingCall() {
+    return first(effect -> effect.is(Action.Block.class) && effect.location().isKnown())
+        .map(effect -> new DecisiveEffect(effect, Trace.Rule.BLOCKING, "This line blocked."));
   }
 
   /** Finds a caught exception that may have kept a node from storing the lost value. */

@@ -193,6 +193,8 @@ final class Descriptions {
       return "logs \"" + log.line() + "\"";
     } else if (action instanceof Action.Throw thrown) {
       return "throws " + thrown.exception() + (thrown.isCaught() ? ", which is caught" : "");
+    } else if (action instanceof Action.Block) {
+      return "makes a blocking call";
     } else if (action instanceof Action.Append append) {
       return "appends \"" + append.record() + "\"";
     } else if (action instanceof Action.ReadDisk read) {

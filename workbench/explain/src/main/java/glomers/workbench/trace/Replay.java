@@ -41,7 +41,7 @@ final class Replay implements NodeLog {
   private final long maxWork;
   private final EventLoop loop = EventLoop.virtual();
   private final Set<String> started = new LinkedHashSet<>();
-  private final Set<String> down = new LinkedHashSet<>();
+  private final Set<String> halted = new LinkedHashSet<>(); // crashed or blocked
   private String startingNode = "";
   private long work;
   private int events;
@@ -103,7 +103,7 @@ final class Replay implements NodeLog {
   @Override
   public Environment starts(String node, Environment environment) {
     startingNode = node;
-    down.remove(node);
+    halted.remove(node);
     return new ObservedEnvironment(node, environment);
   }
 
@@ -121,8 +121,14 @@ final class Replay implements NodeLog {
 
   @Override
   public void crashed(String node, long now) {
-    down.add(node);
+    halted.add(node);
     observer.onEventStart(event(node, Kind.CRASH, "", 0));
+  }
+
+  @Override
+  public void blocked(String node) {
+    halted.add(node);
+    observer.onAction(new Action.Block());
   }
 
   @Override
@@ -155,7 +161,7 @@ final class Replay implements NodeLog {
       code.run();
     } catch (RuntimeException | Error e) {
       // The node's runtime has not logged this exception, so report it here.
-      if (!down.contains(event.node()) && !(e instanceof ProgramGuard.HaltedError)) {
+      if (!halted.contains(event.node()) && !(e instanceof ProgramGuard.HaltedError)) {
         Throwable reported =
             ProgramFrames.locationOf(e).isKnown() || e.getCause() == null ? e : e.getCause();
         observer.onAction(

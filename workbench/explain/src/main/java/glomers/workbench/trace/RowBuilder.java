@@ -172,6 +172,7 @@ final class RowBuilder {
       return Rank.MARKED;
     } else if (selector.isKey(effect)
         || action instanceof Action.Throw
+        || action instanceof Action.Block
         || (key.isEmpty() && isSameEffect(decidingCondition, effect))) {
       return Rank.KEY;
     } else if (action instanceof Action.Log) {
@@ -219,7 +220,9 @@ final class RowBuilder {
       return execution.skippedCallback.isKnown()
           ? "this callback runs only if a reply arrives"
           : "no callback runs";
-    } else if (!execution.end.isKnown() || execution.has(Action.Throw.class)) {
+    } else if (!execution.end.isKnown()
+        || execution.has(Action.Throw.class)
+        || execution.has(Action.Block.class)) {
       return "";
     } else if (isTimed && !execution.has(Action.SetTimer.class)) {
       return !execution.has(Action.Send.class)

@@ -20,6 +20,8 @@ public record Trace(
   public enum Rule {
     /** The line threw an exception. Caught exceptions are considered only after all other rules. */
     EXCEPTION,
+    /** The line made a blocking call. */
+    BLOCKING,
     /** The line appended a record that was lost in a crash, or failed to restore a saved value. */
     DISK,
     /** No value is lost if the line is skipped once, or its condition is reversed once. */

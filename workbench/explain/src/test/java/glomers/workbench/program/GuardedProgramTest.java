@@ -83,6 +83,12 @@ class GuardedProgramTest {
             + " java.time.Duration.ofSeconds(1)).toCompletableFuture().join();",
         "try { new LinkedBlockingQueue<Long>().take(); } catch (InterruptedException e) { }",
         "try { new CountDownLatch(1).await(); } catch (InterruptedException e) { }",
+        "List.of(new CompletableFuture<Long>()).forEach(CompletableFuture::join);",
+        "Runnable waits = new CompletableFuture<Long>() {}::join; waits.run();",
+        "node.runLater(java.time.Duration.ZERO, new CompletableFuture<Long>()::join);",
+        "BlockingQueue<Long> queue = new LinkedBlockingQueue<>(); Callable<Long> takes = queue::take; try { takes.call(); } catch (Exception e) { }",
+        "try { new CompletableFuture<Long>().join(); } catch (Throwable e) { e.printStackTrace(); }",
+        "node.rpc(\"n0\", new Read(), ReadOk.class, java.time.Duration.ofSeconds(1)).thenRun(() -> new CompletableFuture<Long>().join());",
         "synchronized (this) { try { wait(); } catch (InterruptedException e) { } }",
         "var lock = new java.util.concurrent.locks.ReentrantLock(); lock.lock();"
             + " lock.newCondition().awaitUninterruptibly();"
@@ -96,6 +102,8 @@ class GuardedProgramTest {
             "n0 made a blocking call at Mine.java:20, in broadcast. In a simulation, blocking stops"
                 + " all nodes and the clock. To handle a reply when it arrives, use"
                 + " node.rpc(…).thenAccept(reply -> …) or whenComplete((reply, failure) -> …)");
+    assertThat(outcome.exceptions()).isEmpty();
+    assertThat(log).isEmpty();
   }
 
   @Test
@@ -106,7 +114,8 @@ class GuardedProgramTest {
     Outcome outcome =
         simulate(
             "try { token.put(token.take()); } catch (InterruptedException e) { }"
-                + " CompletableFuture.completedFuture(5).join(); Thread.onSpinWait();",
+                + " CompletableFuture.completedFuture(5).join(); Thread.onSpinWait();"
+                + " List.of(CompletableFuture.completedFuture(5)).forEach(CompletableFuture::join);",
             token);
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
   }

@@ -4,7 +4,7 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.explain.Recording;
-import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.guard.CallWatchdog;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.JavaProject;
@@ -78,7 +78,7 @@ public final class ProjectSimulation {
     LoadedProgram program = ProgramCompiler.ofThisJdk().load(project, project.name(), real);
     // Use fresh copies of the program's classes instead of pooled ones, except under a debugger:
     // jdb's breakpoints work only in the first loaded copy of a class.
-    if (!ProgramGuard.isDebugged()) {
+    if (!CallWatchdog.isDebugged()) {
       LoadedProgram.stopPooling(program);
     }
     return program;

@@ -130,17 +130,20 @@ class RaceCheckTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "List.of(RPC.toCompletableFuture()).forEach(java.util.concurrent.CompletableFuture::join);",
         "while (true) try { RPC.toCompletableFuture().get(); break; } catch (Exception e) {}",
         "while (true) try { RPC.toCompletableFuture().join(); break; } catch (Throwable e) {}",
         "new Runnable() { public void run() { try { RPC.toCompletableFuture().join(); } catch (Exception e) { run(); } } }.run();"
       })
-  void a_retry_that_catches_a_blocking_call_is_told_to_use_a_callback(String retry)
+  void a_blocking_call_is_marked_and_the_error_that_ends_it_is_never_shown(String retry)
       throws Exception {
     StepFailure failure = failureOfSending(retry);
-    assertThat(failure.got().text()).contains("blocking call at Mine.java:21", "thenAccept");
+    assertThat(failure.got().text())
+        .contains("blocking call at Mine.java:21", "thenAccept")
+        .doesNotContain("threw");
     assertThat(failure.trace().orElseThrow().lines(100))
-        .isNotEmpty()
-        .noneMatch(it -> it.contains("Error"));
+        .anyMatch(it -> it.contains("> 21  makes a blocking call"))
+        .noneMatch(it -> it.contains("throws"));
   }
 
   @Tag("slow")
