@@ -2,6 +2,7 @@ package glomers.workbench.cli;
 
 import glomers.workbench.runner.NearestWord;
 import glomers.workbench.runner.ProgramWord;
+import glomers.workbench.scenario.Format;
 import glomers.workbench.scenario.Setting;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +56,20 @@ final class ArgumentErrors {
       return name(arg) + " takes " + takes(arg) + ", but got nothing";
     }
     return e.getArgSpec() != null && e.getValue() != null
-        ? refusal(name(e.getArgSpec()), takes(e.getArgSpec()), e.getValue())
+        ? refusal(
+            name(e.getArgSpec()), takes(e.getArgSpec()), isWhole(e.getArgSpec()), e.getValue())
         : e.getMessage();
   }
 
   /** Why an argument does not accept a value. */
-  static String refusal(String name, String takes, String value) {
-    return takes.contains("whole") && NUMBER.matcher(value).matches()
+  static String refusal(Setting<?> setting, String value) {
+    Format<?> format = setting.format();
+    return refusal(
+        setting.flag(), format.takes(), format.kind() == Format.Kind.WHOLE_NUMBER, value);
+  }
+
+  private static String refusal(String name, String takes, boolean isWhole, String value) {
+    return isWhole && NUMBER.matcher(value).matches()
         ? "%s takes a whole number, but %s is too %s"
             .formatted(name, value, SMALL.matcher(value).matches() ? "small" : "large")
         : "invalid value '%s' for %s: expected %s".formatted(value, name, takes);
@@ -72,6 +80,11 @@ final class ArgumentErrors {
     return arg.userObject() instanceof Setting<?> setting
         ? setting.format().takes()
         : TAKES.getOrDefault(arg.paramLabel(), arg.paramLabel());
+  }
+
+  private static boolean isWhole(ArgSpec arg) {
+    return List.of(int.class, Integer.class, long.class, Long.class)
+        .contains(arg.auxiliaryTypes()[0]);
   }
 
   private static String unmatched(UnmatchedArgumentException e, Supplier<CommandLine> all) {

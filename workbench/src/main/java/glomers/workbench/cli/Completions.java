@@ -5,7 +5,6 @@ import glomers.workbench.program.OurProgram;
 import glomers.workbench.runner.PartNames;
 import glomers.workbench.scenario.Challenge;
 import java.util.Iterator;
-import java.util.List;
 
 /** The words that a shell can complete, for arguments whose type doesn't list them. */
 final class Completions {
@@ -31,7 +30,7 @@ final class Completions {
   static final class Challenges implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of(Challenge.names().split(", ")).iterator();
+      return Challenge.ids().iterator();
     }
   }
 

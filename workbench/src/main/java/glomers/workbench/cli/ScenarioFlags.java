@@ -75,8 +75,10 @@ final class ScenarioFlags {
     if (format.label().isEmpty()) {
       return option.type(boolean.class).build();
     }
-    option.paramLabel(format.label()).type(format.several() ? List.class : String.class);
-    if (format.several()) {
+    option
+        .paramLabel(format.label())
+        .type(format.kind() == Format.Kind.LIST ? List.class : String.class);
+    if (format.kind() == Format.Kind.LIST) {
       option.auxiliaryTypes(String.class);
     }
     if (!format.choices().isEmpty()) {
@@ -176,8 +178,7 @@ final class ScenarioFlags {
               .findFirst()
               .orElse(word.get());
       String meant = NearestWord.question(wrong, format.choices());
-      throw new UsageException(
-          ArgumentErrors.refusal(setting.flag(), format.takes(), wrong) + meant);
+      throw new UsageException(ArgumentErrors.refusal(setting, wrong) + meant);
     }
     return value;
   }
@@ -240,6 +241,9 @@ final class ScenarioFlags {
 
   /** The error about a word that names no challenge. */
   private static String noChallenge(String word) {
-    return "there is no challenge '" + word + "': choose one of " + Challenge.names();
+    return "there is no challenge '"
+        + word
+        + "': choose one of "
+        + String.join(", ", Challenge.ids());
   }
 }

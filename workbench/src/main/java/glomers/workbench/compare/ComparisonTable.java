@@ -46,7 +46,6 @@ public final class ComparisonTable {
   /** Longest line of a problem, in characters. */
   private static final int WIDTH = 100;
 
-  private static final String ALTHOUGH = "even though ";
   private static final String INDENT = "          ";
 
   private ComparisonTable() {}
@@ -153,7 +152,7 @@ public final class ComparisonTable {
    * if there is none.
    */
   public static String why(Row row) {
-    String cause = (cause(row).startsWith(ALTHOUGH) ? " " : ": ") + cause(row);
+    String cause = (isUnexplained(row) ? " even though " : ": ") + cause(row);
     return why(row, it -> missing(it) + (threw(row) ? " (finding: exception)" : "") + cause);
   }
 
@@ -180,7 +179,7 @@ public final class ComparisonTable {
 
   /** Returns a row's problem for the grid, whose cell already counts the missing values. */
   static String reason(Row row) {
-    String cause = (cause(row).startsWith(ALTHOUGH) ? "values are missing " : "") + cause(row);
+    String cause = (isUnexplained(row) ? "values are missing even though " : "") + cause(row);
     return shortened(why(row, missing -> cause + (threw(row) ? " (finding: exception)" : "")));
   }
 
@@ -201,6 +200,13 @@ public final class ComparisonTable {
         : values.size() + " values are missing";
   }
 
+  /** Whether the nodes sent messages, and neither a crash nor a dropped request explains a loss. */
+  private static boolean isUnexplained(Row row) {
+    return row.outcome.net().servers().sent() > 0
+        && new Crashes(row.outcome.injectedFaults()).faults().isEmpty()
+        && row.retries.stopped() == 0;
+  }
+
   private static String cause(Row row) {
     if (row.outcome.net().servers().sent() == 0) {
       return "the nodes never send messages to each other";
@@ -215,10 +221,10 @@ public final class ComparisonTable {
               Phrases.count(stopped + replies, "dropped message"));
     }
     if (stopped + replies == 0) {
-      return ALTHOUGH + "the network dropped no messages";
+      return "the network dropped no messages";
     }
     if (stopped == 0) {
-      return ALTHOUGH + "the network dropped only " + Phrases.count(replies, "reply");
+      return "the network dropped only " + Phrases.count(replies, "reply");
     }
     return Phrases.count(stopped, "message")
         + (row.outcome.hasCopies() ? " (counting duplicates)" : "")

@@ -12,6 +12,7 @@ import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.TargetsResult.Status;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Lines;
+import glomers.workbench.text.Series;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -38,7 +39,9 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   private static final String MEETS_TARGETS = "meets%s targets";
 
   /** The grid's name for the scenario of 3d. Passing it does not solve 3d, which has partitions. */
-  static final String LARGE_RUN = "25 nodes, no faults";
+  static final List<String> LARGE_RUN_HEADING = List.of("25 nodes,", "no faults");
+
+  private static final String LARGE_RUN = String.join(" ", LARGE_RUN_HEADING);
 
   private static final String EXCUSED =
       "%s is missing values in \"%s\". The verdict ignores that run, because even a correct"
@@ -222,9 +225,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
    */
   private Optional<String> uncounted() {
     List<String> failed = uncountedFailures();
-    String all =
-        String.join(", ", failed.stream().map(id -> column("", id)).toList())
-            .replaceFirst(", (\\w+|\".*\")$", " and $1");
+    String all = Series.of(failed.stream().map(id -> column("", id)).toList(), "and");
     String text =
         "%s fails in %s. The verdict ignores this, because the program's pom.xml is set to challenge"
             + " %s. For a verdict on %s, add --challenge %4$s.";

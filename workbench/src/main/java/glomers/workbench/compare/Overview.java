@@ -71,14 +71,16 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
       rows.add(Stream.concat(cells, Stream.generate(() -> "-")).limit(challenges.size()).toList());
     }
     List<String> lines = Columns.ofWords(rows);
+    boolean showsMissing =
+        lessons.stream()
+            .flatMap(it -> it.rows().stream())
+            .anyMatch(it -> missing(it.outcome()) > 0);
     String targets = Lesson.whoseTargets(lessons);
     return "Results with seed "
         + seed()
         + ":\n"
         + labelled(lessons, lines.stream().map(paint::cells).toList(), width(lines))
-        + (lines.stream().anyMatch(it -> it.contains("missing"))
-            ? "  " + RunFigures.MISSING + "\n"
-            : "")
+        + (showsMissing ? "  " + RunFigures.MISSING + "\n" : "")
         + (showsTargets && !targets.isEmpty()
             ? "  " + wrapped("targets: " + targets, 2) + "\n"
             : "");
@@ -87,7 +89,7 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
   /** Returns the two lines that head a run's column, in the terminal and on the page. */
   static List<String> heading(Row row, boolean isNarrow) {
     if (row.settings().equals(Challenge.C3D.id())) {
-      return List.of(Lesson.LARGE_RUN.split("(?<=,) ", 2));
+      return Lesson.LARGE_RUN_HEADING;
     }
     Scenario scenario = row.outcome().scenario();
     return isNarrow
@@ -104,9 +106,14 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
               .map(it -> ", targets " + it.status())
               .orElse("");
     }
-    int missing =
-        outcome.completed() && !outcome.lacksFinalRead() ? RunFigures.of(outcome).missing() : 0;
+    int missing = missing(outcome);
     return missing > 0 ? missing + " missing" : outcome.verdict().name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the number of missing values that a run's cell shows. */
+  private static int missing(Outcome run) {
+    boolean isShown = run.verdict() != Verdict.VALID && run.completed() && !run.lacksFinalRead();
+    return isShown ? RunFigures.of(run).missing() : 0;
   }
 
   private String reasons() {

@@ -1,18 +1,22 @@
 package glomers.workbench.runner;
 
-import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.program.RefusedSourceException;
 
 /** Refuses to simulate a program, and suggests a command that runs it as processes. */
 public final class NotSimulatedException extends UserException {
   private static final long serialVersionUID = 1L;
 
-  NotSimulatedException(String message) {
-    super(message, BAD_ARGUMENTS);
+  private final transient NamedProgram program;
+  private final RefusedSourceException refused;
+
+  NotSimulatedException(NamedProgram program, RefusedSourceException refused) {
+    super(program.refusal(refused.getMessage()).getMessage(), BAD_ARGUMENTS);
+    this.program = program;
+    this.refused = refused;
   }
 
   /** Returns the same refusal, but suggests another command. */
-  public NotSimulatedException withCommand(String command) {
-    String reason = getMessage().substring(0, getMessage().lastIndexOf(RepeatCommand.REAL_ADVICE));
-    return new NotSimulatedException(reason + RepeatCommand.REAL_ADVICE + command);
+  public UserException withCommand(String command) {
+    return program.refusal(refused.suggesting(command));
   }
 }

@@ -29,9 +29,9 @@ public final class OwnProgram {
     try {
       return ProgramCompiler.ofThisJdk().load(JavaProject.of(named.path()), named.name(), real);
     } catch (ProgramException e) {
-      UserException refusal = named.refusal(e.getMessage());
-      boolean compiles = e instanceof RefusedSourceException refused && refused.compiles();
-      throw compiles ? new NotSimulatedException(refusal.getMessage()) : refusal;
+      throw e instanceof RefusedSourceException refused && refused.compiles()
+          ? new NotSimulatedException(named, refused)
+          : named.refusal(e.getMessage());
     }
   }
 

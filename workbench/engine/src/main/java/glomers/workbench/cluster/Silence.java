@@ -8,6 +8,7 @@ import java.util.Optional;
  * The diagnosis of a node that did not reply. Immutable.
  *
  * @param cause the reason for the silence, worded for the user; empty if the reason is unknown
+ * @param form what the cause mentions
  * @param guess a description of a reply that the silent node may itself be waiting for; empty if no
  *     such reply is suspected
  * @param lastWords a description of the node's last output. It may end with a quotation from the
@@ -21,20 +22,26 @@ import java.util.Optional;
  */
 public record Silence(
     String cause,
+    Form form,
     String guess,
     String lastWords,
     long delayNanos,
     Optional<Finding> heldBack,
     Optional<String> where) {
 
-  /** Creates the diagnosis of a node that was not examined, so the cause is unknown. */
-  public Silence(String guess, String lastWords, long delayNanos) {
-    this("", guess, lastWords, delayNanos, Optional.empty(), Optional.empty());
+  /** What a cause mentions, which decides how a finding may use it. */
+  public enum Form {
+    /** Only where threads are, without evidence such as a busy processor. */
+    ONLY_LOCATION,
+    /** The node's name, so the cause needs no introduction. */
+    NAMES_NODE,
+    /** Anything else. */
+    PLAIN
   }
 
-  /** Whether the cause only says where threads are, without evidence such as a busy processor. */
-  public boolean isOnlyLocation() {
-    return where.filter(location -> cause.equals("It " + location + ".")).isPresent();
+  /** Creates the diagnosis of a node that was not examined, so the cause is unknown. */
+  public Silence(String guess, String lastWords, long delayNanos) {
+    this("", Form.PLAIN, guess, lastWords, delayNanos, Optional.empty(), Optional.empty());
   }
 
   /** Whether the node is certainly at fault, rather than just delayed by a busy machine. */

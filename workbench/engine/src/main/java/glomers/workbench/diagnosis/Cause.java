@@ -9,6 +9,7 @@ import static glomers.workbench.diagnosis.Observation.Sign.SLOW_HANDLER;
 import static glomers.workbench.diagnosis.Observation.Sign.SPOKE;
 import static glomers.workbench.diagnosis.Observation.Sign.STARTED;
 
+import glomers.workbench.cluster.Silence.Form;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.program.language.Trait.Quirk;
@@ -21,7 +22,7 @@ import java.util.Optional;
  * @param delayNanos the shortest delay on a busy machine that could explain the missing reply, or
  *     {@link Excuse#NEVER} if the cause is certain
  */
-record Cause(Kind kind, String sentence, long delayNanos) {
+record Cause(Kind kind, String sentence, Form form, long delayNanos) {
   enum Kind {
     /** The process buffered or postponed its replies until its STDIN was closed. */
     HELD_BACK,
@@ -53,7 +54,7 @@ record Cause(Kind kind, String sentence, long delayNanos) {
       String loop = blockedLoopHint(observation).orElse("Perhaps it is stuck in an infinite loop.");
       String text =
           Phrases.sentences("It was busy, and sent nothing.", describeLocation(observation), loop);
-      return new Cause(Kind.SPINNING, text, Excuse.NOTICEABLE);
+      return new Cause(Kind.SPINNING, text, Form.PLAIN, Excuse.NOTICEABLE);
     }
     if (!observation.wasIdle() && !observation.has(STARTED)) {
       return slow("Perhaps it was still starting up.");
@@ -62,7 +63,8 @@ record Cause(Kind kind, String sentence, long delayNanos) {
       return slow("Perhaps it is just slow, or waiting for CPU time or disk I/O.");
     }
     if (!observation.peer().isEmpty()) {
-      return new Cause(Kind.AWAITS_PEER, describeLocation(observation), Excuse.NOTICEABLE);
+      return new Cause(
+          Kind.AWAITS_PEER, describeLocation(observation), Form.ONLY_LOCATION, Excuse.NOTICEABLE);
     }
     boolean isStuck =
         !observation.has(ENDED) && (observation.slept() || observation.child().isPresent());
@@ -72,17 +74,19 @@ record Cause(Kind kind, String sentence, long delayNanos) {
   private static Cause heldBack(Observation observation) {
     boolean isCertain = observation.has(NEVER_FLUSHES) || observation.isActivityKnown();
     String text = observation.node() + " replied only after its STDIN was closed.";
-    return new Cause(Kind.HELD_BACK, text, isCertain ? Excuse.NEVER : Excuse.UNSEEN);
+    return new Cause(
+        Kind.HELD_BACK, text, Form.NAMES_NODE, isCertain ? Excuse.NEVER : Excuse.UNSEEN);
   }
 
   private static Cause slow(String sentence) {
-    return new Cause(Kind.SLOW, sentence, Excuse.UNSEEN);
+    return new Cause(Kind.SLOW, sentence, Form.PLAIN, Excuse.UNSEEN);
   }
 
   private static Cause blocked(Observation observation) {
     if (observation.child().isPresent()) { // a child process may just be slow, so we can't be sure
       String text = "Perhaps it is blocked waiting for a child process: ";
-      return new Cause(Kind.BLOCKED, text + observation.child().get() + ".", Excuse.UNSEEN);
+      return new Cause(
+          Kind.BLOCKED, text + observation.child().get() + ".", Form.PLAIN, Excuse.UNSEEN);
     }
     String sleeps =
         Phrases.sentences(
@@ -92,7 +96,8 @@ record Cause(Kind kind, String sentence, long delayNanos) {
         observation.where().isPresent()
             ? describeLocation(observation)
             : blockedLoopHint(observation).orElse(sleeps);
-    return new Cause(Kind.BLOCKED, text, delayIfIdle(observation));
+    Form form = observation.where().isPresent() ? Form.ONLY_LOCATION : Form.PLAIN;
+    return new Cause(Kind.BLOCKED, text, form, delayIfIdle(observation));
   }
 
   private static Cause idle(Observation observation) {
@@ -108,7 +113,8 @@ record Cause(Kind kind, String sentence, long delayNanos) {
       String guess = "Perhaps it is stuck, does not read STDIN, or does not flush its replies.";
       text += "kept running but did not reply. " + errorHint(observation).orElse(guess);
     }
-    return new Cause(Kind.IDLE, text, delayIfIdle(observation));
+    Form form = observation.has(ASKED_FIRST) ? Form.PLAIN : Form.NAMES_NODE;
+    return new Cause(Kind.IDLE, text, form, delayIfIdle(observation));
   }
 
   /**

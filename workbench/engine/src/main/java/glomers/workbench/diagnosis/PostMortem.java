@@ -152,7 +152,14 @@ public final class PostMortem {
       String guess = cause.kind() == Cause.Kind.AWAITS_PEER ? seen.peer() : "";
       found.put(
           one.node,
-          new Silence(cause.sentence(), guess, log, cause.delayNanos(), finding, seen.where()));
+          new Silence(
+              cause.sentence(),
+              cause.form(),
+              guess,
+              log,
+              cause.delayNanos(),
+              finding,
+              seen.where()));
     }
     whenDone.accept(found);
   }

@@ -139,13 +139,14 @@ public final class ProgramCompiler {
     lastSources = List.of();
     Compilation compilation = compile(project);
     if (compilation instanceof Compilation.Failed failed) {
-      throw new RefusedSourceException(name + " does not compile:", failed.errors(), "");
+      throw new RefusedSourceException(
+          name + " does not compile:", failed.errors(), Optional.empty());
     }
     Compilation.Compiled compiled = (Compilation.Compiled) compilation;
     List<SourceProblem> problems = compiled.notSimulated();
     if (realCommand.isPresent() && !problems.isEmpty()) {
-      String advice = "\n" + RepeatCommand.REAL_ADVICE + realCommand.get();
-      throw new RefusedSourceException(name + " can't be simulated:", problems, advice);
+
+      throw new RefusedSourceException(name + " can't be simulated:", problems, realCommand);
     }
     return LoadedProgram.load(compiled);
   }

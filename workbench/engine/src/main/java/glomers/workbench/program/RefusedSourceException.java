@@ -3,6 +3,7 @@ package glomers.workbench.program;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Lists the problems of Java source that does not compile, or can't be simulated. */
 public final class RefusedSourceException extends ProgramException {
@@ -10,14 +11,21 @@ public final class RefusedSourceException extends ProgramException {
   private static final int MAX_PROBLEMS = 20;
   private static final int MAX_BRIEF_PROBLEMS = 5;
 
+  private final String reason;
   private final String brief;
   private final boolean compiles;
 
-  /** {@code advice} says how to run the program instead; it is empty if the source has errors. */
-  RefusedSourceException(String title, List<SourceProblem> problems, String advice) {
-    super(title + list(problems, MAX_PROBLEMS) + advice);
-    brief = title + list(problems, MAX_BRIEF_PROBLEMS).replace("\n", "\n  ") + advice;
-    compiles = !advice.isEmpty();
+  /** {@code realCommand} runs the program as processes; it is empty if the source has errors. */
+  RefusedSourceException(String title, List<SourceProblem> problems, Optional<String> realCommand) {
+    super(title + list(problems, MAX_PROBLEMS) + advice(realCommand));
+    reason = title + list(problems, MAX_PROBLEMS);
+    brief = title + list(problems, MAX_BRIEF_PROBLEMS).replace("\n", "\n  ") + advice(realCommand);
+    compiles = realCommand.isPresent();
+  }
+
+  /** Returns the message, with the advice to run another command. */
+  public String suggesting(String realCommand) {
+    return reason + advice(Optional.of(realCommand));
   }
 
   /** Whether the source compiles, so that only a simulation refuses it. */
@@ -28,6 +36,10 @@ public final class RefusedSourceException extends ProgramException {
   /** Returns the message's lines with fewer problems, indented, to fit on one screen. */
   public List<String> briefLines() {
     return brief.lines().toList();
+  }
+
+  private static String advice(Optional<String> realCommand) {
+    return realCommand.map("\nUse real processes instead: "::concat).orElse("");
   }
 
   private static String list(List<SourceProblem> problems, int max) {

@@ -18,9 +18,6 @@ public final class RepeatCommand {
   /** How the workbench was started, as typed; the launcher says it. */
   private static final String LAUNCHER = System.getProperty("glomers.name", "./glomers");
 
-  /** Introduces the command for a program that can't be simulated. */
-  public static final String REAL_ADVICE = "Use real processes instead: ";
-
   private RepeatCommand() {}
 
   /** The word with which the user starts the workbench, such as {@code ./glomers}. */

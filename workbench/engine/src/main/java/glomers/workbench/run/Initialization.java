@@ -124,7 +124,7 @@ final class Initialization implements Watcher {
     boolean needsSubject =
         silent.size() > 1
             && !silence.cause().isEmpty()
-            && !silence.cause().contains(silent.get(0) + " ");
+            && silence.form() != Silence.Form.NAMES_NODE;
     String text =
         Phrases.sentences(
             "%s%s did not answer %s within %s s."

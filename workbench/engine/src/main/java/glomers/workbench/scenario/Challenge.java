@@ -1,10 +1,10 @@
 package glomers.workbench.scenario;
 
+import glomers.workbench.text.Series;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -67,16 +67,14 @@ public enum Challenge {
     return all().filter(challenge -> challenge.id.equals(id)).findFirst();
   }
 
-  /** The names of all challenges, for error messages. */
-  public static String names() {
-    return all().map(Challenge::id).collect(Collectors.joining(", "));
+  /** The ids of all challenges, in order. */
+  public static List<String> ids() {
+    return all().map(Challenge::id).toList();
   }
 
   /** Some challenges in words, such as {@code 3a, 3b or 3c}. */
   public static String anyOf(Stream<Challenge> some) {
-    return some.map(Challenge::id)
-        .collect(Collectors.joining(", "))
-        .replaceFirst(", (\\w+)$", " or $1");
+    return Series.of(some.map(Challenge::id).toList(), "or");
   }
 
   static Stream<Challenge> all() {

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * fault can be injected again. Immutable. The class is long because it has all that differs between
  * the kinds.
  *
- * @param detail a description for people
+ * @param shape the name of a partition's shape, if {@code extent} lists its sides; otherwise empty
+ * @param extent describes what the fault affects
  * @param links the links that are cut: every message on them is lost
  * @param nodes the nodes that are paused, or that crash
  * @param percent the share of the messages between nodes that are affected
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
  */
 public record Fault(
     Kind kind,
-    String detail,
+    String shape,
+    String extent,
     Set<Link> links,
     List<String> nodes,
     int percent,
@@ -96,6 +98,15 @@ public record Fault(
         "a " + kind + " fault must list at least one node");
   }
 
+  /** A description for people. */
+  public String detail() {
+    return shape.isEmpty() ? extent : shape + ": " + extent;
+  }
+
+  Fault withShape(String name) {
+    return new Fault(kind, name, extent, links, nodes, percent, seed, atOutput);
+  }
+
   /** Whether it may deliver a message twice. */
   public boolean duplicates() {
     return kind == FaultKind.DUPLICATE;
@@ -103,7 +114,7 @@ public record Fault(
 
   /** Some links are cut. There are none if the cluster has only one node. */
   public static Fault cut(Kind kind, String detail, Collection<Link> links) {
-    return new Fault(kind, detail, new LinkedHashSet<>(links), List.of(), 0, 0, 0);
+    return new Fault(kind, "", detail, new LinkedHashSet<>(links), List.of(), 0, 0, 0);
   }
 
   /** A cut whose description lists its links, or its two sides if it has many links. */
@@ -136,12 +147,13 @@ public record Fault(
 
   /** A random sample of the messages between nodes is affected. */
   public static Fault sampled(Kind kind, int percent, long seed) {
-    return new Fault(kind, percent + "% of the messages", Set.of(), List.of(), percent, seed, 0);
+    return new Fault(
+        kind, "", percent + "% of the messages", Set.of(), List.of(), percent, seed, 0);
   }
 
   /** Messages between nodes take ten times as long, or 100 ms if the latency is 0. */
   public static Fault slow() {
-    return new Fault(FaultKind.SLOW, "tenfold", Set.of(), List.of(), 0, 0, 0);
+    return new Fault(FaultKind.SLOW, "", "tenfold", Set.of(), List.of(), 0, 0, 0);
   }
 
   /** Some nodes are paused. */
@@ -157,7 +169,7 @@ public record Fault(
    *     crash at once
    */
   public static Fault stop(Kind kind, List<String> nodes, int atOutput) {
-    return new Fault(kind, String.join(" ", nodes), Set.of(), nodes, 0, 0, atOutput);
+    return new Fault(kind, "", String.join(" ", nodes), Set.of(), nodes, 0, 0, atOutput);
   }
 
   /** The nodes that it pauses. */

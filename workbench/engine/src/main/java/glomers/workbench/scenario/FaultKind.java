@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  */
 public enum FaultKind implements Fault.Kind {
   /** The network is partitioned, in one of Maelstrom's four shapes. */
-  PARTITION("amber", Target.LINKS, FaultKind::partition),
+  PARTITION("amber", Target.LINKS, (kind, nodes, random) -> partition(nodes, random)),
   /**
    * Links are cut in one direction only: a node receives nothing from another that still receives
    * its messages.
@@ -84,14 +84,14 @@ public enum FaultKind implements Fault.Kind {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  private static Fault partition(FaultKind kind, List<String> nodes, RandomGenerator random) {
+  private static Fault partition(List<String> nodes, RandomGenerator random) {
     PartitionShape shape;
     List<Link> cuts;
     do { // in a small cluster, some shapes cut no links
       shape = PartitionShape.values()[random.nextInt(PartitionShape.values().length)];
       cuts = shape.cuts(nodes, random);
     } while (cuts.isEmpty() && nodes.size() > 1);
-    return Fault.cut(kind, PartitionShape.describe(shape.toString(), nodes, cuts), cuts);
+    return PartitionShape.partition(shape.toString(), nodes, cuts);
   }
 
   private static Fault oneWay(FaultKind kind, List<String> nodes, RandomGenerator random) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param label the value's placeholder in the help text; empty for a flag that takes no value
  * @param takes a description of the valid arguments, for error messages
  * @param choices the candidates for shell completion
- * @param several whether the value is a list, in which case its flag may be repeated
+ * @param kind the kind of value
  * @param parse parses an argument, returning empty if it is invalid
  * @param expected a description of the valid field values, for error messages
  * @param read converts a field to a value, returning empty if it is invalid
@@ -28,7 +28,7 @@ public record Format<T>(
     String label,
     String takes,
     List<String> choices,
-    boolean several,
+    Kind kind,
     Function<String, Optional<T>> parse,
     Function<T, String> print,
     String expected,
@@ -57,27 +57,43 @@ public record Format<T>(
   /** A duration stored in nanoseconds and given in whole milliseconds on the command line. */
   public static final Format<Long> MILLIS =
       time(
-          "MILLIS",
-          "a whole number of milliseconds, such as 100",
-          argument -> whole(argument).map(Scenario::millis),
-          6);
+              "MILLIS",
+              "a whole number of milliseconds, such as 100",
+              argument -> whole(argument).map(Scenario::millis),
+              6)
+          .asWholeNumber();
+
+  /** The kinds of value that the command line treats differently. */
+  public enum Kind {
+    /** A list, whose flag may be repeated. */
+    LIST,
+    /** A whole number, so digits are invalid only if they are out of range. */
+    WHOLE_NUMBER,
+    OTHER
+  }
 
   /** Returns a format that uses the same string on the command line and in scenario files. */
   static <T> Format<T> of(
       String label, String takes, Function<String, Optional<T>> parse, Function<T, String> print) {
     Function<Object, Optional<T>> read = field -> as(String.class, field).flatMap(parse);
-    return new Format<>(label, takes, List.of(), false, parse, print, takes, read, print::apply);
+    return new Format<>(
+        label, takes, List.of(), Kind.OTHER, parse, print, takes, read, print::apply);
   }
 
   /** Returns a copy of this format with a different representation in scenario files. */
   Format<T> inFiles(
       String expects, Function<Object, Optional<T>> reading, Function<T, Object> writing) {
-    return new Format<>(label, takes, choices, several, parse, print, expects, reading, writing);
+    return new Format<>(label, takes, choices, kind, parse, print, expects, reading, writing);
+  }
+
+  Format<T> asWholeNumber() {
+    return new Format<>(
+        label, takes, choices, Kind.WHOLE_NUMBER, parse, print, expected, read, write);
   }
 
   /** Returns a copy of this format with the given candidates for shell completion. */
   Format<T> withChoices(List<String> candidates) {
-    return new Format<>(label, takes, candidates, several, parse, print, expected, read, write);
+    return new Format<>(label, takes, candidates, kind, parse, print, expected, read, write);
   }
 
   /**
@@ -100,6 +116,7 @@ public record Format<T>(
   public static Format<Long> whole(long min, long max) {
     String range = max == Long.MAX_VALUE ? " (" + min + " or more)" : " from " + min + " to " + max;
     return of("N", "a whole number, such as 5", Format::whole, String::valueOf)
+        .asWholeNumber()
         .inFiles(
             "a whole number" + (min == Long.MIN_VALUE ? "" : range),
             field -> as(Long.class, field),
@@ -138,7 +155,7 @@ public record Format<T>(
         label,
         takes,
         Stream.concat(none.stream(), element.choices.stream()).toList(),
-        true,
+        Kind.LIST,
         argument ->
             list(
                 none.contains(argument) ? List.of() : List.of(argument.strip().split(" *, *", -1)),

@@ -31,8 +31,8 @@ public enum PartitionShape {
     };
   }
 
-  /** A shape's name, and the two sides of the partition if there are two. */
-  public static String describe(String name, List<String> nodes, List<Link> cuts) {
+  /** Creates a partition that is described by its shape's name, and by its sides if it has two. */
+  public static Fault partition(String name, List<String> nodes, List<Link> cuts) {
     List<String> otherSide =
         cuts.stream()
             .filter(cut -> cut.to().equals(nodes.get(0)))
@@ -42,9 +42,10 @@ public enum PartitionShape {
     List<String> side = nodes.stream().filter(node -> !otherSide.contains(node)).sorted().toList();
     if (name.equals(MAJORITIES_RING.toString())
         || cuts.size() != 2 * side.size() * otherSide.size()) {
-      return name;
+      return Fault.cut(FaultKind.PARTITION, name, cuts);
     }
-    return name + ": " + String.join(" ", side) + " | " + String.join(" ", otherSide);
+    String sides = String.join(" ", side) + " | " + String.join(" ", otherSide);
+    return Fault.cut(FaultKind.PARTITION, sides, cuts).withShape(name);
   }
 
   @Override

@@ -28,8 +28,8 @@ public final class Settings {
       setting(
               "challenge",
               SIZE,
-              Format.of("ID", "one of [" + Challenge.names() + "]", Challenge::of, Challenge::id)
-                  .withChoices(List.of(Challenge.names().split(", "))))
+              Format.of("ID", "one of " + Challenge.ids(), Challenge::of, Challenge::id)
+                  .withChoices(Challenge.ids()))
           .value(
               it -> it.targets().flatMap(Challenge::withTargets).orElse(Challenge.NONE),
               ScenarioBuilder::challenge)
@@ -279,6 +279,7 @@ public final class Settings {
                 "a whole number of clients (such as 10, or 4n for four per node)",
                 Clients::parse,
                 Clients::toString)
+            .asWholeNumber()
             .inFiles(
                 "a number of clients (such as 10, or \"4n\" for four per node)",
                 field -> parse(field.toString()),

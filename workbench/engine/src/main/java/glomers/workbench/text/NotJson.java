@@ -1,6 +1,7 @@
 package glomers.workbench.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -28,6 +29,8 @@ public record NotJson(int line, String problem) {
   private static final String UNFINISHED = "not JSON: the object is never closed";
 
   private static final String USE_DUMPS = "; in Python, use json.dumps instead of str";
+
+  private static final List<String> PYTHON_WORDS = List.of("None", "True", "False");
 
   /** Words of other languages that JSON does not have, and what JSON has instead. */
   private static final Map<String, String> FOREIGN_WORDS =
@@ -103,7 +106,7 @@ public record NotJson(int line, String problem) {
     String word = wordAround(text, offset);
     if (FOREIGN_WORDS.containsKey(word)) {
       String problem = "not JSON: " + FOREIGN_WORDS.get(word);
-      return at(text, offset, problem, problem.contains("Python") ? USE_DUMPS : "");
+      return at(text, offset, problem, PYTHON_WORDS.contains(word) ? USE_DUMPS : "");
     }
     char c = (char) (text[offset] & 0xff);
     boolean closes = c == '}' || c == ']';

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
+import glomers.workbench.cluster.Silence.Form;
 import glomers.workbench.diagnosis.Observation.Sign;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
@@ -58,6 +59,8 @@ class CauseTest {
       long used, long waited, String looks, String facts, Cause.Kind kind, String delay) {
     Cause cause = Cause.of(seen(used, waited, looks, facts));
     assertThat(cause.kind()).isEqualTo(kind);
+    assertThat(cause.form() == Form.NAMES_NODE).isEqualTo(cause.sentence().contains("n0"));
+    assertThat(cause.form() == Form.ONLY_LOCATION).isEqualTo(facts.contains("where"));
     assertThat(cause.delayNanos())
         .isEqualTo(
             Map.of(

@@ -27,6 +27,7 @@ class InitializationTest {
   private static final Silence SLOW =
       new Silence(
           "It is slow.",
+          Silence.Form.PLAIN,
           "It may wait.",
           "Its log.",
           Excuse.UNSEEN,
@@ -56,11 +57,33 @@ class InitializationTest {
   }
 
   @Test
+  void a_cause_that_names_its_node_needs_no_introduction() throws Exception {
+    Silence named =
+        new Silence(
+            "n0's STDIN is idle.",
+            Silence.Form.NAMES_NODE,
+            "",
+            "",
+            Excuse.NEVER,
+            Optional.empty(),
+            Optional.empty());
+    assertThat(message(run(2, named, request -> Optional.empty())))
+        .endsWith("10 s. n0's STDIN is idle.");
+  }
+
+  @Test
   void a_certain_cause_leaves_no_doubt() throws Exception {
     Outcome outcome =
         run(
             1,
-            new Silence("It is idle.", "", "", Excuse.NEVER, Optional.empty(), Optional.empty()),
+            new Silence(
+                "It is idle.",
+                Silence.Form.PLAIN,
+                "",
+                "",
+                Excuse.NEVER,
+                Optional.empty(),
+                Optional.empty()),
             request -> Optional.empty());
     assertThat(message(outcome)).isEqualTo("n0 did not answer init within 10 s. It is idle.");
     assertThat(outcome.isInDoubt(outcome.reason().orElseThrow())).isFalse();

@@ -63,16 +63,17 @@ public final class FinalReads {
   }
 
   /**
-   * What a node did, if no final read of it succeeded: a predicate, for a sentence whose subject is
-   * the node.
+   * Describes nodes whose final reads all failed in the same way, for a sentence whose subject is
+   * these nodes.
    */
-  public String failure(String node) {
-    Optional<Operation> end = last.get(node).end();
+  public String failure(List<String> alike) {
+    Optional<Operation> end = last.get(alike.get(0)).end();
+    String reads = alike.size() == 1 ? "its final read" : "their final reads";
     boolean answered =
         end.isPresent() && !end.get().error().equals(Optional.of(Operation.NO_ANSWER));
     return answered
-        ? "failed its final read (it " + end.get().failure() + ")"
-        : "did not answer its final read";
+        ? "failed " + reads + (alike.size() == 1 ? " (it " : " (each ") + end.get().failure() + ")"
+        : "did not answer " + reads;
   }
 
   /** Returns the run's {@link MissingValues}. */

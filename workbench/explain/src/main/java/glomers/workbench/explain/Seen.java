@@ -91,19 +91,11 @@ final class Seen {
     Map<String, List<String>> nodes = new LinkedHashMap<>();
     end.failed()
         .forEach(
-            node -> nodes.computeIfAbsent(end.failure(node), same -> new ArrayList<>()).add(node));
-    List<String> parts = new ArrayList<>();
-    nodes.forEach(
-        (failure, same) ->
-            parts.add(
-                names(same)
-                    + " "
-                    + (same.size() == 1
-                        ? failure
-                        : failure
-                            .replace("its final read", "their final reads")
-                            .replace("(it ", "(each "))));
-    return parts;
+            node ->
+                nodes
+                    .computeIfAbsent(end.failure(List.of(node)), same -> new ArrayList<>())
+                    .add(node));
+    return nodes.values().stream().map(same -> names(same) + " " + end.failure(same)).toList();
   }
 
   private static Optional<String> lastWithout(long value, Calls calls) {
@@ -121,9 +113,10 @@ final class Seen {
     return "The read from %s at %s showed %s.".formatted(read.node(), read.began(), shown);
   }
 
-  private static String capital(String text) {
-    return text.startsWith("the ")
-        ? text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1)
-        : text;
+  /** Capitalizes a description of a node, but not a name such as n0. */
+  private static String capital(String node) {
+    return node.contains(" ")
+        ? node.substring(0, 1).toUpperCase(Locale.ROOT) + node.substring(1)
+        : node;
   }
 }

@@ -50,7 +50,7 @@ final class TransmissionText {
   String of(Transmission message) {
     String sent = sent(List.of(message));
     if (message.lostBy().isPresent()) {
-      return sent + ", but " + lost(message, message.lostBy().get(), "it") + ".";
+      return sent + ", but " + lost(List.of(message)) + ".";
     }
     if (!message.isDelivered()) {
       return sent + ", and it was still in flight when the test ended.";
@@ -66,7 +66,7 @@ final class TransmissionText {
   /** The sentence about a lost message from a node without the value to a node with it. */
   String lostToHolder(Transmission message) {
     String type = message.type().isEmpty() ? "" : ", type " + message.type();
-    String fate = lost(message, message.lostBy().orElseThrow(), "it");
+    String fate = lost(List.of(message));
     return "While %s had the value, %s sent %1$s a message at %s (message %s%s), but %s."
         .formatted(
             message.dest(), message.src(), seconds(message.sent()), message.id(), type, fate);
@@ -84,15 +84,15 @@ final class TransmissionText {
             last.sent() < 0 ? "during start-up" : "at " + seconds(last.sent()),
             last.id(),
             type,
-            lost(last, last.lostBy().orElseThrow(), "it"));
+            lost(List.of(last)));
   }
 
   /**
    * The sentence about {@linkplain AlikeLosses alike messages} that one fault stopped, in order.
    */
   String of(List<Transmission> stopped) {
-    Transmission first = stopped.get(0);
-    return sent(stopped) + ", but " + lost(first, first.lostBy().orElseThrow(), "them") + ".";
+
+    return sent(stopped) + ", but " + lost(stopped) + ".";
   }
 
   private static String sent(List<Transmission> alike) {
@@ -116,13 +116,17 @@ final class TransmissionText {
     return "from " + seconds(fault.begin()) + " to " + end;
   }
 
-  private String lost(Transmission message, String name, String what) {
+  private String lost(List<Transmission> alike) {
+    Transmission message = alike.get(0);
+    String name = message.lostBy().orElseThrow();
+    boolean isOne = alike.size() == 1;
+    String what = isOne ? "it" : "them";
     if (name.equals(Journal.UNREAD_INPUT)) {
       return "it was dropped at %2$s because %1$s's STDIN was full or closed"
           .formatted(message.dest(), seconds(message.arrived()));
     }
     if (name.equals(Journal.NO_RECEIPT)) {
-      return (what.equals("it") ? what : "they") + " did not arrive";
+      return (isOne ? "it" : "they") + " did not arrive";
     }
     if (name.equals(Journal.UNREAD_OUTPUT)) {
       return "the workbench had stopped reading " + message.src() + "'s output";
@@ -132,7 +136,7 @@ final class TransmissionText {
       return "the message was lost (" + name + ")";
     }
     if (by.get().fault().crashed().contains(message.dest())) {
-      String down = what.equals("it") ? message.dest() + " was down" : "these nodes were down";
+      String down = isOne ? message.dest() + " was down" : "these nodes were down";
       return described.add(name) ? down + " " + times(by.get()) + " (" + name + ")" : down;
     }
     String about = by.get().detail() + ", " + times(by.get());

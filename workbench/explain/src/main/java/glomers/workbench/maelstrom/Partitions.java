@@ -57,7 +57,8 @@ public final class Partitions {
       }
     }
     String shape = Printable.text(first.value().orElse("").toString(), 200);
-    String detail = links.isEmpty() ? shape : PartitionShape.describe(shape, nodes, links);
-    return Fault.cut(FaultKind.PARTITION, detail, links);
+    return links.isEmpty()
+        ? Fault.cut(FaultKind.PARTITION, shape, links)
+        : PartitionShape.partition(shape, nodes, links);
   }
 }

@@ -46,6 +46,7 @@ public final class RunData {
       map.put("colour", injected.fault().kind().colour());
       map.put("touched", injected.fault().kind().touches());
       map.put("detail", injected.detail());
+      map.put("extent", injected.fault().extent());
       map.put("begin", micros(injected.begin()));
       map.put("end", micros(injected.end()));
       map.put("affected", injected.affected());

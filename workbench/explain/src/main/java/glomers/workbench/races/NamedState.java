@@ -12,21 +12,23 @@ import java.util.regex.Pattern;
  * @param isNested whether the state is an element of the field's collection
  */
 record NamedState(Field field, String type, boolean isNested) {
-  private static final Pattern SYNCHRONIZED = Pattern.compile("Synchronized(RandomAccess)?");
+  private static final Pattern SYNCHRONIZED =
+      Pattern.compile(
+          "Synchronized(RandomAccess)?(?=(Sorted|Navigable)?(Collection|List|Set|Map)$)");
 
   /** Whether the state is a synchronised wrapper, whose lock protects calls but not iteration. */
   boolean isSynchronized() {
-    return type.startsWith("synchronized ");
+    return SYNCHRONIZED.matcher(type).lookingAt();
   }
 
   /** Identifies a collection that {@code field} holds directly. */
   static NamedState in(Field field, Object collection) {
-    return new NamedState(field, typeOf(collection), false);
+    return new NamedState(field, ThreadSafety.typeName(collection), false);
   }
 
   /** Identifies a collection that is nested in this collection. */
   NamedState element(Object collection) {
-    return new NamedState(field, typeOf(collection), true);
+    return new NamedState(field, ThreadSafety.typeName(collection), true);
   }
 
   /** Returns the state's name, type and source location, phrased as the subject of a sentence. */
@@ -39,10 +41,8 @@ record NamedState(Field field, String type, boolean isNested) {
   }
 
   private String typeWithArticle(String article) {
-    return article + ("aeiouAEIOU".indexOf(type.charAt(0)) < 0 ? " " : "n ") + type;
-  }
-
-  private static String typeOf(Object collection) {
-    return SYNCHRONIZED.matcher(ThreadSafety.typeName(collection)).replaceAll("synchronized ");
+    String name =
+        isSynchronized() ? SYNCHRONIZED.matcher(type).replaceFirst("synchronized ") : type;
+    return article + ("aeiouAEIOU".indexOf(name.charAt(0)) < 0 ? " " : "n ") + name;
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.races;
 
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.program.SourceLines;
@@ -110,10 +111,12 @@ record RaceCandidate(
   }
 
   private String otherAccessesNote() {
-    String locations = otherAccesses().map(this::shortLocation).collect(Collectors.joining(", "));
-    boolean isLineList = locations.matches("line \\d+(, line \\d+)+");
-    String where = isLineList ? "lines " + locations.replace("line ", "") : locations;
-    return where.isEmpty() ? "" : ". The same problem occurs at " + where;
+    List<SourceLocation> all = otherAccesses().toList();
+    String where =
+        all.size() > 1 && all.stream().allMatch(this::isInFieldsFile)
+            ? "lines " + Phrases.some(all.stream().map(SourceLocation::line).toList(), all.size())
+            : all.stream().map(this::shortLocation).collect(Collectors.joining(", "));
+    return all.isEmpty() ? "" : ". The same problem occurs at " + where;
   }
 
   /**
@@ -148,7 +151,10 @@ record RaceCandidate(
   }
 
   private String shortLocation(SourceLocation site) {
-    boolean isInFieldsFile = state.field().location().file().equals(site.file());
-    return (isInFieldsFile ? "line " : site.file() + ":") + site.line();
+    return (isInFieldsFile(site) ? "line " : site.file() + ":") + site.line();
+  }
+
+  private boolean isInFieldsFile(SourceLocation site) {
+    return state.field().location().file().equals(site.file());
   }
 }

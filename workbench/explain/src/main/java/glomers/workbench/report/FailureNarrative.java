@@ -213,7 +213,7 @@ public final class FailureNarrative {
     return Phrases.some(alike, MAX_NAMED_NODES)
         + end.shown(alike.get(0))
             .map(shown -> verb + shown)
-            .orElseGet(() -> " " + end.failure(alike.get(0)));
+            .orElseGet(() -> " " + end.failure(alike));
   }
 
   private String nodeOf(Operation operation) {

@@ -92,7 +92,7 @@ public record Trace(
           ? ""
           : callers.stream()
               .limit(2)
-              .map(caller -> caller.label(file).replaceFirst("^\\d+$", "line $0"))
+              .map(at -> (at.isKnown() && at.file().equals(file) ? "line " : "") + at.label(file))
               .collect(Collectors.joining(" and ", " (via ", ")"));
     }
   }

@@ -11,14 +11,14 @@ const KINDS = [
   ["reply", "replies"],
 ];
 
-/** The kinds of costs: a name, the number of a run (null if it has none, Infinity for without end), its text, the text for none, and the target. */
+/** The kinds of costs: a name, any unit, the number of a run (null if it has none, Infinity for without end), its text, the text for none, and the target. */
 export const COSTS = [
   { id: "msgs-per-op", name: "Messages per operation", of: (run) => run.results.net.servers["msgs-per-op"] ?? null, text: one, target: "msgs-per-op-under" },
   { id: "msgs-per-value", name: "Messages per value", of: perValue, text: one, parts: true },
-  { id: "half", name: "Median delay, ms", of: (run) => latency(run, "0.5"), text: whole, target: "median-ms-under" },
-  { id: "all", name: "Longest delay, ms", of: (run) => latency(run, "1"), text: whole, target: "max-ms-under", none: (run) => (hasMissing(run) ? "for ever" : "-") },
+  { id: "half", name: "Median delay", unit: "ms", of: (run) => latency(run, "0.5"), text: whole, target: "median-ms-under" },
+  { id: "all", name: "Longest delay", unit: "ms", of: (run) => latency(run, "1"), text: whole, target: "max-ms-under", none: (run) => (hasMissing(run) ? "for ever" : "-") },
   { id: "retries", name: "Retries", of: (run) => run.retries, text: (retries, run) => whole(retries) + (run["retries-complete?"] ? "" : "+") },
-  { id: "quiet", name: "Time to quiet, ms", of: quiet, text: (ms) => (ms === Infinity ? "never" : whole(ms)) },
+  { id: "quiet", name: "Time to quiet", unit: "ms", of: quiet, text: (ms) => (ms === Infinity ? "never" : whole(ms)) },
 ];
 
 function perValue(run) {
@@ -79,7 +79,7 @@ function block(scenario, programs) {
   return h(
     "article",
     { id: blockId(scenario), class: "block" },
-    h("h3", {}, scenarioName(scenario).replace(/^challenge /, "Challenge ") + (scenario.heading && scenario.targets ? `, with the targets of ${scenario.targets.challenge}` : "")),
+    h("h3", {}, scenarioName(scenario, "Challenge") + (scenario.heading && scenario.targets ? `, with the targets of ${scenario.targets.challenge}` : "")),
     h("p", { class: "hint" }, `${scenario.settings}, seed ${scenario.seed}`),
     h("ul", { class: "whys" }, runs.flatMap(whys)),
     scenario.isSwept
@@ -112,7 +112,7 @@ function isNothing(cost, runs) {
 }
 
 function nothing(scenario) {
-  const names = costsOf(scenario).filter((cost) => isNothing(cost, scenario.runs)).map((cost) => cost.name.toLowerCase().replace(", ms", ""));
+  const names = costsOf(scenario).filter((cost) => isNothing(cost, scenario.runs)).map((cost) => cost.name.toLowerCase());
   return names.length === 0 ? "" : `Costs that are zero for every program are not shown: ${names.join(", ")}.`;
 }
 
@@ -152,7 +152,7 @@ function rows(cost, { runs, targets }) {
   return h(
     "tbody",
     { "data-cost": cost.id },
-    h("tr", {}, h("th", { scope: "rowgroup", colspan: runs.length, class: "cost" }, h("span", {}, cost.name + (target === null ? "" : ` (target: under ${target})`)))),
+    h("tr", {}, h("th", { scope: "rowgroup", colspan: runs.length, class: "cost" }, h("span", {}, cost.name + (cost.unit ? `, ${cost.unit}` : "") + (target === null ? "" : ` (target: under ${target})`)))),
     h(
       "tr",
       {},

@@ -28,6 +28,6 @@ export function list(names, max = 6, conjunction = "and") {
 }
 
 /** Names a scenario of a comparison as the grid does. A bare "3b" would look like a program. */
-export function scenarioName({ name, heading }) {
-  return heading && name === "3d" ? heading.join(" ") : name.replace(/^(3[a-e]|crash)$/, "challenge $1");
+export function scenarioName({ name, heading }, noun = "challenge") {
+  return heading && name === "3d" ? heading.join(" ") : name.replace(/^(3[a-e]|crash)$/, `${noun} $1`);
 }

@@ -147,10 +147,10 @@ function partText({ in: which, message, other }, names, runs, all) {
 function ending(run, value) {
   const { unread } = run.values.columns;
   const since = run.nodes.map((node, n) => run.values.since(n, value));
-  const say = (some) => list(some.map((n) => run.nodes[n]));
+  const say = (some, conjunction) => list(some.map((n) => run.nodes[n]), undefined, conjunction);
   const without = d3.range(since.length).filter((n) => since[n] === Infinity && (!unread.includes(n) || neverGot(run, n, value)));
   if (without.length > 0) {
-    return without.every((n) => neverGot(run, n, value)) ? `the value never reaches ${say(without).replace(" and ", " or ")}` : `the value is missing from ${say(without)} at the end`;
+    return without.every((n) => neverGot(run, n, value)) ? `the value never reaches ${say(without, "or")}` : `the value is missing from ${say(without)} at the end`;
   }
   if (unread.length > 0) {
     return `there is no final read for ${say(unread)}${unread.length < since.length ? ", but every other node has the value at the end" : ""}`;

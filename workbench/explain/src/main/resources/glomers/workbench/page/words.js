@@ -56,7 +56,7 @@ export function faultText(run, fault, isOver) {
   if (nodes.length > 0) {
     return `${nodes.map((n) => run.nodes[n]).join(", ")} ${isOver ? "restarted" : "crashed"} (${fault.name})`;
   }
-  return isOver ? `${fault.name} ends` : `${fault.name} begins: ${partsOf(fault)}`;
+  return isOver ? `${fault.name} ends` : `${fault.name} begins: ${fault.extent}`;
 }
 
 /** When a node had a value: such as "0.082 s until n0 crashed at 2.856 s; had the value again from 4.000 s". The source is whom it first had the value from. */
@@ -68,11 +68,6 @@ export function heldText(run, node, value, source = "") {
     .held(node, value)
     .map(([from, until], i) => `${i === 0 ? "" : "had the value again from "}${begin(from)}${i === 0 ? source : ""}${until === Infinity ? "" : end(until)}`)
     .join("; ");
-}
-
-/** Whom a fault concerns, without the name of its shape, which its tooltip tells. */
-function partsOf(fault) {
-  return fault.detail.replace(/^[\w-]+( \([^)]*\))?: /, "");
 }
 
 /** The type of a message, and what it carries unless it has the followed value. */

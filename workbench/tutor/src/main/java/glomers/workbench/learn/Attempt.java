@@ -13,8 +13,13 @@ public sealed interface Attempt {
    *
    * @param status {@link Status#DOES_NOT_COMPILE} or {@link Status#REFUSED}
    * @param lines why not, for people
+   * @param needsProcesses whether only a simulation refuses the program
    */
-  record Broken(Status status, List<String> lines) implements Attempt {
+  record Broken(Status status, List<String> lines, boolean needsProcesses) implements Attempt {
+    public Broken(Status status, List<String> lines) {
+      this(status, lines, false);
+    }
+
     public Broken {
       lines = List.copyOf(lines);
     }

@@ -119,7 +119,7 @@ public final class ProjectClimb {
     Source source = new ProjectSource(project, ProgramCompiler.ofThisJdk(), List.of(), List.of());
     Attempt attempt = source.attempt();
     if (attempt instanceof Attempt.Broken broken) {
-      throw new AssertionError(withCommand(broken.lines()));
+      throw new AssertionError(withCommand(broken.lines(), broken.needsProcesses()));
     }
     List<StepReport> reports =
         new Climb(ladder, files()).run(((Attempt.Ready) attempt).subject(), Climb.Listener.NONE);
@@ -208,12 +208,12 @@ public final class ProjectClimb {
     last.stepToSkip()
         .map(id -> "To skip %s, pass \"%s\" to %s.".formatted(last.skipDescription(), id, method))
         .ifPresent(lines::add);
-    return withCommand(lines);
+    return withCommand(lines, false);
   }
 
-  private String withCommand(List<String> lines) {
+  private String withCommand(List<String> lines, boolean needsProcesses) {
     List<String> words = new ArrayList<>(List.of("learn", project.directory().toString()));
-    if (lines.stream().anyMatch(line -> line.startsWith(RepeatCommand.REAL_ADVICE))) {
+    if (needsProcesses) {
       words.add("--real");
     }
     return String.join("\n", lines)

@@ -102,7 +102,7 @@ public final class ProjectSource implements Source {
       return new Attempt.Ready(subject(load(Optional.of(real))));
     } catch (RefusedSourceException e) {
       return new Attempt.Broken(
-          e.compiles() ? Status.REFUSED : Status.DOES_NOT_COMPILE, e.briefLines());
+          e.compiles() ? Status.REFUSED : Status.DOES_NOT_COMPILE, e.briefLines(), e.compiles());
     } catch (ProgramException e) {
       return new Attempt.Broken(Status.REFUSED, List.of(e.getMessage()));
     }

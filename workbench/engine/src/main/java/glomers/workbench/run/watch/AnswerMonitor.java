@@ -248,7 +248,8 @@ public final class AnswerMonitor implements Answers, Watcher {
     Excuse inFlight = new Excuse(timeoutNanos, sent, sent + timeoutNanos);
     // A node that answers everything else is not stuck, so its waiting threads are probably
     // healthy.
-    String cause = onlyRepeats && silence.isOnlyLocation() ? "" : silence.cause();
+    String cause =
+        onlyRepeats && silence.form() == Silence.Form.ONLY_LOCATION ? "" : silence.cause();
     String why =
         lateness.deliveries().explain(inFlight)
             ? "The workbench delivered messages up to %s ms late, so the node may not have received the request."

@@ -168,15 +168,18 @@ class AnswerMonitorTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "7, It is at main.go:31., false",
-    "8, It is at main.go:31., true",
-    "7, It was busy. It is at main.go:31., true"
-  })
+  @CsvSource({"7, ONLY_LOCATION, false", "8, ONLY_LOCATION, true", "7, PLAIN, true"})
   void no_idle_thread_is_blamed_if_only_a_repeated_value_got_no_reply(
-      long second, String cause, boolean namesLine) {
+      long second, Silence.Form form, boolean namesLine) {
     Silence silence =
-        new Silence(cause, "", "", Excuse.NEVER, Optional.empty(), Optional.of("is at main.go:31"));
+        new Silence(
+            "See main.go:31.",
+            form,
+            "",
+            "",
+            Excuse.NEVER,
+            Optional.empty(),
+            Optional.of("is at main.go:31"));
     assertThat(afterBroadcasts(7, second, silence).contains("main.go:31")).isEqualTo(namesLine);
   }
 

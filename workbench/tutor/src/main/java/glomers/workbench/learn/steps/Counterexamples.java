@@ -121,9 +121,10 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     Outcome replay = subject.run(failure.replayed().get(), Journal.NONE);
     return replay.isHandlerTimeout() // A timeout's text varies, so compare only the kind.
         ? failure.kind() == FindingKind.HANDLER_TIMEOUT
-        : judge.against(replay).stream()
-            .anyMatch(
-                found -> failure.got().text().startsWith(Got.of(found, replay, subject).text()));
+        : judge
+            .against(replay)
+            .map(found -> Got.Evidence.of(found, replay))
+            .equals(failure.got().evidence());
   }
 
   /** Describes a failed run whose nodes were processes. Such a run is not shrunk. */
