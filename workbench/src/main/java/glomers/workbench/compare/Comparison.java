@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -101,6 +102,58 @@ public record Comparison(
   /** Compares the programs in each scenario, and returns the exit status. */
   private int compare(Lineup lineup, List<Entry> entries, Output output, StopSignal stop)
       throws IOException, UserException, InterruptedException {
+    Ran ran = runAll(lineup, entries, output, stop);
+    ExitStatus status = judge(lineup, ran);
+    Optional<Path> page =
+        output.wantsPage() && !ran.isStopped
+            ? Optional.of(writePage(lineup, ran, status, output, stop))
+            : Optional.empty();
+    if (output.json()) {
+      printJson(lineup, ran);
+    } else {
+      printTables(lineup, ran);
+      printVerdict(lineup, ran, status, page);
+    }
+    output.open(page);
+    return status.code();
+  }
+
+  /**
+   * The results of a comparison's runs.
+   *
+   * @param counting the entries that decide the exit status
+   * @param costed the challenge whose costs are shown
+   * @param sweeps each program's seeds in that challenge; empty if only one seed ran
+   */
+  private record Ran(
+      ComparisonRuns planned,
+      List<ComparedRun> runs,
+      List<Entry> counting,
+      Optional<String> costed,
+      Map<ComparedProgram, ProgramSweep> sweeps,
+      boolean isStopped) {
+    List<Row> rows(Predicate<Entry> wanted) {
+      return planned.select(runs, wanted).stream().map(ComparedRun::row).toList();
+    }
+
+    List<Lesson> lessons(Lineup lineup) {
+      return lineup.all().stream()
+          .map(program -> new Lesson(program, rows(it -> it.program().equals(program))))
+          .toList();
+    }
+
+    /** Returns the sweeps that count, and that failed a seed or were cut short. */
+    List<ProgramSweep> troubled() {
+      return counting.stream()
+          .filter(it -> !sweeps.isEmpty() && it.settings().equals(costed.get()))
+          .map(it -> sweeps.get(it.program()))
+          .filter(it -> it.first(Verdict.INVALID).isPresent() || it.whyCutShort().isPresent())
+          .toList();
+    }
+  }
+
+  private Ran runAll(Lineup lineup, List<Entry> entries, Output output, StopSignal stop)
+      throws UserException, InterruptedException {
     List<Entry> counting =
         entries.stream().filter(it -> ExitStatus.counts(it, lineup, isOneScenario)).toList();
     Optional<String> costed = challengeWithCosts(counting);
@@ -113,65 +166,53 @@ public record Comparison(
       ComparedProgram program = entries.get(runs.size()).program();
       runs.add(isOneScenario ? run : run.judgedBy(lineup.aimOf(program)));
     }
-    List<Row> rows = runs.stream().map(ComparedRun::row).toList();
-    List<Lesson> lessons = new ArrayList<>();
-    for (ComparedProgram program : lineup.all()) {
-      lessons.add(new Lesson(program, planned.select(rows, it -> it.program().equals(program))));
+    return new Ran(planned, runs, counting, costed, sweeps, stop.isRequested());
+  }
+
+  private ExitStatus judge(Lineup lineup, Ran ran) {
+    List<Row> counted = ran.rows(ran.counting::contains);
+    ExitStatus status = ExitStatus.ofOneSeed(about(lineup.judged()), counted, ran.lessons(lineup));
+    if (!ran.troubled().isEmpty()) {
+      return status.withFailures(ran.costed.get(), ran.troubled());
     }
-    List<Row> counted = planned.select(rows, counting::contains);
-    ExitStatus status = ExitStatus.ofOneSeed(about(lineup.judged()), counted, lessons);
-    List<ProgramSweep> troubled =
-        counting.stream()
-            .filter(it -> !sweeps.isEmpty() && it.settings().equals(costed.get()))
-            .map(it -> sweeps.get(it.program()))
-            .filter(it -> it.first(Verdict.INVALID).isPresent() || it.whyCutShort().isPresent())
-            .toList();
-    if (!troubled.isEmpty()) {
-      status = status.withFailures(costed.get(), troubled);
-    } else if (given.isEmpty() && !isOneScenario && !stop.isRequested()) {
-      status = status.ofParts();
-    }
-    List<String> notes = lessons.stream().flatMap(Lesson::notes).toList();
-    boolean stopped = rows.size() < entries.size() || stop.isRequested();
-    Optional<Path> page = Optional.empty();
-    if (output.wantsPage() && !stopped) {
-      Heading heading = new Heading(status.verdict(), status.text(), notes, command(real, words()));
-      page = Optional.of(Store.createComparison(output.store().path()));
-      List<ComparedRun> detour =
-          isOneScenario || isReal() ? List.of() : Detour.run(lineup, output, stop);
-      ComparisonPage.write(page.get(), heading, lineup, runs, detour, costed.orElse(""), sweeps);
-    }
-    if (output.json()) {
-      // Scripts may find rows by their position, so those of an extra program come last.
-      List<ComparedRun> ordered =
-          new ArrayList<>(planned.select(runs, it -> !lineup.isExtra(it.program())));
-      ordered.addAll(planned.select(runs, it -> lineup.isExtra(it.program())));
-      System.out.println(Results.json(ordered.stream().map(ComparedRun::json).toList()));
+    return given.isEmpty() && !isOneScenario && !ran.isStopped ? status.ofParts() : status;
+  }
+
+  private Path writePage(Lineup lineup, Ran ran, ExitStatus status, Output output, StopSignal stop)
+      throws IOException, UserException, InterruptedException {
+    List<String> notes = ran.lessons(lineup).stream().flatMap(Lesson::notes).toList();
+    Heading heading = new Heading(status.verdict(), status.text(), notes, command(real, words()));
+    Path page = Store.createComparison(output.store().path());
+    List<ComparedRun> detour =
+        isOneScenario || isReal() ? List.of() : Detour.run(lineup, output, stop);
+    ComparisonPage.write(
+        page, heading, lineup, ran.runs, detour, ran.costed.orElse(""), ran.sweeps);
+    return page;
+  }
+
+  /** Prints the runs. Scripts may find them by position, so those of an extra program come last. */
+  private static void printJson(Lineup lineup, Ran ran) {
+    List<ComparedRun> ordered =
+        new ArrayList<>(ran.planned.select(ran.runs, it -> !lineup.isExtra(it.program())));
+    ordered.addAll(ran.planned.select(ran.runs, it -> lineup.isExtra(it.program())));
+    System.out.println(Results.json(ordered.stream().map(ComparedRun::json).toList()));
+  }
+
+  private void printTables(Lineup lineup, Ran ran) {
+    List<Lesson> lessons = ran.lessons(lineup);
+    Optional<CostTable> costs =
+        ran.costed
+            .filter(id -> !isOneScenario || !ran.sweeps.isEmpty())
+            .map(id -> costs(id, lessons, ran.sweeps));
+    if (isOneScenario) {
+      List<Row> rows = ran.rows(any -> true);
+      System.out.print(Paint.stdout().table(ComparisonTable.of(rows)));
+      System.out.print(ComparisonTable.legend(rows) + Lesson.text(lessons, costs.isPresent()));
+      costs.ifPresent(table -> System.out.print("\n" + Overview.costText(table, lessons)));
     } else {
-      Paint paint = Paint.stdout();
-      if (isOneScenario) {
-        System.out.print(
-            paint.table(ComparisonTable.of(rows))
-                + ComparisonTable.legend(rows)
-                + Lesson.text(lessons, !sweeps.isEmpty()));
-        if (!sweeps.isEmpty()) {
-          System.out.print("\n" + Overview.costText(costs(costed.get(), lessons, sweeps), lessons));
-        }
-      } else {
-        Optional<CostTable> costs = costed.map(id -> costs(id, lessons, sweeps));
-        System.out.print(new Overview(lessons, costs, lineup.aimsAtTargets()).text(paint));
-        notes.stream().map(Overview::wrapped).forEach(System.out::println);
-      }
-      if (stopped) {
-        System.out.println(paint.stopped());
-      } else {
-        printVerdict(status, troubled);
-        printEnd(page, sweeps.isEmpty());
-        System.out.println(paint.lastLine(status.verdict(), missesTargets(lineup, lessons)));
-      }
+      System.out.print(new Overview(lessons, costs, lineup.aimsAtTargets()).text(Paint.stdout()));
+      lessons.stream().flatMap(Lesson::notes).map(Overview::wrapped).forEach(System.out::println);
     }
-    output.open(page);
-    return status.code();
   }
 
   /**
@@ -214,12 +255,21 @@ public record Comparison(
         : CostTable.of(id, scenarios.get(id), List.copyOf(sweeps.values()));
   }
 
-  private void printVerdict(ExitStatus status, List<ProgramSweep> failed) {
+  private void printVerdict(Lineup lineup, Ran ran, ExitStatus status, Optional<Path> page) {
+    Paint paint = Paint.stdout();
+    if (ran.isStopped) {
+      System.out.println(paint.stopped());
+      return;
+    }
     given.forEach(it -> it.staleness().map(Lines::wrapped).ifPresent(System.out::println));
     System.out.println(
         isOneScenario ? Lines.wrapped(status.text()) : Overview.wrapped(status.text()));
-    failed.forEach(
-        it -> it.first(Verdict.INVALID).map(SweepTable::failure).ifPresent(System.out::print));
+    for (ProgramSweep failed : ran.troubled()) {
+      failed.first(Verdict.INVALID).map(SweepTable::failure).ifPresent(System.out::print);
+    }
+    printEnd(page, ran.sweeps.isEmpty());
+    System.out.println(
+        paint.lastLine(status.verdict(), missesTargets(lineup, ran.lessons(lineup))));
   }
 
   private boolean missesTargets(Lineup lineup, List<Lesson> lessons) {

@@ -29,18 +29,6 @@ import java.util.regex.Pattern;
  * are detected by comparing snapshots of the node's fields. Single-use.
  */
 final class EffectRecorder implements ReplayObserver, Journal {
-  /**
-   * The number of objects that one event may copy before snapshots are suspended. Without this
-   * limit, copying in a long loop could trigger the handler timeout.
-   */
-  private static final int MAX_COPIED_PER_EVENT = 30_000;
-
-  /** The number of objects that a run may copy before snapshots are reduced to one per event. */
-  private static final int SOFT_COPY_LIMIT = 400_000;
-
-  /** The number of objects that a run may copy before its recording is abandoned. */
-  private static final int HARD_COPY_LIMIT = 1_500_000;
-
   /** The number of effects after which the recorder stops capturing most stack traces. */
   private static final int MAX_STACK_TRACES = 20_000;
 
@@ -65,6 +53,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
   // Where each RPC's reply callback was registered, keyed by node and request id.
   private final Map<List<Object>, SourceLocation> callbacks = new LinkedHashMap<>();
   private final ReadTracker reads = new ReadTracker();
+  private final SnapshotBudget budget = new SnapshotBudget();
   // The current event. Kept after the event ends, because log output without a final newline may be
   // reported late.
   private Execution running;
@@ -80,8 +69,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
   private String pendingSides;
   private boolean isCopying;
   private boolean hasSkippedSnapshot;
-  private long copiedInEvent;
-  private long copied;
+
   private long startNanos;
 
   EffectRecorder(List<Site> sites) {
@@ -118,9 +106,9 @@ final class EffectRecorder implements ReplayObserver, Journal {
     return effects;
   }
 
-  /** Whether all state changes were recorded, that is, the hard copy limit was not exceeded. */
+  /** Whether all state changes were recorded, that is, the snapshot budget sufficed. */
   boolean isComplete() {
-    return copied <= HARD_COPY_LIMIT;
+    return !budget.isExhausted();
   }
 
   boolean isLost(Action.Send send) {
@@ -160,7 +148,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
       running = next;
       isRunning = true;
       state = states.computeIfAbsent(event.node(), node -> new NodeState());
-      copiedInEvent = 0;
+      budget.renew();
       reached.clear();
       reads.begin(event);
       if (event.kind() == Event.Kind.TIMEOUT) {
@@ -443,17 +431,17 @@ final class EffectRecorder implements ReplayObserver, Journal {
   }
 
   private Occurrence nextOccurrence(Object site) {
-    if (reached.add(site) && copiedInEvent > MAX_COPIED_PER_EVENT && copied <= SOFT_COPY_LIMIT) {
+    if (reached.add(site) && budget.isSuspended()) {
       // Reaching a new instruction suggests that the costly loop has ended, so resume snapshots.
       recordChanges(null);
-      copiedInEvent = 0;
+      budget.renew();
     }
     return new Occurrence(
         site, occurrenceCounts.merge(List.of(running.event.node(), site), 1, Integer::sum));
   }
 
   private void recordChangesIfAffordable(Occurrence cause) {
-    if (copiedInEvent <= MAX_COPIED_PER_EVENT && copied <= SOFT_COPY_LIMIT) {
+    if (budget.allowsSnapshot()) {
       recordChanges(cause);
     } else {
       hasSkippedSnapshot = true;
@@ -474,8 +462,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
     } finally {
       isCopying = false;
     }
-    copiedInEvent += state.copied() - before;
-    copied += state.copied() - before;
+    budget.spend(state.copied() - before);
     SourceLocation location = cause == null ? SourceLocation.NONE : siteOf(cause).location();
     for (Action change : changes) {
       record(location, change, cause, writeStack == null ? captureStack() : writeStack);

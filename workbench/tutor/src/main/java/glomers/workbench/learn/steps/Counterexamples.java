@@ -45,69 +45,86 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
               failure, subject, outcome, List.of(settings(outcome.scenario())))
           .in(outcome.scenario(), Optional.empty(), List.of(), subject);
     }
-    // Targets apply only to the full run, which is too long to trace.
-    boolean missesTargets = failure.is(FindingKind.TARGETS_MISSED);
-    Optional<SmallestFailure> shrunk =
-        missesTargets
-            ? Optional.empty()
-            : SmallestFailure.of(
-                subject.program(),
-                outcome,
-                Budget.afterSave(subject::run),
-                Shrinker.Progress.NONE,
-                files.messages());
-    Scenario smallest = shrunk.map(SmallestFailure::scenario).orElseGet(outcome::scenario);
-    boolean isSingleNode =
-        smallest.nodeCount() == 1 && smallest.schedule().operations().isPresent();
-    Ran small =
-        shrunk.isPresent() && !isSingleNode
-            ? new Ran(shrunk.get().run(), List.of())
-            : files.run(subject, smallest);
-    String command = subject.command(files.write(smallest));
-    if (shrunk.isEmpty()) {
-      small.recording().findLateValues(subject.program());
+    Optional<SmallestFailure> shrunk = shrink(outcome, failure);
+    Example example = shrunk.isPresent() ? smallest(shrunk.get()) : whole(outcome, failure);
+    Finding found = judge.against(example.ran.outcome()).orElse(failure);
+    return describe(example, found, outcome.scenario().seed());
+  }
+
+  /**
+   * The simulated run that shows a failure.
+   *
+   * @param findings the findings to list below {@code lines}
+   * @param figures the run's costs, to follow the failure's text; may be empty
+   */
+  private record Example(
+      Scenario scenario,
+      Ran ran,
+      List<Line> lines,
+      Optional<Trace> trace,
+      List<Finding> findings,
+      String figures) {}
+
+  /** Shrinks a failure, unless it is a missed target. Targets apply only to the full run. */
+  private Optional<SmallestFailure> shrink(Outcome outcome, Finding failure)
+      throws IOException, InterruptedException {
+    return failure.is(FindingKind.TARGETS_MISSED)
+        ? Optional.empty()
+        : SmallestFailure.of(
+            subject.program(),
+            outcome,
+            Budget.afterSave(subject::run),
+            Shrinker.Progress.NONE,
+            files.messages());
+  }
+
+  private Example smallest(SmallestFailure shrunk) throws IOException, InterruptedException {
+    Scenario scenario = shrunk.scenario();
+    if (isConversation(scenario)) {
+      Ran ran = files.run(subject, scenario);
+      return new Example(
+          scenario, ran, Line.exact(ran.transcript()), shrunk.trace(), List.of(), "");
     }
+    Ran ran = new Ran(shrunk.run(), List.of());
+    return new Example(scenario, ran, shrunk.story(), shrunk.trace(), shrunk.findings(), "");
+  }
+
+  /** Repeats a run that was not shrunk. A run that misses targets is too long to trace. */
+  private Example whole(Outcome outcome, Finding failure) throws IOException, InterruptedException {
+    Scenario scenario = outcome.scenario();
+    Ran ran = files.run(subject, scenario);
+    ran.recording().findLateValues(subject.program());
     List<Line> lines = new ArrayList<>();
-    if (isSingleNode) {
-      lines.addAll(Line.exact(small.transcript()));
-    } else if (shrunk.isPresent()) {
-      lines.addAll(shrunk.get().story());
+    if (isConversation(scenario)) {
+      lines.addAll(Line.exact(ran.transcript()));
     } else {
-      lines.add(Line.of(settings(smallest)));
-      lines.addAll(explain(small, failure));
+      lines.add(Line.of(settings(scenario)));
+      lines.addAll(explain(ran, failure));
     }
-    Finding found = judge.against(small.outcome()).orElse(failure);
-    String expected = StepFailure.expected(found.what(), subject);
-    String figures = shrunk.isPresent() ? "" : figures(failure, outcome);
-    Got got = Got.of(found, small.outcome(), subject).append(figures);
     Optional<Trace> trace =
-        shrunk
-            .map(SmallestFailure::trace)
-            .orElseGet(
-                () ->
-                    missesTargets
-                        ? Optional.empty()
-                        : Tracer.of(subject.program(), small.outcome()));
-    List<Finding> others =
-        shrunk
-            .filter(any -> !isSingleNode)
-            .map(SmallestFailure::findings)
-            .orElse(List.of())
-            .stream()
-            .filter(finding -> !finding.equals(found))
-            .toList();
+        failure.is(FindingKind.TARGETS_MISSED)
+            ? Optional.empty()
+            : Tracer.of(subject.program(), ran.outcome());
+    return new Example(scenario, ran, lines, trace, List.of(), figures(failure, outcome));
+  }
+
+  /** Whether a single node gets scripted requests, so that its messages tell the whole story. */
+  private static boolean isConversation(Scenario scenario) {
+    return scenario.nodeCount() == 1 && scenario.schedule().operations().isPresent();
+  }
+
+  /** Writes an example's scenario and page, and describes its failure. */
+  private StepFailure describe(Example example, Finding found, long seed) throws IOException {
+    Outcome run = example.ran.outcome();
+    String command = subject.command(files.write(example.scenario));
+    String expected = StepFailure.expected(found.what(), subject);
+    Got got = Got.of(found, run, subject).append(example.figures);
+    Optional<Path> page = page(example.ran, example.trace, command, expected, got);
+    List<Finding> others = example.findings.stream().filter(it -> !it.equals(found)).toList();
     StepFailure described =
-        new StepFailure(
-                found.what(),
-                small.outcome(),
-                expected,
-                got,
-                lines,
-                outcome.scenario().seed(),
-                command,
-                page(small, trace, command, expected, got))
-            .in(smallest, trace, others, subject);
-    return small.recording().isOnlyLate() ? described.withLateValues() : described;
+        new StepFailure(found.what(), run, expected, got, example.lines, seed, command, page)
+            .in(example.scenario, example.trace, others, subject);
+    return example.ran.recording().isOnlyLate() ? described.withLateValues() : described;
   }
 
   /** Replays a failure's smallest run, and returns whether the program fails in the same way. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,6 +39,8 @@ public final class Loop {
   private volatile Optional<List<StepReport>> last = Optional.empty(); // empty if none was tried
   private volatile String watched = "";
   private Optional<String> notice = Optional.empty();
+  private Future<?> running = CompletableFuture.completedFuture(null); // the latest climb
+  private boolean announced; // whether the end of that climb was announced
   private boolean immediate;
   private boolean asked; // whether to show the solution
 
@@ -80,70 +83,82 @@ public final class Loop {
     SaveWatch sources = new SaveWatch(climb.source()::sources);
     watched = watch.words();
     try {
-      Future<?> running = begin(Optional.empty());
-      boolean announced = false;
-      while (true) {
-        boolean isEdited = sources.saved();
-        if (watch.saved()) {
-          asked = false;
-          running.cancel(true);
-          // A build may reveal other files to watch. Then name them, and claim no save.
-          boolean hasSameFiles = watched.equals(watch.words());
-          watched = watch.words();
-          running = begin(hasSameFiles ? Optional.of(watch.newestMillis()) : Optional.empty());
-          announced = false;
-        } else if (isEdited && announced) {
-          out.println(
-              Lines.wrapped(
-                  climb.source().remark().orElse("Rebuild the program to run the steps again.")));
-        }
+      restart(Optional.empty());
+      Optional<End> end = Optional.empty();
+      while (end.isEmpty()) {
+        checkSaves(watch, sources);
         if (running.isDone() && !announced) {
-          announced = true;
-          requireEnd(running);
-          notice.ifPresent(out::println);
-          notice = Optional.empty();
-          if (climb.source().watched().isEmpty()) {
-            out.println("No files are being watched. Press r to run the steps again.");
-          } else if (!isGreen()) {
-            String next = climb.source().isBuiltHere() ? "Edit and save" : "Edit and rebuild";
-            out.println(next + " your program to run the steps again.");
-          }
-          out.println(keysLine());
-          keys.addAll(early);
-          early.clear();
+          announce();
         }
-        Optional<Character> key =
-            Optional.ofNullable(keys.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS));
-        if (key.filter(pressed -> pressed == 'q').isPresent()) {
-          running.cancel(true);
-          return isGreen() ? End.PASSED : End.FAILED;
-        } else if (key.filter(pressed -> pressed == 'n').isPresent()
-            && running.isDone()
-            && !asked
-            && isGreen()
-            && climb.next().hasKey()) {
-          return End.NEXT;
-        } else if (key.filter(pressed -> pressed == 's').isPresent()
-            && running.isDone()
-            && !asked
-            && optional().isPresent()) {
-          return End.SKIP;
-        } else if (key.filter(pressed -> pressed == 'r').isPresent()) {
-          asked = false;
-          running.cancel(true);
-          running = begin(Optional.empty());
-          announced = false;
-        } else if (key.isPresent() && running.isDone()) {
-          answer(key.get());
-        } else if (key.isPresent()) {
-          early.add(key.get());
-        }
+        Character key = keys.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        end = key == null ? Optional.empty() : press(key);
       }
+      return end.get();
     } finally {
       climber.shutdownNow();
       climber.awaitTermination(END_SECONDS, TimeUnit.SECONDS); // it may be writing a file
       climb.eraseStatus();
     }
+  }
+
+  /** Restarts the climb after a save. If only the sources have changed, asks for a build. */
+  private void checkSaves(SaveWatch watch, SaveWatch sources) throws IOException {
+    boolean isEdited = sources.saved();
+    if (watch.saved()) {
+      // A build may reveal other files to watch. Then name them, and claim no save.
+      boolean hasSameFiles = watched.equals(watch.words());
+      watched = watch.words();
+      restart(hasSameFiles ? Optional.of(watch.newestMillis()) : Optional.empty());
+    } else if (isEdited && announced) {
+      out.println(
+          Lines.wrapped(
+              climb.source().remark().orElse("Rebuild the program to run the steps again.")));
+    }
+  }
+
+  /**
+   * Says what the learner can do after a climb, and queues the keys that were pressed during it.
+   */
+  private void announce() throws IOException, InterruptedException {
+    announced = true;
+    requireEnd(running);
+    notice.ifPresent(out::println);
+    notice = Optional.empty();
+    if (climb.source().watched().isEmpty()) {
+      out.println("No files are being watched. Press r to run the steps again.");
+    } else if (!isGreen()) {
+      String next = climb.source().isBuiltHere() ? "Edit and save" : "Edit and rebuild";
+      out.println(next + " your program to run the steps again.");
+    }
+    out.println(keysLine());
+    keys.addAll(early);
+    early.clear();
+  }
+
+  /** Handles a key. Returns how the loop ends, or empty if it continues. */
+  private Optional<End> press(char key) throws IOException, InterruptedException {
+    if (key == 'q') {
+      running.cancel(true);
+      return Optional.of(isGreen() ? End.PASSED : End.FAILED);
+    } else if (key == 'r') {
+      restart(Optional.empty());
+    } else if (!running.isDone()) {
+      early.add(key);
+    } else if (key == 'n' && !asked && isGreen() && climb.next().hasKey()) {
+      return Optional.of(End.NEXT);
+    } else if (key == 's' && !asked && optional().isPresent()) {
+      return Optional.of(End.SKIP);
+    } else {
+      answer(key);
+    }
+    return Optional.empty();
+  }
+
+  private void restart(Optional<Long> saved) {
+    asked = false;
+    announced = false;
+    running.cancel(true);
+    running = begin(saved);
   }
 
   /** Begins a climb, after the one before. */
