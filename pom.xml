@@ -103,6 +103,7 @@
     </junit.configuration>
   </properties>
 
+  <!-- Our modules, and the libraries that several of them use. Any other library is declared only in its module. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -167,11 +168,6 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
-      </dependency>
-      <dependency>
         <groupId>us.bpsm</groupId>
         <artifactId>edn-java</artifactId>
         <version>${edn.version}</version>
@@ -180,28 +176,6 @@
         <groupId>org.fressian</groupId>
         <artifactId>fressian</artifactId>
         <version>${fressian.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>d3</artifactId>
-        <version>${d3.version}</version>
-        <exclusions>
-          <!-- d3.min.js contains its modules. -->
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>lunr</artifactId>
-        <version>${lunr.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>prismjs</artifactId>
-        <version>${prismjs.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>
@@ -214,46 +188,9 @@
         <version>${asm.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.junit.jupiter</groupId>
-        <artifactId>junit-jupiter</artifactId>
-        <version>${junit.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.assertj</groupId>
-        <artifactId>assertj-core</artifactId>
-        <version>${assertj.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.deque.html.axe-core</groupId>
-        <artifactId>selenium</artifactId>
-        <version>${axe-core.version}</version>
-        <exclusions>
-          <!-- The tests need only its script. -->
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark</artifactId>
-        <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark-ext-gfm-tables</artifactId>
-        <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark-ext-heading-anchor</artifactId>
-        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -267,11 +204,13 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <version>${assertj.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -392,7 +331,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.5</version>
+          <version>3.6.1</version>
           <configuration>
             <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
             <systemPropertyVariables>
@@ -407,7 +346,7 @@
         <plugin>
           <!-- Tests of real processes (*IT) come after packaging: they run the jars that a user runs. -->
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.5</version>
+          <version>3.6.1</version>
           <configuration>
             <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
             <properties>
@@ -457,7 +396,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.7.0</version>
           <executions>
             <execution>
               <id>gates</id>

@@ -89,7 +89,15 @@
       <!-- Checks that those pages are accessible. -->
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
+      <version>${axe-core.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- The tests need only its script. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

@@ -24,14 +24,17 @@
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark-ext-heading-anchor</artifactId>
+      <version>${commonmark.version}</version>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -41,10 +44,12 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lunr</artifactId>
+      <version>${lunr.version}</version>
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>prismjs</artifactId>
+      <version>${prismjs.version}</version>
     </dependency>
     <dependency>
       <groupId>glomers</groupId>

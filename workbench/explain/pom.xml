@@ -31,6 +31,14 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>d3</artifactId>
+      <version>${d3.version}</version>
+      <exclusions>
+        <!-- d3.min.js contains its modules. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -67,7 +67,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.5</version>
+        <version>3.6.1</version>
         <configuration>
           <trimStackTrace>true</trimStackTrace>
           <systemPropertyVariables>
