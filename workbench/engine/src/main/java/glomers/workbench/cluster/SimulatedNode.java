@@ -182,12 +182,12 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
     return id;
   }
 
-  /** What a program prints is logged. A finding quotes the first line on STDOUT. */
   @Override
   public void blocked() {
     logFile.blocked(id);
   }
 
+  /** What a program prints is logged. A finding quotes the first line on STDOUT. */
   @Override
   public void printed(String line, boolean toStdout) {
     log(line);

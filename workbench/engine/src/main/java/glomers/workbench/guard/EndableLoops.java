@@ -6,7 +6,6 @@ import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -34,76 +33,38 @@ public final class EndableLoops {
    * @param classFile its class file
    */
   public static byte[] in(byte[] classFile) {
-    ClassReader reader = new ClassReader(classFile);
+    ClassReader reader = new ClassReader(WaitingReferences.in(classFile));
     ClassWriter writer = new ClassWriter(reader, 0);
-    reader.accept(new CheckedClass(reader, writer), 0);
+    reader.accept(
+        new ClassVisitor(Opcodes.ASM9, writer) {
+          @Override
+          public MethodVisitor visitMethod(
+              int access, String name, String descriptor, String signature, String[] exceptions) {
+            MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
+            return new Checks(code, name.contains(ProgramFrames.ADDED));
+          }
+        },
+        0);
     return writer.toByteArray();
   }
 
-  private static boolean mayWait(String owner, String name, String descriptor) {
+  static boolean mayWait(String owner, String name, String descriptor) {
     return WAITING.matcher(owner + "." + name + descriptor).lookingAt();
-  }
-
-  private static final class CheckedClass extends ClassVisitor {
-    private final ClassReader original;
-    private int lambdas;
-
-    CheckedClass(ClassReader original, ClassWriter writer) {
-      super(Opcodes.ASM9, writer);
-      this.original = original;
-    }
-
-    @Override
-    public MethodVisitor visitMethod(
-        int access, String name, String descriptor, String signature, String[] exceptions) {
-      MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
-      return new Checks(code, this, name);
-    }
-
-    /**
-     * Adds the method that javac would generate for {@code it -> it.target()} in {@code method}.
-     */
-    Handle addLambda(Handle target, Type receiver, String method, int line) {
-      String outer = method.startsWith("<") ? "new" : method.replace("lambda$", "");
-      String name = "lambda$" + outer + "$waits" + lambdas++;
-      Type result = Type.getReturnType(target.getDesc());
-      String descriptor = Type.getMethodDescriptor(result, receiver);
-      int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
-      int invoke = target.isInterface() ? Opcodes.INVOKEINTERFACE : Opcodes.INVOKEVIRTUAL;
-      MethodVisitor code = visitMethod(access, name, descriptor, null, null);
-      Label start = new Label();
-      code.visitCode();
-      code.visitLabel(start);
-      code.visitLineNumber(line, start);
-      code.visitVarInsn(Opcodes.ALOAD, 0);
-      code.visitMethodInsn(
-          invoke, target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
-      code.visitInsn(result.getOpcode(Opcodes.IRETURN));
-      code.visitMaxs(1, 1);
-      code.visitEnd();
-      boolean isInterface = (original.getAccess() & Opcodes.ACC_INTERFACE) != 0;
-      return new Handle(
-          Opcodes.H_INVOKESTATIC, original.getClassName(), name, descriptor, isInterface);
-    }
   }
 
   private static final class Checks extends MethodVisitor {
     private final Set<Label> before = new LinkedHashSet<>();
-    private final CheckedClass enclosing;
-    private final String methodName;
-    private int line;
+    private final boolean isAdded; // then it must not end code that the original would run
 
-    Checks(MethodVisitor method, CheckedClass enclosing, String methodName) {
+    Checks(MethodVisitor method, boolean isAdded) {
       super(Opcodes.ASM9, method);
-      this.enclosing = enclosing;
-      this.methodName = methodName;
+      this.isAdded = isAdded;
     }
 
     @Override
     public void visitCode() {
       super.visitCode();
-      // An added method must not end code that the original would run.
-      if (!methodName.contains(ProgramFrames.ADDED)) {
+      if (!isAdded) {
         call();
       }
     }
@@ -130,29 +91,6 @@ public final class EndableLoops {
         guard("endIfWaiting", "(Ljava/lang/Object;)V");
       }
       super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-    }
-
-    @Override
-    public void visitLineNumber(int line, Label start) {
-      super.visitLineNumber(line, start);
-      this.line = line;
-    }
-
-    /**
-     * Turns a reference such as {@code CompletableFuture::join} into a lambda, which is checked.
-     */
-    @Override
-    public void visitInvokeDynamicInsn(
-        String name, String descriptor, Handle bootstrap, Object... arguments) {
-      Object[] changed = arguments.clone();
-      if (bootstrap.getName().equals("metafactory")
-          && arguments[1] instanceof Handle target
-          && mayWait(target.getOwner(), target.getName(), target.getDesc())) {
-        Type[] bound = Type.getArgumentTypes(descriptor);
-        Type receiver = bound.length > 0 ? bound[0] : Type.getObjectType(target.getOwner());
-        changed[1] = enclosing.addLambda(target, receiver, methodName, line);
-      }
-      super.visitInvokeDynamicInsn(name, descriptor, bootstrap, changed);
     }
 
     @Override

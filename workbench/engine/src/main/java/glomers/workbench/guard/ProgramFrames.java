@@ -39,6 +39,11 @@ public final class ProgramFrames {
     return innermost(stack).map(frame -> line(frame) + method(frame));
   }
 
+  /** Returns " at " and the program's innermost line on this thread's stack; empty without one. */
+  static String atCaller() {
+    return place(new Throwable().getStackTrace()).map(" at "::concat).orElse("");
+  }
+
   /** The lines of the program's source, from the innermost. */
   public static List<SourceLocation> lines(StackTraceElement[] stack) {
     return ofProgram(stack).map(ProgramFrames::line).toList();

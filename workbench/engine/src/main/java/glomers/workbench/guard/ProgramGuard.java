@@ -178,7 +178,9 @@ public final class ProgramGuard {
     Thread thread = watchdog.thread();
     if (thread != null && current != null && current != this && !current.isTrial()) {
       throw current.halt(
-          "the program used a Node object from another run. Simulated runs share one JVM, so"
+          "the program used a Node object from another run"
+              + ProgramFrames.atCaller()
+              + ". Simulated runs share one JVM, so"
               + " anything registered with the JDK, such as a logger's handler, outlives its run."
               + " Remove that registration, or run real processes with test or learn --real");
     }

@@ -39,13 +39,13 @@ public final class ProgramHooks {
         (target instanceof Future<?> future && future.isDone())
             || (target instanceof BlockingQueue<?> queue && !queue.isEmpty())
             || (target instanceof CountDownLatch latch && latch.getCount() == 0);
-    ProgramGuard guard = isReady ? null : ProgramGuard.running().orElse(null);
+    ProgramGuard guard = isReady || target == null ? null : ProgramGuard.running().orElse(null);
     if (guard != null) {
       guard.node().blocked();
       throw guard.halt(
           guard.node().id()
               + " made a blocking call"
-              + ProgramFrames.place(new Throwable().getStackTrace()).map(" at "::concat).orElse("")
+              + ProgramFrames.atCaller()
               + ". In a simulation, blocking stops all nodes and the clock. To handle a reply when"
               + " it arrives, use node.rpc(…).thenAccept(reply -> …) or whenComplete((reply,"
               + " failure) -> …)");

@@ -1,5 +1,6 @@
 package glomers.workbench.instrumentation;
 
+import glomers.workbench.guard.WaitingReferences;
 import glomers.workbench.program.SourceLines;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class Rewriter {
   }
 
   private byte[] rewrite(byte[] classFile, ProgramClasses programClasses) {
-    ClassReader reader = new ClassReader(classFile);
+    ClassReader reader = new ClassReader(WaitingReferences.in(classFile));
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     ClassVisitor rewritten = new RewrittenClass(writer, programClasses, sites);
     boolean isRecord = "java/lang/Record".equals(reader.getSuperName());

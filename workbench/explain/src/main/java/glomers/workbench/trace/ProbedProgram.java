@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.guard.WaitingReferences;
 import glomers.workbench.instrumentation.Rewriter;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.program.Compilation.Compiled;
@@ -17,7 +18,7 @@ record ProbedProgram(
   static ProbedProgram of(Compiled program, List<String> args) throws ProgramException {
     FlowProbes flow = new FlowProbes();
     SortedMap<String, byte[]> classes = new TreeMap<>(program.classes());
-    classes.replaceAll((name, classFile) -> flow.rewrite(classFile));
+    classes.replaceAll((name, classFile) -> flow.rewrite(WaitingReferences.in(classFile)));
     Rewriter state = new Rewriter(classes, new SourceLines(List.of()));
     LoadedProgram nodes = LoadedProgram.load(program.with(state.classes()));
     return new ProbedProgram(nodes, args, state.sites(), flow.points());

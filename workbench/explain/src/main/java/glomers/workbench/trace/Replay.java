@@ -129,6 +129,7 @@ final class Replay implements NodeLog {
   public void blocked(String node) {
     halted.add(node);
     observer.onAction(new Action.Block());
+    stopObserving(); // a real thread would not go on to its catch and finally blocks
   }
 
   @Override
@@ -171,9 +172,13 @@ final class Replay implements NodeLog {
       throw e;
     } finally {
       observer.onEventEnd();
-      Probe.setObserver(null);
-      CURRENT.remove();
+      stopObserving();
     }
+  }
+
+  private static void stopObserving() {
+    Probe.setObserver(null);
+    CURRENT.remove();
   }
 
   /** Constructs the program inside the node's start event, so its constructor is observed too. */

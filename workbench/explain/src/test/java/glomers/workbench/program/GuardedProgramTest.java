@@ -107,6 +107,13 @@ class GuardedProgramTest {
   }
 
   @Test
+  void a_null_future_is_not_a_blocking_call() throws Exception {
+    assertThat(simulate("CompletableFuture<Long> none = null; none.join();", "").completed())
+        .isTrue();
+    assertThat(log.get(0)).contains("NullPointerException");
+  }
+
+  @Test
   void a_handler_may_call_what_waits_only_at_other_times() throws Exception {
     String token =
         "private final BlockingQueue<String> token = new ArrayBlockingQueue<>(1, true,"

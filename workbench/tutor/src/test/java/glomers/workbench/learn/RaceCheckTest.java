@@ -131,6 +131,8 @@ class RaceCheckTest {
   @ValueSource(
       strings = {
         "List.of(RPC.toCompletableFuture()).forEach(java.util.concurrent.CompletableFuture::join);",
+        "node.runLater(java.time.Duration.ZERO, new java.util.concurrent.CompletableFuture<Long>()::join);",
+        "try { RPC.toCompletableFuture().join(); } catch (Throwable e) { values.add(-77L); }",
         "while (true) try { RPC.toCompletableFuture().get(); break; } catch (Exception e) {}",
         "while (true) try { RPC.toCompletableFuture().join(); break; } catch (Throwable e) {}",
         "new Runnable() { public void run() { try { RPC.toCompletableFuture().join(); } catch (Exception e) { run(); } } }.run();"
@@ -143,7 +145,7 @@ class RaceCheckTest {
         .doesNotContain("threw");
     assertThat(failure.trace().orElseThrow().lines(100))
         .anyMatch(it -> it.contains("> 21  makes a blocking call"))
-        .noneMatch(it -> it.contains("throws"));
+        .noneMatch(it -> it.contains("throws") || it.contains("-77]"));
   }
 
   @Tag("slow")
