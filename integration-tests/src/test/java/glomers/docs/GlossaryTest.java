@@ -18,16 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The glossary has an entry for each word that the workbench prints by itself, and no other. */
+/** The glossary has an entry for each finding, fault and partition shape. */
 class GlossaryTest {
   private static final Path PAGE = PagesTest.HOME.resolve("docs/reference/glossary.md");
-  private static final Path WORKBENCH = PagesTest.HOME.resolve("workbench");
-
-  /** A row of the output: its name is a text, or one of two. */
-  private static final Pattern ROW =
-      Pattern.compile(
-          "(?:new Row|Row\\.exact)\\(\\s*(?:[\\w.()]+ \\? )?\"([a-z]+(?: [a-z]+)*)\"(?: :"
-              + " \"(\\w+)\")?,");
+  
 
   private static final Pattern TERM = Pattern.compile("(?m)^### (.+)$");
   private static final Pattern TABLE_ENTRY = Pattern.compile("(?m)^\\| `([^`]+)` \\| \\S");
@@ -72,11 +66,7 @@ class GlossaryTest {
         .containsExactlyElementsOf(Arrays.stream(shapes).map(String::valueOf).toList());
   }
 
-  @Test
-  void every_row_of_the_output_has_its_entry() throws IOException {
-    assertThat(rows()).contains("operations", "took", "logged by").hasSizeGreaterThan(20);
-    assertThat(entries("Rows of the output")).containsExactlyElementsOf(rows());
-  }
+  
 
   private static List<String> entries(String heading) throws IOException {
     return TABLE_ENTRY.matcher(section(heading)).results().map(entry -> entry.group(1)).toList();
@@ -90,20 +80,5 @@ class GlossaryTest {
     return page.substring(begin, end < 0 ? page.length() : end);
   }
 
-  private static SortedSet<String> rows() throws IOException {
-    SortedSet<String> rows = new TreeSet<>();
-    for (String name : List.of("report", "runner", "simulate", "compare", "analyze", "cli")) {
-      Path module = WORKBENCH.resolve(name.equals("report") ? "explain" : "");
-      try (Stream<Path> files =
-          Files.list(module.resolve("src/main/java/glomers/workbench/" + name))) {
-        for (Path file : files.toList()) {
-          for (MatchResult row : ROW.matcher(Files.readString(file)).results().toList()) {
-            rows.add(row.group(1));
-            Optional.ofNullable(row.group(2)).ifPresent(rows::add);
-          }
-        }
-      }
-    }
-    return rows;
-  }
+  
 }

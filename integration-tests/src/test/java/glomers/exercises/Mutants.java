@@ -27,8 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures what {@code learn} misses: changes one line of a correct program at a time, and writes
- * the results to {@code target/mutants.tsv}. No build runs it, because it takes minutes; {@code
- * docs/reference/evidence.md} has its command.
+ * the results to {@code target/mutants.tsv}. No build runs it, because it takes about ten minutes:
+ *
+ * <pre>
+ * mvn -pl integration-tests -am test -Dtest=Mutants -Dsurefire.failIfNoSpecifiedTests=false
+ * </pre>
  */
 final class Mutants {
   private static final int SEEDS = 1000;
