@@ -38,6 +38,7 @@ class LimitsTableTest {
             row(
                 "faults: `--time-limit` divided by `--nemesis-interval`",
                 constant("scenario.Scenario", "MAX_FAULTS")),
+            row("operations in a test", constant("workload.BroadcastWorkload", "MAX_OPERATIONS")),
             row("`--seeds`", SeedRange.MAX_COUNT),
             row("`--test-count`", constant("cli.TestCommand", "MAX_COUNT")),
             row("a `--scenario` file", constant("scenario.file.ScenarioFile", "MAX_BYTES")),
