@@ -95,7 +95,11 @@ class ManualIT {
     }
   }
 
-  @Test
+  @Test void the_command_finds_the_contents_and_a_chapter_by_its_number() throws Exception {
+run("test $(basename \"$(BROWSER=true glomers manual)\") = contents.html || exit 3");
+run("test $(basename \"$(BROWSER=true glomers manual 5)\") = part-3c.html || exit 3"); }
+
+@Test
   void each_experiment_runs_from_the_package() throws Exception {
     List<String> commands = new ArrayList<>();
     for (String chapter : List.of("experiments", "crash")) {

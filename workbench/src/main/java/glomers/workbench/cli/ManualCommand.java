@@ -1,5 +1,8 @@
 package glomers.workbench.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import java.util.regex.Pattern;
+import java.util.Map;
 import glomers.workbench.learn.watch.Chapter;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UsageException;
@@ -31,14 +34,14 @@ import picocli.CommandLine.Parameters;
     },
     customSynopsis = "glomers manual [PAGE]",
     footerHeading = "%nExamples:%n",
-    footer = {"  ./glomers manual", "  ./glomers manual part-3a", "  ./glomers manual glossary"},
+    footer = {"  ./glomers manual", "  ./glomers manual 5", "  ./glomers manual glossary"},
     mixinStandardHelpOptions = true)
 final class ManualCommand implements Callable<Integer> {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "PAGE",
-      description = "A page's name, such as part-3a (default: the table of contents).")
+      description = "A page's name or a chapter's number (default: the table of contents).")
   private Optional<String> page = Optional.empty();
 
   @Override
@@ -46,7 +49,8 @@ final class ManualCommand implements Callable<Integer> {
     Path web = Programs.HOME.resolve("manual");
     boolean isPackage = Files.isDirectory(web);
     Path docs = Programs.HOME.resolve("docs");
-    Path file = isPackage ? web.resolve("index.html") : docs.resolve("README.md");
+    String start = page.isPresent() ? "index.html" : "contents.html"; // "README" is the overview
+Path file = isPackage ? web.resolve(start) : docs.resolve("README.md");
     if (page.isPresent() && !pageName(page.get()).equalsIgnoreCase("README")) {
       file =
           find(
@@ -66,7 +70,7 @@ final class ManualCommand implements Callable<Integer> {
     String requested = Challenge.of(name.toLowerCase(Locale.ROOT)).map(Chapter::page).orElse(name);
     List<String> names = List.copyOf(pages.keySet());
     List<String> exactMatches = names.stream().filter(requested::equalsIgnoreCase).toList();
-    List<String> found = exactMatches.isEmpty() ? containing(requested, names) : exactMatches;
+    List<String> found = name.matches("\\d{1,2}") ? chapter(Integer.parseInt(name), pages) : exactMatches.isEmpty() ? containing(requested, names) : exactMatches;
     if (found.size() != 1) {
       throw new UsageException(
           "the manual has no page '" + argument + "': its pages are " + String.join(", ", names));
@@ -74,7 +78,14 @@ final class ManualCommand implements Callable<Integer> {
     return pages.get(found.get(0));
   }
 
-  private static List<String> containing(String requested, List<String> names) {
+  /** Finds a chapter by the number in its title, because a package's file names have no numbers. */
+private static List<String> chapter(int number, SortedMap<String, Path> pages) throws UserException {
+ Pattern title = Pattern.compile("(^# |<title>)" + number + "\\. ");
+ for (Map.Entry<String, Path> page : pages.entrySet()) {
+  try { if (title.matcher(Files.readString(page.getValue(), ISO_8859_1)).find()) { return List.of(page.getKey()); } } catch (IOException e) { throw new UserException(e); } }
+ return List.of(); }
+
+private static List<String> containing(String requested, List<String> names) {
     String part = requested.toLowerCase(Locale.ROOT);
     return names.stream().filter(name -> name.toLowerCase(Locale.ROOT).contains(part)).toList();
   }

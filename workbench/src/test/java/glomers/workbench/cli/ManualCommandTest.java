@@ -21,7 +21,7 @@ class ManualCommandTest {
   @Test
   void a_package_opens_a_web_page_and_prints_where_it_is() throws Exception {
     write("manual/index.html", "manual/part-3a.html", "manual/part-3b.html");
-    assertThat(manual().out()).isEqualTo(home.resolve("manual/index.html") + "\n");
+    assertThat(manual().out()).isEqualTo(home.resolve("manual/contents.html") + "\n");
     assertThat(manual("part-3a").out()).isEqualTo(home.resolve("manual/part-3a.html") + "\n");
     assertThat(manual("README").out()).isEqualTo(home.resolve("manual/index.html") + "\n");
     assertThat(manual("03-part-3a").out()).isEqualTo(home.resolve("manual/part-3a.html") + "\n");
@@ -40,7 +40,7 @@ class ManualCommandTest {
         "docs/11-beyond.md",
         "docs/pom.xml");
     assertThat(manual("test").out()).isEqualTo(home.resolve("docs/reference/test.md") + "\n");
-    assertThat(manual("3e").out()).isEqualTo(home.resolve("docs/11-beyond.md") + "\n");
+    Files.writeString(home.resolve("docs/03-part-3a.md"), "# 3. One node\n"); Files.writeString(home.resolve("docs/11-beyond.md"), "# 11. Beyond 3c\n"); assertThat(manual("11").out()).isEqualTo(home.resolve("docs/11-beyond.md") + "\n"); assertThat(manual("3e").out()).isEqualTo(home.resolve("docs/11-beyond.md") + "\n");
     assertThat(manual().out()).isEqualTo(home.resolve("docs/README.md") + "\n");
     assertThat(manual("3a").out()).isEqualTo(home.resolve("docs/03-part-3a.md") + "\n");
   }
@@ -78,7 +78,7 @@ class ManualCommandTest {
   @Test
   void a_word_that_names_no_page_or_several_gets_the_list_of_them() throws Exception {
     write("manual/index.html", "manual/part-3a.html", "manual/part-3b.html");
-    for (String word : new String[] {"part", "nothing"}) {
+    for (String word : new String[] {"part", "nothing", "12"}) {
       CommandLineRun run = manual(word);
       assertThat(run.err())
           .contains("the manual has no page '" + word + "': its pages are index, part-3a, part-3b");
