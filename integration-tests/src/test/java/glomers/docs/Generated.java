@@ -5,8 +5,7 @@ import java.nio.file.Files;
 import java.util.Optional;
 
 /**
- * A piece of a page that a test writes, between the lines {@code <!-- name -->} and {@code <!--
- * /name -->}.
+ * A piece of a page that a test writes, between an {@link #opening} comment and the line {@code <!-- /name -->}.
  */
 record Generated(Page page, String name) {
 
@@ -26,9 +25,9 @@ record Generated(Page page, String name) {
     return page.text().substring(start(), end());
   }
 
-  private int start() {
-    return position("<!-- " + name + " -->\n") + name.length() + "<!--  -->\n".length();
-  }
+  String opening() { return "<!-- " + name + ": generated, see CONTRIBUTING.md -->"; }
+
+private int start() { return position(opening() + "\n") + opening().length() + 1; }
 
   private int end() {
     return position("<!-- /" + name + " -->\n");

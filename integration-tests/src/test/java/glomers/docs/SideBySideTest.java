@@ -43,7 +43,7 @@ class SideBySideTest {
     Page page = Page.named("beyond");
     Generated table = new Generated(page, "topologies");
     List<String> lines = table.shown().lines().toList();
-    int first = page.lines().indexOf("<!-- topologies -->") + 2;
+    int first = page.lines().indexOf(table.opening()) + 2;
     for (int i = 0; i < lines.size(); i++) {
       String right = table.shown().replace(lines.get(i), lines.get(i).replace("|", "!"));
       assertThat(table.problem(right).orElseThrow()).startsWith(page.place(first + i) + ": ");
