@@ -5,7 +5,8 @@ import java.nio.file.Files;
 import java.util.Optional;
 
 /**
- * A piece of a page that a test writes, between an {@link #opening} comment and the line {@code <!-- /name -->}.
+ * A piece of a page that a test writes, between an {@link #opening} comment and the line {@code
+ * <!-- /name -->}.
  */
 record Generated(Page page, String name) {
 
@@ -25,9 +26,13 @@ record Generated(Page page, String name) {
     return page.text().substring(start(), end());
   }
 
-  String opening() { return "<!-- " + name + ": generated, see CONTRIBUTING.md -->"; }
+  String opening() {
+    return "<!-- " + name + ": generated, see CONTRIBUTING.md -->";
+  }
 
-private int start() { return position(opening() + "\n") + opening().length() + 1; }
+  private int start() {
+    return position(opening() + "\n") + opening().length() + 1;
+  }
 
   private int end() {
     return position("<!-- /" + name + " -->\n");

@@ -10,10 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** The glossary has an entry for each finding, fault and partition shape. */
 class GlossaryTest {
   private static final Path PAGE = PagesTest.HOME.resolve("docs/reference/glossary.md");
-  
 
   private static final Pattern TERM = Pattern.compile("(?m)^### (.+)$");
   private static final Pattern TABLE_ENTRY = Pattern.compile("(?m)^\\| `([^`]+)` \\| \\S");
@@ -66,8 +61,6 @@ class GlossaryTest {
         .containsExactlyElementsOf(Arrays.stream(shapes).map(String::valueOf).toList());
   }
 
-  
-
   private static List<String> entries(String heading) throws IOException {
     return TABLE_ENTRY.matcher(section(heading)).results().map(entry -> entry.group(1)).toList();
   }
@@ -79,6 +72,4 @@ class GlossaryTest {
     int end = page.indexOf("\n## ", begin + 1);
     return page.substring(begin, end < 0 ? page.length() : end);
   }
-
-  
 }

@@ -95,11 +95,15 @@ class ManualIT {
     }
   }
 
-  @Test void the_command_finds_the_contents_and_a_chapter_by_its_number() throws Exception {
-run("test $(basename \"$(BROWSER=true glomers manual)\") = contents.html || exit 3");
-run("test $(basename \"$(BROWSER=true glomers manual 5)\") = part-3c.html || exit 3"); }
+  @Test
+  void the_command_finds_the_contents_and_a_chapter_by_its_number() throws Exception {
+    run("export BROWSER=true; { glomers manual; glomers manual 5; } >opened");
+    assertThat(Files.readAllLines(home.resolve("opened")))
+        .extracting(path -> Path.of(path).getFileName().toString())
+        .containsExactly("contents.html", "part-3c.html");
+  }
 
-@Test
+  @Test
   void each_experiment_runs_from_the_package() throws Exception {
     List<String> commands = new ArrayList<>();
     for (String chapter : List.of("experiments", "crash")) {

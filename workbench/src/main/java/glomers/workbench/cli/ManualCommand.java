@@ -1,8 +1,7 @@
 package glomers.workbench.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import java.util.regex.Pattern;
-import java.util.Map;
+
 import glomers.workbench.learn.watch.Chapter;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UsageException;
@@ -14,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -50,7 +51,7 @@ final class ManualCommand implements Callable<Integer> {
     boolean isPackage = Files.isDirectory(web);
     Path docs = Programs.HOME.resolve("docs");
     String start = page.isPresent() ? "index.html" : "contents.html"; // "README" is the overview
-Path file = isPackage ? web.resolve(start) : docs.resolve("README.md");
+    Path file = isPackage ? web.resolve(start) : docs.resolve("README.md");
     if (page.isPresent() && !pageName(page.get()).equalsIgnoreCase("README")) {
       file =
           find(
@@ -70,7 +71,10 @@ Path file = isPackage ? web.resolve(start) : docs.resolve("README.md");
     String requested = Challenge.of(name.toLowerCase(Locale.ROOT)).map(Chapter::page).orElse(name);
     List<String> names = List.copyOf(pages.keySet());
     List<String> exactMatches = names.stream().filter(requested::equalsIgnoreCase).toList();
-    List<String> found = name.matches("\\d{1,2}") ? chapter(Integer.parseInt(name), pages) : exactMatches.isEmpty() ? containing(requested, names) : exactMatches;
+    List<String> found =
+        name.matches("\\d{1,2}")
+            ? chapter(Integer.parseInt(name), pages)
+            : exactMatches.isEmpty() ? containing(requested, names) : exactMatches;
     if (found.size() != 1) {
       throw new UsageException(
           "the manual has no page '" + argument + "': its pages are " + String.join(", ", names));
@@ -79,13 +83,22 @@ Path file = isPackage ? web.resolve(start) : docs.resolve("README.md");
   }
 
   /** Finds a chapter by the number in its title, because a package's file names have no numbers. */
-private static List<String> chapter(int number, SortedMap<String, Path> pages) throws UserException {
- Pattern title = Pattern.compile("(^# |<title>)" + number + "\\. ");
- for (Map.Entry<String, Path> page : pages.entrySet()) {
-  try { if (title.matcher(Files.readString(page.getValue(), ISO_8859_1)).find()) { return List.of(page.getKey()); } } catch (IOException e) { throw new UserException(e); } }
- return List.of(); }
+  private static List<String> chapter(int number, SortedMap<String, Path> pages)
+      throws UserException {
+    Pattern title = Pattern.compile("(^# |<title>)" + number + "\\. ");
+    for (Map.Entry<String, Path> page : pages.entrySet()) {
+      try {
+        if (title.matcher(Files.readString(page.getValue(), ISO_8859_1)).find()) {
+          return List.of(page.getKey());
+        }
+      } catch (IOException e) {
+        throw new UserException(e);
+      }
+    }
+    return List.of();
+  }
 
-private static List<String> containing(String requested, List<String> names) {
+  private static List<String> containing(String requested, List<String> names) {
     String part = requested.toLowerCase(Locale.ROOT);
     return names.stream().filter(name -> name.toLowerCase(Locale.ROOT).contains(part)).toList();
   }

@@ -40,7 +40,10 @@ class ManualCommandTest {
         "docs/11-beyond.md",
         "docs/pom.xml");
     assertThat(manual("test").out()).isEqualTo(home.resolve("docs/reference/test.md") + "\n");
-    Files.writeString(home.resolve("docs/03-part-3a.md"), "# 3. One node\n"); Files.writeString(home.resolve("docs/11-beyond.md"), "# 11. Beyond 3c\n"); assertThat(manual("11").out()).isEqualTo(home.resolve("docs/11-beyond.md") + "\n"); assertThat(manual("3e").out()).isEqualTo(home.resolve("docs/11-beyond.md") + "\n");
+    Files.writeString(home.resolve("docs/03-part-3a.md"), "# 3. One node\n");
+    Files.writeString(home.resolve("docs/11-beyond.md"), "# 11. Beyond 3c\n");
+    assertThat(manual("11").out()).isEqualTo(home.resolve("docs/11-beyond.md") + "\n");
+    assertThat(manual("3e").out()).isEqualTo(home.resolve("docs/11-beyond.md") + "\n");
     assertThat(manual().out()).isEqualTo(home.resolve("docs/README.md") + "\n");
     assertThat(manual("3a").out()).isEqualTo(home.resolve("docs/03-part-3a.md") + "\n");
   }
