@@ -145,7 +145,6 @@ public final class ProgramCompiler {
     Compilation.Compiled compiled = (Compilation.Compiled) compilation;
     List<SourceProblem> problems = compiled.notSimulated();
     if (realCommand.isPresent() && !problems.isEmpty()) {
-
       throw new RefusedSourceException(name + " can't be simulated:", problems, realCommand);
     }
     return LoadedProgram.load(compiled);

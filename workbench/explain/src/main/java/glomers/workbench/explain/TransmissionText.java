@@ -91,7 +91,6 @@ final class TransmissionText {
    * The sentence about {@linkplain AlikeLosses alike messages} that one fault stopped, in order.
    */
   String of(List<Transmission> stopped) {
-
     return sent(stopped) + ", but " + lost(stopped) + ".";
   }
 
