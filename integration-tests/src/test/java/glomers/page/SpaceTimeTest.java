@@ -127,7 +127,7 @@ class SpaceTimeTest {
           const { Run } = await import("glomers/run");
           const { spaceTime } = await import("glomers/spacetime");
           const data = JSON.parse(document.getElementById("data").textContent);
-          data.faults.forEach((fault) => (fault.detail = "minority-third (of the nodes): " + "n0 n1 n2 n4 | n3 ".repeat(9)));
+          data.faults.forEach((fault) => (fault.extent = "n0 n1 n2 n4 | n3 ".repeat(9)));
           const element = document.body.appendChild(document.createElement("div"));
           element.style.width = "860px";
           spaceTime(element, new Run(data), { value: 72 });
