@@ -50,12 +50,10 @@ public final class Node {
 
   /** Replies to a request. If the request has no {@code msg_id}, nothing is sent. */
   public void reply(Request<?> request, Body body) {
-    if (request.msgId().isPresent()) {
-      // Before init, a node knows its name only from the request.
-      String src = id().isEmpty() ? request.dest() : id();
-      runtime.environment.send(
-          Message.reply(src, request.src(), request.msgId().getAsLong(), body));
+    if (request.msgId().isEmpty()) {
+      runtime.environment.debug(() -> "node.reply sends nothing because the request has no msg_id");
     }
+    runtime.reply(request, body);
   }
 
   /** Sends a message that expects no reply. It may be lost. */

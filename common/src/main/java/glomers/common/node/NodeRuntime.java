@@ -45,7 +45,7 @@ public final class NodeRuntime {
   public NodeRuntime(Environment environment) {
     this.environment = Objects.requireNonNull(environment, "environment");
     this.failures = new FailureLog(environment);
-    this.rpcs = new PendingRpcs(environment, failures);
+    this.rpcs = new PendingRpcs(environment, failures, handlers::containsKey);
     this.node = new Node(this);
   }
 
@@ -94,6 +94,15 @@ public final class NodeRuntime {
     }
   }
 
+  /** Sends a reply, unless the request has no {@code msg_id}. */
+  void reply(Request<?> request, Body body) {
+    if (request.msgId().isPresent()) {
+      // Before init, a node knows its name only from the request.
+      String src = initialized() ? cluster.id : request.dest();
+      environment.send(Message.reply(src, request.src(), request.msgId().getAsLong(), body));
+    }
+  }
+
   void startAfterInit(PeriodicTask task) {
     unstarted.add(task); // before the check, so that a concurrent init can't miss it
     if (initialized()) {
@@ -130,7 +139,7 @@ public final class NodeRuntime {
           init.nodeIds().stream().filter(peer -> !peer.equals(init.nodeId())).toList();
       cluster = new Cluster(init.nodeId(), init.nodeIds(), peers);
     }
-    node.reply(request, new InitOk());
+    reply(request, new InitOk());
     startPeriodicTasks();
   }
 
@@ -156,12 +165,12 @@ public final class NodeRuntime {
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
       failures.add(
           new LogEntry.HandlerFailed(MessageCodec.text(request.body()), request.src()).text(), e);
-      node.reply(request, new Body.Error(ErrorCode.CRASH, e.toString()));
+      reply(request, new Body.Error(ErrorCode.CRASH, e.toString()));
     }
   }
 
   private void refuse(Request<?> request, Body.Error error) {
     environment.log("refused a request from " + request.src() + ": " + error.text());
-    node.reply(request, error);
+    reply(request, error);
   }
 }

@@ -6,12 +6,16 @@ import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import glomers.common.protocol.RecordMapper;
 import glomers.common.protocol.Unbound;
+import glomers.common.protocol.Unreadable;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -25,14 +29,21 @@ final class PendingRpcs {
   /** How many may wait during a partition. A map that grows to this size is slower. */
   private static final int USUAL = 1000;
 
+  /** Limits {@link #loggedMismatches}, because a peer may invent any number of types. */
+  private static final int MAX_MISMATCHES = 100;
+
   private final Environment environment;
   private final FailureLog failures;
+  private final Predicate<String> hasHandler; // for a message type
   private final AtomicLong lastId = new AtomicLong();
   private final Map<Long, Rpc<?>> pending = new ConcurrentHashMap<>(USUAL);
+  // Pairs of an expected reply type and the type that arrived instead.
+  private final Set<List<String>> loggedMismatches = ConcurrentHashMap.newKeySet();
 
-  PendingRpcs(Environment environment, FailureLog failures) {
+  PendingRpcs(Environment environment, FailureLog failures, Predicate<String> hasHandler) {
     this.environment = environment;
     this.failures = failures;
+    this.hasHandler = hasHandler;
     lastId.set(environment.lastRpc()); // a late reply to an earlier life must answer no new request
   }
 
@@ -105,14 +116,42 @@ final class PendingRpcs {
         body = new Body.Error(ErrorCode.CRASH, e.toString());
       }
       if (replyType.isInstance(body)) {
+        explainUnusedReply(wanted);
         stage.complete(replyType.cast(body));
         return;
       }
       if (body instanceof Body.Error error) {
         fail(error.code(), error::text);
       } else {
+        logUnexpectedReply(wanted, body);
         String text = " answered with " + MessageCodec.text(body) + " instead of " + wanted;
         fail(ErrorCode.MALFORMED_REQUEST.code(), () -> dest + text);
+      }
+    }
+
+    /** Writes a debug line if the program may expect this reply in a handler. */
+    private void explainUnusedReply(String type) {
+      if (!stage.hasCallback() || hasHandler.test(type)) {
+        String rpc = stage.hasCallback() ? "an RPC" : "an RPC that has no callback";
+        environment.debug(() -> "the reply completes " + rpc + ", and handlers don't get replies");
+      }
+    }
+
+    /**
+     * Logs a reply that fails this RPC without being an error. Only the first reply of each wrong
+     * type is logged at the usual level, because retries may cause thousands.
+     */
+    private void logUnexpectedReply(String wanted, Body body) {
+      String type = body instanceof Unreadable bad ? bad.type() : MessageCodec.typeOf(body);
+      String format = "an RPC fails because it expects %s, but %s replied with %s";
+      Supplier<String> text = () -> format.formatted(wanted, dest, MessageCodec.text(body));
+      boolean isWrongType = !type.equals(wanted) && !type.equals("error");
+      if (isWrongType
+          && loggedMismatches.size() < MAX_MISMATCHES
+          && loggedMismatches.add(List.of(wanted, type))) {
+        environment.log(text.get());
+      } else {
+        environment.debug(text);
       }
     }
 

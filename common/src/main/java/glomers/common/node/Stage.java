@@ -38,6 +38,11 @@ final class Stage<T> extends CompletableFuture<T> implements BiConsumer<T, Throw
     return next;
   }
 
+  /** Whether the program has attached a callback to this stage. */
+  boolean hasCallback() {
+    return derived;
+  }
+
   /** Logs the error with which this stage completed, unless it is null or passed on. */
   @Override
   public void accept(T value, Throwable error) {

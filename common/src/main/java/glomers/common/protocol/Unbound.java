@@ -18,7 +18,8 @@ public record Unbound(String type, Map<String, Object> fields) implements Body {
 
   /** Returns a "not supported" error, for when the program doesn't know this message type. */
   public Unreadable unknown() {
-    String text = "no message is of the type " + Fields.text(type);
+    // Quote any type that is not a plain name, because it could be empty or span several lines.
+    String text = "no handler for " + (type.matches("\\w{1,60}") ? type : Fields.text(type));
     return new Unreadable(type, new Body.Error(ErrorCode.NOT_SUPPORTED, text));
   }
 }

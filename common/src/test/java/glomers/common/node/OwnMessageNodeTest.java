@@ -109,7 +109,7 @@ class OwnMessageNodeTest {
     node.on(Gossip.class, request -> handled.add(request));
     runtime.receive(Message.request("c1", "n0", 3, gossip("7")));
     runtime.receive(Message.request("c1", "n0", 4, new Broadcast(7)));
-    Body.Error unknown = new Body.Error(10, "no message is of the type \"gossip\"");
+    Body.Error unknown = new Body.Error(10, "no handler for gossip");
     String wrong = "body.messages must be a list of whole numbers, but is \"7\"";
     assertThat(environment.takeSent())
         .containsExactly(

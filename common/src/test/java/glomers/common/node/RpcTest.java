@@ -10,11 +10,13 @@ import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.ErrorCode;
 import glomers.common.protocol.Message;
+import glomers.common.protocol.Unbound;
 import glomers.common.protocol.Unreadable;
 import glomers.common.testing.FakeEnvironment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -153,6 +155,57 @@ class RpcTest {
     assertFailed(
         ErrorCode.MALFORMED_REQUEST,
         "n1 answered with {\"type\":\"read_ok\",\"messages\":[]} instead of broadcast_ok");
+  }
+
+  @Test
+  void a_reply_of_the_wrong_type_is_logged_once_for_each_pair_of_types() {
+    answer(rpc(new Broadcast(1)), new ReadOk(List.of()));
+    answer(rpc(new Broadcast(2)), new ReadOk(List.of(7L)));
+    answer(rpc(new Broadcast(3)), new Read());
+    node.rpc("n1", new Read(), ReadOk.class, TIMEOUT);
+    answer(environment.takeSent().get(0), new Read());
+    String start = "an RPC fails because it expects ";
+    assertThat(environment.log())
+        .containsExactly(
+            start + "broadcast_ok, but n1 replied with {\"type\":\"read_ok\",\"messages\":[]}",
+            start + "broadcast_ok, but n1 replied with {\"type\":\"read\"}",
+            start + "read_ok, but n1 replied with {\"type\":\"read\"}")
+        .as("ordinary lines, which report no exception")
+        .allMatch(line -> LogEntry.parse(line).isEmpty());
+    assertThat(environment.debugLog()).singleElement().asString().contains("[7]");
+  }
+
+  @Test
+  void errors_and_invalid_fields_are_not_logged_as_wrong_types() {
+    Body.Error problem = new Body.Error(ErrorCode.MALFORMED_REQUEST, "a field is missing");
+    answer(rpc(new Broadcast(1)), problem);
+    answer(rpc(new Broadcast(2)), new Unreadable("error", problem));
+    answer(rpc(new Broadcast(3)), new Unreadable("broadcast_ok", problem));
+    assertThat(failures).hasSize(3);
+    assertThat(environment.log()).isEmpty();
+  }
+
+  @Test
+  void a_peer_that_invents_types_does_not_fill_the_log() {
+    for (int i = 0; i < 1000; i++) {
+      answer(rpc(new Broadcast(i)), new Unbound("type_" + i, Map.of()));
+    }
+    assertThat(environment.log()).hasSize(100);
+  }
+
+  @Test
+  void a_reply_that_the_program_may_expect_in_a_handler_is_logged_at_the_level_debug() {
+    answer(rpc(new Broadcast(1)), new BroadcastOk());
+    assertThat(environment.debugLog()).isEmpty();
+    start(new Broadcast(2));
+    answer(environment.takeSent().get(0), new BroadcastOk());
+    node.on(BroadcastOk.class, request -> {});
+    answer(rpc(new Broadcast(3)), new BroadcastOk());
+    assertThat(environment.debugLog())
+        .containsExactly(
+            "the reply completes an RPC that has no callback, and handlers don't get replies",
+            "the reply completes an RPC, and handlers don't get replies");
+    assertThat(environment.log()).isEmpty();
   }
 
   @Test

@@ -24,9 +24,9 @@ class UnreadableBodyTest {
           'msg_id':7                                   |           | 12 | body.type must be a string, but is missing
           'msg_id':7,'type':null                       |           | 12 | body.type must be a string, but is null
           'msg_id':7,'type':5                          |           | 12 | body.type must be a string, but is 5
-          'msg_id':7,'type':'echo'                     | echo      | 10 | no message is of the type "echo"
-          'msg_id':7,'type':'Read'                     | Read      | 10 | no message is of the type "Read"
-          'msg_id':7,'type':''                         | ``        | 10 | no message is of the type ""
+          'msg_id':7,'type':'echo'                     | echo      | 10 | no handler for echo
+          'msg_id':7,'type':'Read'                     | Read      | 10 | no handler for Read
+          'msg_id':7,'type':''                         | ``        | 10 | no handler for ""
           'msg_id':7,'type':'error','text':'x'         | error     | 12 | body.code must be a whole number from -2147483648 to 2147483647, but is missing
           'msg_id':7,'type':'error','code':2147483648,'text':'x' | error | 12 | body.code must be a whole number from -2147483648 to 2147483647, but is 2147483648
           'msg_id':7,'type':'error','code':1,'text':5.5 | error     | 12 | body.text must be a string, but is 5.5
@@ -91,7 +91,7 @@ class UnreadableBodyTest {
         .endsWith("...");
     assertThat(unreadable("'type':'" + digits + "'").problem().text())
         .hasSizeLessThan(250)
-        .startsWith("no message is of the type \"1111")
+        .startsWith("no handler for \"1111")
         .endsWith("...");
   }
 
