@@ -102,6 +102,11 @@ public final class Packet {
     return header.dest();
   }
 
+  /** Whether it travels on the link from {@code src} to {@code dest}. */
+  public boolean isOn(String src, String dest) {
+    return src().equals(src) && dest().equals(dest);
+  }
+
   /** The type of the body, known to this project or not; an empty string if it has none. */
   public String type() {
     return header.type();

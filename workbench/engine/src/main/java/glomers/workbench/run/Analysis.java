@@ -43,57 +43,19 @@ public record Analysis(Scenario scenario, Findings findings) {
         .ifPresent(pair -> reportRetransmissions(quiescence.rate(), pair));
   }
 
-  private static String unnoticed(List<Packet> repeated) {
-    Packet packet = repeated.get(0);
-    return repeated.stream().anyMatch(one -> one.msgId().isPresent() || one.hasOddMsgId())
-        ? "This traffic may grow with each new value. Once a value is acknowledged, stop sending it. Also check whether a node passes on a value that it already had"
-        : "These messages have no msg_id. Perhaps %s gets no acknowledgement, ignores the ones that it gets, or forwards values that it has already seen"
-            .formatted(packet.src());
-  }
-
-  private static String late(Retransmissions.Late late) {
-    Packet packet = late.request();
-    return String.format(
-        Locale.ROOT,
-        "%s replied to %s's %s (msg_id %d) after %.2f s, but %s keeps resending that message. Check"
-            + " whether your code ignores replies that arrive this late, or passes on a"
-            + " value that it already had",
-        packet.dest(),
-        packet.src(),
-        nameOf(packet),
-        packet.msgId().getAsLong(),
-        late.nanos() / 1e9,
-        packet.src());
-  }
-
-  private static String unanswered(Packet packet) {
-    return "%s did not answer %s's %s (msg_id %s), which %s keeps resending"
-        .formatted(
-            packet.dest(), packet.src(), nameOf(packet), packet.msgId().getAsLong(), packet.src());
-  }
-
-  private static String nameOf(Packet packet) {
-    return packet.type().isBlank() ? "message" : "\"" + packet.type() + "\" message";
-  }
-
   private void reportRetransmissions(double rate, Retransmissions.Pair pair) {
     List<Packet> repeated = pair.messages();
-    String why =
-        pair.late()
-            .map(Analysis::late)
-            .or(() -> pair.unanswered().map(Analysis::unanswered))
-            .orElseGet(() -> unnoticed(repeated));
     findings.add(
         FindingKind.NOT_QUIET,
         String.format(
             Locale.ROOT,
             "even with no faults or client requests, nodes sent each other %.0f messages per"
                 + " second until the test ended. They kept repeating the same messages, such as %s"
-                + " and %s. %s",
+                + " and %s%s",
             rate,
             repeated.get(0).text(),
             repeated.get(1).text(),
-            why));
+            pair.response()));
   }
 
   /** Reports exceptions that the program threw: all may look good without what they ended. */

@@ -31,8 +31,9 @@ class AcknowledgementsWithoutIdsTest {
             ScenarioBuilder.of(Challenge.C3B).nodes(2).strict().build(), () -> new Repeater(cross));
     assertThat(outcome.findings()).extracting(Finding::kind).containsExactly("not-quiet");
     assertThat(outcome.findings().get(0).message())
-        .contains("{\"type\":\"broadcast\",\"message\":")
-        .doesNotContain("broadcast_ok");
+        .containsPattern(
+            "such as n. -> n. ..type.:.broadcast.,\\S+ and n. -> n. ..type.:.broadcast.,")
+        .containsPattern("Meanwhile, n. sent n. ..type.:.broadcast_ok");
   }
 
   /** Sends all its values again, ten times a second, and acknowledges without an id. */

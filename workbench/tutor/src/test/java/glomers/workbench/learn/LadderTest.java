@@ -268,8 +268,8 @@ class LadderTest {
     Finding against = ladder.judge(step(ladder, "quiet")).against(outcome).orElseThrow();
     assertThat(against.kind()).isEqualTo("not-quiet");
     assertThat(against.message())
-        .containsPattern("replied to .* keeps resending that message")
-        .contains("ignores replies", "passes on a value that it already had");
+        .containsPattern("replied to the first with .* after 1.20 s")
+        .contains("ignores replies");
     assertThat(outcome.isInDoubt(against)).as("the slow network is not a delay").isFalse();
   }
 

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * Detects endless retransmission, whose cost grows with the number of values, as opposed to traffic
@@ -22,13 +22,18 @@ import java.util.OptionalLong;
 public final class Retransmissions {
   private static final int TURNS = 3;
 
-  /** The maximum number of different messages, and of answers, that are kept. */
+  /** The maximum number of different messages, and of ids, that are kept. */
   private static final int MAX_KEPT = 100_000;
+
+  /** Stands in for a fingerprint if different bodies had the same id. */
+  private static final long SEVERAL_BODIES = 0;
 
   private final long longNanos;
   private final SentMessages messages = new SentMessages(MAX_KEPT);
   private final Map<Kind, List<Attempt>> recurring = new LinkedHashMap<>(); // at most two of each
-  private final Map<Request, Long> answers = new LinkedHashMap<>(); // when they first came
+  private final Map<String, List<Attempt>> followed = new LinkedHashMap<>(); // by sender
+  // The fingerprint of the body that had each id.
+  private final Map<Id, Long> bodies = new LinkedHashMap<>();
   private final Map<SentMessages.Link, Long> heard = new LinkedHashMap<>(); // by the way back
   private final Map<SentMessages.Link, Long> silence = new LinkedHashMap<>();
 
@@ -43,18 +48,9 @@ public final class Retransmissions {
   /**
    * Two messages that a node sends another one again and again. Immutable.
    *
-   * @param unanswered one of them that asked for an answer and got none, if there is one
-   * @param late an answer to one of them that came when it had been sent again, and that changed
-   *     nothing, if there is one
+   * @param response sentences about what came back after the first message, each preceded by ". "
    */
-  public record Pair(List<Packet> messages, Optional<Packet> unanswered, Optional<Late> late) {}
-
-  /**
-   * A late answer. Immutable.
-   *
-   * @param nanos from the request to its answer
-   */
-  public record Late(Packet request, long nanos) {}
+  public record Pair(List<Packet> messages, String response) {}
 
   /**
    * Records a message between nodes. All faults have ended.
@@ -62,19 +58,25 @@ public final class Retransmissions {
    * @param now in nanoseconds
    */
   public void sent(Packet packet, long now) {
+    notifyAttempts(packet, attempt -> attempt.sent(packet, now));
     if (packet.isReply()) {
       return;
     }
     SentMessage sent = messages.sent(packet, now);
+    Id id = new Id(sent.link(), Attempt.idOf(packet));
+    if (bodies.size() < MAX_KEPT || bodies.containsKey(id)) {
+      bodies.merge(id, sent.body(), (old, body) -> old.equals(body) ? old : SEVERAL_BODIES);
+    }
     long since = heard.getOrDefault(sent.link(), sent.first());
     silence.merge(sent.link(), now - since, Long::sum);
     if (sent.turns() >= TURNS && now - sent.first() >= longNanos) {
       Kind kind = new Kind(sent.link(), packet.type());
       List<Attempt> found = recurring.computeIfAbsent(kind, first -> new ArrayList<>());
-      Optional<Attempt> same = found.stream().filter(one -> one.message == sent).findFirst();
-      same.ifPresent(attempt -> attempt.again(now));
-      if (same.isEmpty() && found.size() < 2) {
+      if (found.size() < 2 && found.stream().noneMatch(one -> one.message == sent)) {
         found.add(new Attempt(packet, sent));
+        if (found.size() == 1) {
+          followed.computeIfAbsent(packet.src(), first -> new ArrayList<>()).add(found.get(0));
+        }
       }
     }
   }
@@ -85,13 +87,16 @@ public final class Retransmissions {
    * @param now in nanoseconds
    */
   public void arrived(Packet packet, long now) {
-    String asker = packet.dest();
-    String peer = packet.src();
+    notifyAttempts(packet, attempt -> attempt.arrived(packet, now));
     if (!packet.isReply()) {
-      heard.put(messages.link(asker, peer), now);
-    } else if (packet.inReplyTo().isPresent() && answers.size() < MAX_KEPT) {
-      answers.putIfAbsent(new Request(asker, peer, packet.inReplyTo()), now);
+      heard.put(messages.link(/* src= */ packet.dest(), /* dest= */ packet.src()), now);
     }
+  }
+
+  /** Notifies the followed attempts of a message's sender and receiver. */
+  private void notifyAttempts(Packet packet, Consumer<Attempt> notification) {
+    followed.getOrDefault(packet.src(), List.of()).forEach(notification);
+    followed.getOrDefault(packet.dest(), List.of()).forEach(notification);
   }
 
   /**
@@ -102,56 +107,16 @@ public final class Retransmissions {
     return recurring.entrySet().stream()
         .filter(entry -> entry.getValue().size() == 2)
         .max(Comparator.comparingLong(entry -> silence.get(entry.getKey().link)))
-        .map(Map.Entry::getValue)
-        .map(
-            pair ->
-                new Pair(
-                    pair.stream().map(attempt -> attempt.packet).toList(),
-                    pair.stream().flatMap(attempt -> unanswered(attempt).stream()).findFirst(),
-                    pair.stream().flatMap(attempt -> late(attempt).stream()).findFirst()));
+        .map(entry -> pair(entry.getValue().get(0), entry.getValue().get(1)));
   }
 
-  private Optional<Packet> unanswered(Attempt attempt) {
-    return attempt.packet.msgId().isPresent()
-            && attempt.again.isPresent()
-            && answers.size() < MAX_KEPT
-            && !answers.containsKey(attempt.request())
-        ? Optional.of(attempt.packet)
-        : Optional.empty();
-  }
-
-  private Optional<Late> late(Attempt attempt) {
-    return Optional.ofNullable(answers.get(attempt.request()))
-        .filter(answer -> answer > attempt.again.orElse(Long.MAX_VALUE))
-        .filter(answer -> answer < attempt.message.last())
-        .map(answer -> new Late(attempt.packet, answer - attempt.sent));
+  private Pair pair(Attempt first, Attempt second) {
+    Id id = new Id(first.message.link(), Attempt.idOf(first.packet));
+    boolean hasOwnId = bodies.getOrDefault(id, SEVERAL_BODIES) == first.message.body();
+    return new Pair(List.of(first.packet, second.packet), first.describe(hasOwnId));
   }
 
   private record Kind(SentMessages.Link link, String type) {}
 
-  private record Request(String src, String dest, OptionalLong msgId) {}
-
-  /** A message that recurs, when it was sent once. */
-  private static final class Attempt {
-    private final Packet packet;
-    private final SentMessage message;
-    private final long sent;
-    private OptionalLong again = OptionalLong.empty();
-
-    Attempt(Packet packet, SentMessage message) {
-      this.packet = packet;
-      this.message = message;
-      sent = message.last();
-    }
-
-    void again(long now) {
-      if (again.isEmpty() && now > sent) {
-        again = OptionalLong.of(now);
-      }
-    }
-
-    Request request() {
-      return new Request(packet.src(), packet.dest(), packet.msgId());
-    }
-  }
+  private record Id(SentMessages.Link link, Object msgId) {}
 }

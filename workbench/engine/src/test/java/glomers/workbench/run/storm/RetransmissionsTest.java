@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.message.Packet;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RetransmissionsTest {
   private final Retransmissions retransmissions = new Retransmissions(TimeUnit.SECONDS.toNanos(6));
@@ -23,46 +25,71 @@ class RetransmissionsTest {
         .containsExactly("n1", "n1");
   }
 
-  @Test
-  void a_request_that_was_never_answered_is_found() throws Exception {
-    for (int i = 0; i < 4; i++, seconds += 3) {
-      send("n0", "n1", "{'type':'broadcast','msg_id':1" + i + ",'message':1}");
-      arrive("n1", "n0", "{'type':'broadcast_ok','in_reply_to':1" + i + "}");
-      send("n0", "n1", "{'type':'broadcast','msg_id':2" + i + ",'message':2}");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'msg_id':#     | {'type':'odd','in_reply_to':#}      | . n1 replied to the first with {'type':'odd','in_reply_to':24}
+          'msg_id':'x#'  | {'type':'ok','in_reply_to':'x#'}    | . n1 replied to the first with {'type':'ok','in_reply_to':'x24'}
+          'msg_id':@     | {'type':'ok','in_reply_to':@}       | . n1 replied to the first with {'type':'ok','in_reply_to':1}
+          'msg_id':5     | {'type':'ok','in_reply_to':5}       | . Meanwhile, n1 sent n0 {'type':'ok','in_reply_to':5}
+          'msg_id':#     | {'type':'ok','in_reply_to':9#}      | . No reply had the first message's msg_id as its in_reply_to. Meanwhile, n1 sent n0 {'type':'ok','in_reply_to':924}
+          'msg_id':#     | {'type':'ack'}                      | . No reply had the first message's msg_id as its in_reply_to. Meanwhile, n1 sent n0 {'type':'ack'}
+          'msg_id':#     | {'type':'tell'} {'type':'ack'}      | . No reply had the first message's msg_id as its in_reply_to. Meanwhile, n1 sent n0 {'type':'ack'}
+          'msg_id':#     | {'type':'ack'} {'in_reply_to':#}    | . n1 replied to the first with {'in_reply_to':24}
+          'msg_id':#     |                                     | . n1 did not answer the first
+          'from':'n0'    | {'type':'ack'}                      | . Meanwhile, n1 sent n0 {'type':'ack'}
+          'from':'n0'    |                                     | . These messages have no msg_id, and n1 sent nothing back
+          """)
+  void what_came_back_is_quoted(String field, String answers, String expected) throws Exception {
+    for (int id = 0; id < 32; id++) {
+      seconds = id / 2 * 0.5;
+      int value = id % 2 + 1;
+      String number = "" + id;
+      UnaryOperator<String> filled = text -> text.replace("#", number).replace("@", "" + value);
+      deliver("n0", "n1", filled.apply("{'type':'tell','value':@," + field + "}"));
+      deliver("n2", "n0", filled.apply("{'type':'ok','in_reply_to':#}"));
+      for (String answer : answers == null ? new String[0] : answers.split(" ")) {
+        deliver("n1", "n0", filled.apply(answer));
+      }
     }
-    assertThat(unanswered().orElseThrow().msgId()).hasValue(22);
-    arrive("n1", "n0", "{'type':'broadcast_ok','in_reply_to':22}");
-    assertThat(unanswered()).isEmpty();
+    assertThat(response().replace('"', '\'')).isEqualTo(expected);
   }
 
   @Test
-  void an_answer_may_still_come_until_the_request_is_sent_again() throws Exception {
-    for (int i = 0; i < 3; i++, seconds += 3) {
-      send("n0", "n1", "{'type':'broadcast','msg_id':1" + i + ",'message':1}");
-      send("n0", "n1", "{'type':'broadcast','msg_id':2" + i + ",'message':2}");
-    }
-    assertThat(unanswered()).isEmpty();
+  void an_answer_may_still_come_until_the_request_has_arrived_and_is_sent_again() throws Exception {
+    repeatUntilFollowed();
+    arrive("n0", "n1", "{'type':'tell','msg_id':300,'value':1}");
+    assertThat(response()).isEmpty();
+    resendAfter(0.5);
+    assertThat(response()).isEqualTo(". n1 did not answer the first");
   }
 
   @Test
-  void an_answer_that_comes_after_the_request_was_repeated_is_found() throws Exception {
-    for (int i = 0; i < 12; i++, seconds += 0.5) {
-      send("n0", "n1", "{'type':'broadcast','msg_id':" + (100 + i) + ",'message':1}");
-      send("n0", "n1", "{'type':'broadcast','msg_id':" + (200 + i) + ",'message':2}");
+  void a_request_that_has_not_arrived_is_not_called_unanswered() throws Exception {
+    repeatUntilFollowed();
+    resendAfter(0.5);
+    assertThat(response()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.07, false, true", "0.07, true, false", "1.20, true, true"})
+  void a_reply_is_late_if_it_follows_a_retry_rather_than_a_relay(
+      String delay, boolean getsCopy, boolean isLate) throws Exception {
+    repeatUntilFollowed();
+    if (getsCopy) {
+      deliver("n2", "n0", "{'type':'tell','msg_id':7,'value':1}");
     }
-    send("n0", "n1", "{'type':'broadcast','msg_id':300,'message':1}");
-    send("n0", "n1", "{'type':'broadcast','msg_id':301,'message':2}");
-    seconds += 1;
-    send("n0", "n1", "{'type':'broadcast','msg_id':302,'message':2}");
-    seconds += 0.5;
-    arrive("n1", "n0", "{'type':'broadcast_ok','in_reply_to':301}");
-    assertThat(retransmissions.found().orElseThrow().late())
-        .isEmpty(); // perhaps it was the last time
-    seconds += 0.5;
-    send("n0", "n1", "{'type':'broadcast','msg_id':303,'message':2}");
-    Retransmissions.Late late = retransmissions.found().orElseThrow().late().orElseThrow();
-    assertThat(late.request().msgId()).hasValue(301);
-    assertThat(late.nanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(1500));
+    resendAfter(0.01);
+    seconds = 6 + Double.parseDouble(delay);
+    deliver("n1", "n0", "{'type':'ok','in_reply_to':300}");
+    assertThat(response()).as("the reply may have ended the retries").doesNotContain("late");
+    resendAfter(0.5);
+    String advice = " after " + delay + " s. Check whether your code ignores replies";
+    assertThat(response().contains(advice)).isEqualTo(isLate);
+    assertThat(response().contains("passes on a value")).isEqualTo(getsCopy);
   }
 
   /** The acknowledgements, which have no in_reply_to, are seen first. */
@@ -144,8 +171,27 @@ class RetransmissionsTest {
     assertThat(retransmissions.found()).isEmpty();
   }
 
-  private Optional<Packet> unanswered() {
-    return retransmissions.found().orElseThrow().unanswered();
+  /** Repeats two messages for six seconds. The last copy of the first has the id 300. */
+  private void repeatUntilFollowed() throws Exception {
+    for (int round = 0; round <= 12; round++) {
+      seconds = round * 0.5;
+      send("n0", "n1", "{'type':'tell','msg_id':" + (288 + round) + ",'value':1}");
+      send("n0", "n1", "{'type':'tell','msg_id':" + round + ",'value':2}");
+    }
+  }
+
+  private void resendAfter(double delay) throws Exception {
+    seconds += delay;
+    send("n0", "n1", "{'type':'tell','msg_id':" + (long) (seconds * 1000) + ",'value':1}");
+  }
+
+  private String response() {
+    return retransmissions.found().orElseThrow().response();
+  }
+
+  private void deliver(String src, String dest, String body) throws Exception {
+    send(src, dest, body);
+    arrive(src, dest, body);
   }
 
   private void send(String src, String dest, String body) throws Exception {
