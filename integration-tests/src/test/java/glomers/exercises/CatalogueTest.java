@@ -35,6 +35,7 @@ class CatalogueTest {
     "3b-forgets-to-store, peers, 0",
     "3c-dirty-flag, peers, 65",
     "3c-duplicate-on-retry, partition, 0",
+    "3c-reply-in-handler, quiet, 0",
     "3c-short-circuit-merge, peers, 49",
     "3c-short-timeout, quiet, 0",
     "3c-ten-tries, partition, 0",

@@ -65,6 +65,9 @@ sealed interface Action {
 
   record Log(String line) implements Action {}
 
+  /** Something that the library decided without telling the program, such as to ignore a reply. */
+  record Decision(String description) implements Action {}
+
   /**
    * The program's code threw an exception.
    *

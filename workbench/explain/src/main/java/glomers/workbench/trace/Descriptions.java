@@ -191,6 +191,8 @@ final class Descriptions {
       return "cancels " + describeTimer(Snapshot.timer(cancel.timer()));
     } else if (action instanceof Action.Log log) {
       return "logs \"" + log.line() + "\"";
+    } else if (action instanceof Action.Decision decision) {
+      return decision.description();
     } else if (action instanceof Action.Throw thrown) {
       return "throws " + thrown.exception() + (thrown.isCaught() ? ", which is caught" : "");
     } else if (action instanceof Action.Block) {

@@ -39,6 +39,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
               + "|every|keySet|next|of|peers|reply|rpc|runLater|send|size|stream|valueOf|values");
 
   private final List<Site> sites;
+  private final boolean followsRetry;
   private final List<Execution> executions = new ArrayList<>();
   private final Map<String, NodeState> states = new LinkedHashMap<>();
   // How many times each node has executed each instruction.
@@ -52,7 +53,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
   private final List<Effect> effects = new ArrayList<>();
   // Where each RPC's reply callback was registered, keyed by node and request id.
   private final Map<List<Object>, SourceLocation> callbacks = new LinkedHashMap<>();
-  private final ReadTracker reads = new ReadTracker();
+  private final ReadTracker reads = new ReadTracker(this::describeKey);
   private final SnapshotBudget budget = new SnapshotBudget();
   // The current event. Kept after the event ends, because log output without a final newline may be
   // reported late.
@@ -72,8 +73,15 @@ final class EffectRecorder implements ReplayObserver, Journal {
 
   private long startNanos;
 
-  EffectRecorder(List<Site> sites) {
+  /**
+   * Creates a recorder.
+   *
+   * @param followsRetry whether to record the details that explain an endless retry: the library's
+   *     decisions, and the content of a key that a collection lacks
+   */
+  EffectRecorder(List<Site> sites, boolean followsRetry) {
     this.sites = sites;
+    this.followsRetry = followsRetry;
   }
 
   /** The record of what the program did while handling one event. */
@@ -118,6 +126,11 @@ final class EffectRecorder implements ReplayObserver, Journal {
   /** Returns the event loop's time when client operations began, in nanoseconds. */
   long startNanos() {
     return startNanos;
+  }
+
+  @Override
+  public boolean wantsDecisions() {
+    return followsRetry;
   }
 
   @Override
@@ -419,6 +432,16 @@ final class EffectRecorder implements ReplayObserver, Journal {
     reads
         .afterCall(call.call().name(), arguments, result, state.pathOf(receiver))
         .ifPresent(lookup -> record(call.location(), lookup, null, captureStack()));
+  }
+
+  /** Describes a key that is not a simple value, such as {@code Debt(n1, 100)}. */
+  private String describeKey(Object key) {
+    isCopying = true;
+    try {
+      return followsRetry ? new SnapshotCopier(this).copy(key, "key").text() : "…";
+    } finally {
+      isCopying = false;
+    }
   }
 
   @Override

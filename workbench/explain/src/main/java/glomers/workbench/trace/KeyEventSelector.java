@@ -14,7 +14,8 @@ import java.util.function.Predicate;
 
 /**
  * Selects the few events, across all nodes, that explain a failure: where the lost value travelled,
- * where it stopped, and what last wrote the state that stopped it.
+ * where it stopped, and what last wrote the state that stopped it. If a retry never ends, selects
+ * one round of it.
  */
 final class KeyEventSelector {
   /** The maximum number of events selected merely because they logged or threw something. */
@@ -22,6 +23,7 @@ final class KeyEventSelector {
 
   private final EffectRecorder run;
   private final Optional<LostValue> loss;
+  private final Optional<RetryRound> round;
   private final boolean isMarked;
   private final Map<Execution, Selection> selections = new LinkedHashMap<>();
   private final Set<Integer> keyEffectIds = new LinkedHashSet<>();
@@ -45,8 +47,10 @@ final class KeyEventSelector {
       EffectRecorder run,
       Optional<LostValue> loss,
       Optional<Effect> marked,
-      Optional<Effect> missedRelay) {
+      Optional<Effect> missedRelay,
+      Optional<RetryRound> round) {
     this.run = run;
+    this.round = round;
     this.loss = loss;
     isMarked = marked.isPresent();
     marked.ifPresent(mark -> add(mark, true));
@@ -67,7 +71,8 @@ final class KeyEventSelector {
           .ifPresent(request -> add(request, false));
     }
     selected.forEach(this::addWriters);
-    if (loss.isEmpty() && !isMarked) {
+    round.ifPresent(this::followRetry);
+    if (loss.isEmpty() && round.isEmpty() && !isMarked) {
       run.effects().stream()
           .filter(effect -> effect.is(Action.Log.class) || effect.is(Action.Throw.class))
           .map(this::executionOf)
@@ -84,6 +89,30 @@ final class KeyEventSelector {
 
   boolean isKey(Effect effect) {
     return keyEffectIds.contains(effect.id());
+  }
+
+  /** Whether this is the event in which the sender of an endless retry gets its answer. */
+  boolean deliversAnswer(Execution execution) {
+    return round.flatMap(RetryRound::arrival).filter(execution::equals).isPresent();
+  }
+
+  private void followRetry(RetryRound retry) {
+    retry.arrival().ifPresent(arrival -> addReceipt(arrival, ""));
+    addReceipt(retry.delivery(), retry.answer().isEmpty() ? "; nothing is sent back" : "");
+    retry.answer().ifPresent(answer -> add(answer, false));
+    retry.resend().ifPresent(resend -> add(resend, true));
+    add(retry.send(), false);
+  }
+
+  /** Selects an event that handles a message, and what the library decided or logged in it. */
+  private void addReceipt(Execution execution, String titleSuffix) {
+    add(execution, true, titleSuffix);
+    execution.effects.stream()
+        .filter(
+            effect ->
+                effect.is(Action.Decision.class)
+                    || (effect.is(Action.Log.class) && !effect.location().isKnown()))
+        .forEach(effect -> add(effect, true));
   }
 
   private void followValue(LostValue lost, Optional<Effect> missedRelay) {

@@ -20,10 +20,9 @@ final class PassageBuilder {
   static List<Passage> of(
       EffectRecorder run,
       Descriptions descriptions,
+      KeyEventSelector selector,
       Optional<LostValue> loss,
-      Optional<Effect> marked,
-      Optional<Effect> missedRelay) {
-    KeyEventSelector selector = new KeyEventSelector(run, loss, marked, missedRelay);
+      Optional<Effect> marked) {
     Map<Execution, Integer> repeats = new LinkedHashMap<>();
     // Each node's earlier events are indexed by fingerprint, so that repeats can be recognised.
     Map<String, Map<List<Object>, Execution>> foldTargets = new LinkedHashMap<>();
@@ -74,6 +73,7 @@ final class PassageBuilder {
       if (effect.is(Action.Send.class)) {
         parts.add(descriptions.of(effect) + descriptions.destinations(List.of(effect)));
       } else if (effect.is(Action.Log.class)
+          || effect.is(Action.Decision.class)
           || effect.is(Action.Throw.class)
           || effect.is(Action.Cancel.class)) {
         parts.add(effect.action());

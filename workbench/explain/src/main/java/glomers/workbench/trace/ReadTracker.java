@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -36,6 +37,16 @@ final class ReadTracker {
   private String lastCall = "";
   private boolean isInEmptyForEach;
   private String callBeforeLast = "";
+  private final Function<Object, String> describeKey;
+
+  /**
+   * Creates a tracker.
+   *
+   * @param describeKey describes a compound key that a call failed to remove
+   */
+  ReadTracker(Function<Object, String> describeKey) {
+    this.describeKey = describeKey;
+  }
 
   void begin(Event event) {
     node = event.node();
@@ -125,10 +136,15 @@ final class ReadTracker {
     } else if (path.isEmpty() || !isCollectionCall) {
       return Optional.empty();
     }
-    String key = arguments.length < 2 ? "" : isSimpleValue(arguments[1]) ? text(arguments[1]) : "…";
+    boolean removesNothing =
+        name.startsWith("remove") && (isFalse || (result == null && arguments[0] instanceof Map));
+    Function<Object, String> describe =
+        removesNothing && !name.equals("removeIf") ? describeKey : any -> "…";
+    Object key = arguments.length < 2 ? "" : arguments[1];
+    String keyText = isSimpleValue(key) ? text(key) : describe.apply(key);
     String callText =
-        path.get().strip() + "." + name + "(" + key + (arguments.length > 2 ? ", …)" : ")");
-    if (name.startsWith("remove") && (isFalse || (result == null && arguments[0] instanceof Map))) {
+        path.get().strip() + "." + name + "(" + keyText + (arguments.length > 2 ? ", …)" : ")");
+    if (removesNothing) {
       return Optional.of(new Lookup(callText + " removes nothing", true));
     } else if (name.equals("putIfAbsent") && result != null && result != NO_RESULT) {
       return Optional.of(new Lookup(callText + " keeps the old value", true));

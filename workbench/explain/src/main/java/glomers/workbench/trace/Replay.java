@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -203,6 +204,7 @@ final class Replay implements NodeLog {
   private final class ObservedEnvironment implements Environment {
     private final String node;
     private final Environment delegate;
+    private final LibraryDecisions decisions = new LibraryDecisions();
     // Passes the latest RPC's request to its timeout task. The timeout is scheduled before the
     // request is sent, so send() fills in this array afterwards.
     private Message[] lastRequest = {null};
@@ -283,6 +285,13 @@ final class Replay implements NodeLog {
     @Override
     public void log(String text) {
       delegate.log(text);
+    }
+
+    @Override
+    public void debug(Supplier<String> text) {
+      if (observer.wantsDecisions()) {
+        decisions.read(text.get()).ifPresent(observer::onAction);
+      }
     }
   }
 }

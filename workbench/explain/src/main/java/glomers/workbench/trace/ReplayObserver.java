@@ -38,6 +38,11 @@ interface ReplayObserver extends Observer {
   /** Called when the program uses its environment or throws an uncaught exception. */
   default void onAction(Action action) {}
 
+  /** Whether {@link #onAction} also receives each {@link Action.Decision}. */
+  default boolean wantsDecisions() {
+    return false;
+  }
+
   default void onMethodEntry(Class<?> owner, Method method) {
     flushPendingWrite();
   }

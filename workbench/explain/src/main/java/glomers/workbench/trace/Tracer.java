@@ -53,7 +53,7 @@ public final class Tracer {
    *
    * @param failure the outcome of the run; the run is replayed many times, so it should be short
    * @return the trace; empty if the workbench did not compile the program, a handler timed out, or
-   *     there is no lost value, exception or log output to show
+   *     there is no lost value, endless retry, exception or log output to show
    */
   public static Optional<Trace> of(SystemUnderTest system, Outcome failure) {
     try {
@@ -84,7 +84,10 @@ public final class Tracer {
             (node, now, text) -> loggingNodes.add(node),
             loop);
     boolean hasTrace =
-        !loggingNodes.isEmpty() || !rerun.completed() || LostValue.in(failure).isPresent();
+        !loggingNodes.isEmpty()
+            || !rerun.completed()
+            || LostValue.in(failure).isPresent()
+            || RetryRound.explains(failure);
     if (!hasTrace || !isSame(rerun, failure)) {
       return Optional.of(Trace.missing(REPLAY_DIFFERS)).filter(any -> hasTrace);
     }
@@ -113,7 +116,8 @@ public final class Tracer {
 
   private Trace trace(MessageHash expected, Compiled compiled) {
     List<SourceFile> sources = compiled.sources();
-    EffectRecorder run = new EffectRecorder(program.sites());
+    boolean followsRetry = RetryRound.explains(failure);
+    EffectRecorder run = new EffectRecorder(program.sites(), followsRetry);
     Replay replay = new Replay(program, run, MAX_RECORDING_WORK);
     MessageHash messages = new MessageHash();
     Outcome outcome = replay.run(failure.scenario(), Tee.of(run, messages));
@@ -135,8 +139,10 @@ public final class Tracer {
         mark.flatMap(any -> found).map(DecisiveLineFinder.DecisiveEffect::effect);
     Descriptions descriptions = new Descriptions(run, program.points(), compiled.words());
     Optional<Effect> missedRelay = loss.flatMap(finder::findMissedRelay);
+    Optional<RetryRound> round = followsRetry ? RetryRound.in(run, failure) : Optional.empty();
+    KeyEventSelector selector = new KeyEventSelector(run, loss, marked, missedRelay, round);
     return new Trace(
-        PassageBuilder.of(run, descriptions, loss, marked, missedRelay), mark, sources, "");
+        PassageBuilder.of(run, descriptions, selector, loss, marked), mark, sources, "");
   }
 
   /** Whether a replay that alters {@code effect} avoids the loss; false once a limit is hit. */

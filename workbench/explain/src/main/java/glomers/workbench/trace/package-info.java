@@ -11,6 +11,9 @@
  * effect or reversing one condition, until a replay loses no value. Reversing a single evaluation
  * of a condition is known as <em>predicate switching</em> (Zhang, Gupta and Gupta, 2006).
  *
+ * <p>If no value is lost, but a retry never ends, {@code RetryRound} finds one round of that retry.
+ * No experiments run in that case.
+ *
  * <p>Finally, {@code KeyEventSelector} picks the events that explain the failure, {@code
  * PassageBuilder} describes all events, and {@code TraceText} fits the key events into 20 lines.
  */

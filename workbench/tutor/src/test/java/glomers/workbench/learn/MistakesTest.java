@@ -88,9 +88,9 @@ class MistakesTest {
           tells of fifteen values                 | challenge-3b | is lost
           sends every two seconds until the end of time  | quiet | kept repeating the same messages
           sends every four seconds until the end of time | quiet | kept repeating the same messages
-          acknowledges only what is new           | quiet        | n2 did not answer n1's "broadcast" message (msg_id 26), which n1 keeps resending
+          acknowledges only what is new           | quiet        | No reply had the first message's msg_id as its in_reply_to
           waits too little for an acknowledgement | quiet        | kept repeating the same messages
-          waits a second for an acknowledgement   | quiet        | The RPC's timeout is too short: the sender waits 1000 ms, and ignores any reply that arrives later.
+          waits a second for an acknowledgement   | quiet        | after 1.20 s. Check whether your code ignores replies that arrive this late
           counts acknowledgements                 | faults       | lacked values that other nodes had at the end
           takes a sign of life for an acknowledgement | faults       | is lost
           gives up after ten attempts             | partition    | a partition of 15 s

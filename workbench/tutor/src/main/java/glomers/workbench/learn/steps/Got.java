@@ -69,10 +69,6 @@ public record Got(
           .limit(1)
           .forEach(finding -> parts.add(new Got(finding.message(), finding.locations())));
     }
-    if (failure.is(FindingKind.NOT_QUIET) && subject.inProcess().isPresent()) {
-      ExpiredRpcs.explain(subject.program(), subject.inProcess().get(), outcome.scenario())
-          .ifPresent(parts::add);
-    }
     List<SourceLocation> locations = parts.stream().flatMap(it -> it.locations.stream()).toList();
     List<String> lines = new ArrayList<>(parts.stream().map(Got::text).toList());
     sourceOf(subject.program()).quote(locations).stream()

@@ -1,0 +1,29 @@
+package glomers.workbench.trace;
+
+import glomers.common.node.LogEntry;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Turns the debug lines of one node's runtime into rows of a trace. Not thread-safe. */
+final class LibraryDecisions {
+  // The timeouts of the RPCs that have expired, in milliseconds, keyed by request id.
+  private final Map<Long, Long> timeouts = new LinkedHashMap<>();
+
+  /**
+   * Returns the decision that a line reports; empty for a timeout, which is an event of its own.
+   */
+  Optional<Action.Decision> read(String line) {
+    LogEntry entry = LogEntry.parse(line).orElse(null);
+    if (entry instanceof LogEntry.Expired rpc) {
+      timeouts.put(rpc.request(), rpc.millis());
+      return Optional.empty();
+    } else if (entry instanceof LogEntry.Ignored reply) {
+      Long millis = timeouts.get(reply.request());
+      String reason =
+          millis == null ? "no RPC is waiting for it" : "its RPC timed out after " + millis + " ms";
+      return Optional.of(new Action.Decision("the reply is ignored because " + reason));
+    }
+    return Optional.of(new Action.Decision(line));
+  }
+}

@@ -1,0 +1,198 @@
+package glomers.workbench.trace;
+
+import static glomers.workbench.golden.GoldenFile.assertGolden;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.Source;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Simulation;
+import glomers.workbench.scenario.file.ScenarioFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Traces of retries that never end. The program's argument chooses its mistake. */
+@Tag("golden")
+class RetryRoundTest {
+  private static final String PROGRAM =
+      """
+      import glomers.common.node.*;
+      import glomers.common.protocol.Body;
+      import glomers.common.protocol.Body.*;
+      import java.time.Duration;
+      import java.util.*;
+
+      public class Mine implements NodeProgram {
+        record Tell(long value) implements Body {}
+        record Told(long value) implements Body {}
+        record Owed(String peer, long value) {}
+
+        private final Set<Long> values = new LinkedHashSet<>();
+        private final Set<Owed> owed = new LinkedHashSet<>();
+        private String mistake;
+        private Node node;
+
+        public String name() { return "mine"; }
+
+        public void start(Node node, List<String> args) {
+          this.node = node;
+          mistake = args.get(0);
+          node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
+          node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
+          node.on(Broadcast.class, this::broadcast);
+          node.on(Tell.class, this::tell);
+          if (mistake.startsWith("handler")) {
+            node.on(Told.class, told -> owed.remove(new Owed(told.src(), told.body().value())));
+          }
+        }
+
+        private void broadcast(Request<Broadcast> request) {
+          Owed next = new Owed("n1", request.body().message());
+          values.add(next.value);
+          owed.add(next);
+          retry(next);
+          node.reply(request, new BroadcastOk());
+        }
+
+        private void tell(Request<Tell> request) {
+          Told told = new Told(request.body().value());
+          boolean isNew = !mistake.equals("loses") && values.add(told.value);
+          switch (mistake) {
+            case "other type" -> node.reply(request, new BroadcastOk());
+            case "sends" -> node.send("n0", told);
+            case "sends later" -> node.runLater(Duration.ofMillis(700), () -> node.send("n0", told));
+            case "only new" -> { if (isNew) node.reply(request, told); }
+            default -> node.reply(request, told);
+          }
+        }
+
+        private void retry(Owed next) {
+          if (!mistake.equals("never checks") && !owed.contains(next)) {
+            return;
+          }
+          node.runLater(Duration.ofMillis(500), () -> retry(next));
+          if (mistake.equals("handler without id") || mistake.equals("loses")) {
+            node.send("n1", new Tell(next.value));
+            return;
+          }
+          Duration timeout = Duration.ofMillis(mistake.equals("impatient") ? 300 : 10_000);
+          var reply = node.rpc("n1", new Tell(next.value), Told.class, timeout);
+          switch (mistake) {
+            case "handler" -> {}
+            case "handler and callback" -> reply.exceptionally(error -> null);
+            case "empty callback" -> reply.thenAccept(told -> {});
+            case "other key" -> reply.thenAccept(told -> owed.remove(new Owed("n0", told.value)));
+            default -> reply.thenAccept(told -> owed.remove(next));
+          }
+        }
+      }
+      """;
+
+  private static final String STRICT = "'strict': true";
+  private static final String SLOW = STRICT + ", 'latency': '600 ms'";
+  private static final String REPLIES_LOST =
+      STRICT
+          + ", 'faults': [{'fault': 'partition', 'from': '0 s', 'to': '0.7 s', 'cut': ['n1 -> n0']}]";
+
+  @TempDir static Path directory;
+  private static LoadedProgram program;
+
+  @BeforeAll
+  static void compile() throws Exception {
+    program = Source.load(directory, PROGRAM);
+  }
+
+  @Test
+  void a_round_is_a_message_its_delivery_the_reply_and_the_next_copy() throws Exception {
+    assertGolden("other-key", text("other key", STRICT) + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          other key            | owed.remove(Owed(n0, 100)) removes nothing
+          empty callback       | returns without changing a field
+          other type           | an RPC fails because it expects told, but n1 replied with
+          handler              | completes an RPC that has no callback, and handlers don't get replies
+          handler and callback | completes an RPC, and handlers don't get replies
+          handler without id   | node.reply sends nothing because the request has no msg_id
+          sends                | no handler for told
+          sends later          | no handler for told
+          """)
+  void the_round_shows_the_mistake_once_and_marks_no_line(String mistake, String row)
+      throws Exception {
+    assertThat(text(mistake, STRICT)).containsOnlyOnce(row).doesNotContain("(lost)");
+    assertThat(text(mistake, REPLIES_LOST)).containsOnlyOnce(row).doesNotContain("(lost)");
+    assertThat(trace(mistake, STRICT).orElseThrow().mark()).isEmpty();
+  }
+
+  @Test
+  void the_first_round_shows_that_an_acknowledgement_worked_and_was_then_disregarded()
+      throws Exception {
+    assertThat(text("never checks", STRICT))
+        .contains("owed: [Owed(n1, 100)] -> []")
+        .doesNotContain("removes nothing");
+  }
+
+  @Test
+  void the_next_copy_is_the_first_one_after_the_reply() throws Exception {
+    assertThat(text("impatient", SLOW))
+        .containsSubsequence(
+            "1.200 s  n0: told 100",
+            "the reply is ignored because its RPC timed out after 300 ms",
+            "1.500 s  n0: timer retry");
+  }
+
+  @Test
+  void a_copy_that_gets_no_answer_is_shown_after_the_fault_that_caused_it() throws Exception {
+    assertThat(text("only new", REPLIES_LOST))
+        .containsPattern("1.000 s  n1: tell 100 from n0.*; nothing is sent back");
+  }
+
+  @Test
+  void the_librarys_own_refusal_is_not_described_as_a_call_of_the_program() throws Exception {
+    assertThat(text("sends", STRICT)).doesNotContain("node.reply");
+  }
+
+  @Test
+  void a_lost_value_matters_more_and_its_trace_has_no_decisions() throws Exception {
+    assertThat(trace("loses", STRICT).orElseThrow().passages().toString())
+        .contains("returns without storing value 100")
+        .doesNotContain("node.reply sends nothing");
+  }
+
+  @Test
+  void retries_that_do_not_fail_the_run_get_no_trace() throws Exception {
+    assertThat(trace("other key", "'strict': false")).isEmpty();
+  }
+
+  private static String text(String mistake, String settings) throws Exception {
+    return String.join("\n", trace(mistake, settings).orElseThrow().lines(120));
+  }
+
+  private static Optional<Trace> trace(String mistake, String settings) throws Exception {
+    String scenario =
+        """
+        {'node-count': 2, %s, 'operations': [
+          {'at': '0 s', 'node': 'n0', 'broadcast': 100}, {'at': '0 s', 'node': 'n0', 'broadcast': 101}]}
+        """;
+    Path file = Files.createTempFile(directory, "scenario", ".json");
+    Files.writeString(file, scenario.formatted(settings).replace('\'', '"'));
+    Outcome outcome = Simulation.run(ScenarioFile.read(file).scenario(), program, mistake);
+    JavaProject project = JavaProject.of(directory);
+    return Tracer.of(SystemUnderTest.simulated(project, program, List.of(mistake)), outcome);
+  }
+}
