@@ -23,7 +23,7 @@ final class KeyEventSelector {
 
   private final EffectRecorder run;
   private final Optional<LostValue> loss;
-  private final Optional<RetryRound> round;
+  final Optional<RetryRound> round;
   private final boolean isMarked;
   private final Map<Execution, Selection> selections = new LinkedHashMap<>();
   private final Set<Integer> keyEffectIds = new LinkedHashSet<>();
@@ -91,17 +91,20 @@ final class KeyEventSelector {
     return keyEffectIds.contains(effect.id());
   }
 
-  /** Whether this is the event in which the sender of an endless retry gets its answer. */
-  boolean deliversAnswer(Execution execution) {
-    return round.flatMap(RetryRound::arrival).filter(execution::equals).isPresent();
-  }
-
   private void followRetry(RetryRound retry) {
     retry.arrival().ifPresent(arrival -> addReceipt(arrival, ""));
     addReceipt(retry.delivery(), retry.answer().isEmpty() ? "; nothing is sent back" : "");
     retry.answer().ifPresent(answer -> add(answer, false));
     retry.resend().ifPresent(resend -> add(resend, true));
     add(retry.send(), false);
+    // The learner may have added a log line elsewhere, to look at the sender's state.
+    run.effects().stream()
+        .filter(
+            it -> it.is(Action.Log.class) && it.location().isKnown() && it.follows(retry.send()))
+        .map(this::executionOf)
+        .filter(execution -> !selections.containsKey(execution))
+        .findFirst()
+        .ifPresent(execution -> add(execution, false, ""));
   }
 
   /** Selects an event that handles a message, and what the library decided or logged in it. */

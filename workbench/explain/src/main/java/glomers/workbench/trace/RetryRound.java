@@ -69,7 +69,7 @@ record RetryRound(
 
   /**
    * Finds the reply to a request. Failing that, finds what the peer sent back while it handled the
-   * request, or else its next message of another type, which may be a delayed acknowledgement.
+   * request, or else a later message that may be a delayed acknowledgement.
    */
   private static Optional<Effect> answerTo(EffectRecorder run, Packet request, Event delivery) {
     List<Effect> back =
@@ -80,8 +80,16 @@ record RetryRound(
         Stream.of(
             send -> packetOf(send).isReply() && packetOf(send).inReplyTo().equals(request.msgId()),
             send -> send.event() == delivery,
-            send -> !packetOf(send).isReply() && !packetOf(send).type().equals(request.type()));
+            send -> mayAcknowledge(packetOf(send), request));
     return preferences.flatMap(preference -> back.stream().filter(preference)).findFirst();
+  }
+
+  /** Whether a message of another type repeats a number of the request, unlike a heartbeat. */
+  private static boolean mayAcknowledge(Packet message, Packet request) {
+    List<String> numbers = List.of(Descriptions.fields(request).split("\\D+"));
+    return !message.type().equals(request.type())
+        && Stream.of(Descriptions.fields(message).split("\\D+"))
+            .anyMatch(number -> !number.isEmpty() && numbers.contains(number));
   }
 
   private static Stream<Effect> sends(EffectRecorder run, String src, String dest) {

@@ -224,11 +224,12 @@ final class RowBuilder {
         || execution.has(Action.Throw.class)
         || execution.has(Action.Block.class)) {
       return "";
-    } else if (selector.deliversAnswer(execution)) {
-      boolean changesNothing =
-          Stream.of(Action.Change.class, Action.Cancel.class).noneMatch(execution::has)
-              && execution.state.values().stream().allMatch(Snapshot::isComplete);
-      return changesNothing ? "returns without changing a field" : "";
+    } else if (selector.round.isPresent()) {
+      boolean isIdle =
+          Stream.of(Action.Change.class, Action.Cancel.class, Action.Lookup.class)
+              .noneMatch(execution::has);
+      boolean isAnswer = selector.round.get().arrival().equals(Optional.of(execution));
+      return isAnswer && isIdle ? "returns without a change that the trace can see" : "";
     } else if (isTimed && !execution.has(Action.SetTimer.class)) {
       return !execution.has(Action.Send.class)
           ? "returns without sending a message or setting a timer"

@@ -51,6 +51,7 @@ class RetryRoundTest {
           node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
           node.on(Broadcast.class, this::broadcast);
           node.on(Tell.class, this::tell);
+          if (mistake.equals("handler and log")) node.every(Duration.ofMillis(700), () -> node.log("owes " + owed.size()));
           if (mistake.startsWith("handler")) {
             node.on(Told.class, told -> owed.remove(new Owed(told.src(), told.body().value())));
           }
@@ -71,6 +72,7 @@ class RetryRoundTest {
             case "other type" -> node.reply(request, new BroadcastOk());
             case "sends" -> node.send("n0", told);
             case "sends later" -> node.runLater(Duration.ofMillis(700), () -> node.send("n0", told));
+            case "only pings" -> node.runLater(Duration.ofMillis(100), () -> node.send("n0", new Topology(Map.of())));
             case "only new" -> { if (isNew) node.reply(request, told); }
             default -> node.reply(request, told);
           }
@@ -88,7 +90,7 @@ class RetryRoundTest {
           Duration timeout = Duration.ofMillis(mistake.equals("impatient") ? 300 : 10_000);
           var reply = node.rpc("n1", new Tell(next.value), Told.class, timeout);
           switch (mistake) {
-            case "handler" -> {}
+            case "handler", "handler and log" -> {}
             case "handler and callback" -> reply.exceptionally(error -> null);
             case "empty callback" -> reply.thenAccept(told -> {});
             case "other key" -> reply.thenAccept(told -> owed.remove(new Owed("n0", told.value)));
@@ -124,7 +126,7 @@ class RetryRoundTest {
       textBlock =
           """
           other key            | owed.remove(Owed(n0, 100)) removes nothing
-          empty callback       | returns without changing a field
+          empty callback       | returns without a change that the trace can see
           other type           | an RPC fails because it expects told, but n1 replied with
           handler              | completes an RPC that has no callback, and handlers don't get replies
           handler and callback | completes an RPC, and handlers don't get replies
@@ -160,6 +162,18 @@ class RetryRoundTest {
   void a_copy_that_gets_no_answer_is_shown_after_the_fault_that_caused_it() throws Exception {
     assertThat(text("only new", REPLIES_LOST))
         .containsPattern("1.000 s  n1: tell 100 from n0.*; nothing is sent back");
+  }
+
+  @Test
+  void an_unrelated_message_from_the_peer_is_not_taken_for_its_answer() throws Exception {
+    assertThat(text("only pings", STRICT))
+        .contains("; nothing is sent back")
+        .doesNotContain("topology");
+  }
+
+  @Test
+  void a_log_line_outside_the_round_is_shown_once() throws Exception {
+    assertThat(text("handler and log", STRICT)).containsOnlyOnce("logs \"owes 2\"");
   }
 
   @Test

@@ -88,7 +88,7 @@ class MistakesTest {
           tells of fifteen values                 | challenge-3b | is lost
           sends every two seconds until the end of time  | quiet | kept repeating the same messages
           sends every four seconds until the end of time | quiet | kept repeating the same messages
-          acknowledges only what is new           | quiet        | No reply had the first message's msg_id as its in_reply_to
+          acknowledges only what is new           | quiet        | The test ended without a reply to the first message's msg_id
           waits too little for an acknowledgement | quiet        | kept repeating the same messages
           waits a second for an acknowledgement   | quiet        | after 1.20 s. Check whether your code ignores replies that arrive this late
           counts acknowledgements                 | faults       | lacked values that other nodes had at the end

@@ -77,9 +77,9 @@ final class Attempt {
             ? ""
             : ". Meanwhile, %s sent %s %s".formatted(peer, packet.src(), back.bodyText());
     if (hasId && isOverdue && back == null) {
-      return ". " + peer + " did not answer the first";
-    } else if (hasId && isOverdue && !isReply(back)) {
-      return ". No reply had the first message's msg_id as its in_reply_to" + meanwhile;
+      return ". " + peer + " did not answer this copy of the first message";
+    } else if (hasId && isOverdue && !isReply(back) && !isIdResent) {
+      return ". The test ended without a reply to the first message's msg_id" + meanwhile;
     } else if (isOverdue && back == null) {
       return ". These messages have no msg_id, and "
           + peer

@@ -21,7 +21,7 @@ final class RepeatedBody {
   /** A link that carries a storm's body less often than this does not belong to the storm. */
   static final long IN_LOOP = 50;
 
-  private static final Pattern ACKNOWLEDGEMENT = Pattern.compile("(?i)(.*_)?(ok|ack)");
+  static final Pattern ACKNOWLEDGEMENT = Pattern.compile("(?i)(.*_)?(ok|ack)");
 
   final String text;
   final boolean isAcknowledgement;

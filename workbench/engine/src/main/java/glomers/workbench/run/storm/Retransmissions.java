@@ -104,10 +104,10 @@ public final class Retransmissions {
    * only acknowledges does not.
    */
   public Optional<Pair> found() {
-    return recurring.entrySet().stream()
-        .filter(entry -> entry.getValue().size() == 2)
-        .max(Comparator.comparingLong(entry -> silence.get(entry.getKey().link)))
-        .map(entry -> pair(entry.getValue().get(0), entry.getValue().get(1)));
+    return recurring.keySet().stream()
+        .filter(kind -> recurring.get(kind).size() == 2)
+        .max(Comparator.comparing(Kind::mayBeRetry).thenComparing(kind -> silence.get(kind.link)))
+        .map(kind -> pair(recurring.get(kind).get(0), recurring.get(kind).get(1)));
   }
 
   private Pair pair(Attempt first, Attempt second) {
@@ -116,7 +116,12 @@ public final class Retransmissions {
     return new Pair(List.of(first.packet, second.packet), first.describe(hasOwnId));
   }
 
-  private record Kind(SentMessages.Link link, String type) {}
+  private record Kind(SentMessages.Link link, String type) {
+    /** A timer may delay acknowledgements, so their type says more than their timing. */
+    boolean mayBeRetry() {
+      return !RepeatedBody.ACKNOWLEDGEMENT.matcher(type).matches();
+    }
+  }
 
   private record Id(SentMessages.Link link, Object msgId) {}
 }

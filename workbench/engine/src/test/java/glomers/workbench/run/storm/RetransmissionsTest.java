@@ -34,12 +34,13 @@ class RetransmissionsTest {
           'msg_id':#     | {'type':'odd','in_reply_to':#}      | . n1 replied to the first with {'type':'odd','in_reply_to':24}
           'msg_id':'x#'  | {'type':'ok','in_reply_to':'x#'}    | . n1 replied to the first with {'type':'ok','in_reply_to':'x24'}
           'msg_id':@     | {'type':'ok','in_reply_to':@}       | . n1 replied to the first with {'type':'ok','in_reply_to':1}
+          'msg_id':@     | {'type':'ack'}                      | . Meanwhile, n1 sent n0 {'type':'ack'}
           'msg_id':5     | {'type':'ok','in_reply_to':5}       | . Meanwhile, n1 sent n0 {'type':'ok','in_reply_to':5}
-          'msg_id':#     | {'type':'ok','in_reply_to':9#}      | . No reply had the first message's msg_id as its in_reply_to. Meanwhile, n1 sent n0 {'type':'ok','in_reply_to':924}
-          'msg_id':#     | {'type':'ack'}                      | . No reply had the first message's msg_id as its in_reply_to. Meanwhile, n1 sent n0 {'type':'ack'}
-          'msg_id':#     | {'type':'tell'} {'type':'ack'}      | . No reply had the first message's msg_id as its in_reply_to. Meanwhile, n1 sent n0 {'type':'ack'}
+          'msg_id':#     | {'type':'ok','in_reply_to':9#}      | . The test ended without a reply to the first message's msg_id. Meanwhile, n1 sent n0 {'type':'ok','in_reply_to':924}
+          'msg_id':#     | {'type':'ack'}                      | . The test ended without a reply to the first message's msg_id. Meanwhile, n1 sent n0 {'type':'ack'}
+          'msg_id':#     | {'type':'tell'} {'type':'ack'}      | . The test ended without a reply to the first message's msg_id. Meanwhile, n1 sent n0 {'type':'ack'}
           'msg_id':#     | {'type':'ack'} {'in_reply_to':#}    | . n1 replied to the first with {'in_reply_to':24}
-          'msg_id':#     |                                     | . n1 did not answer the first
+          'msg_id':#     |                                     | . n1 did not answer this copy of the first message
           'from':'n0'    | {'type':'ack'}                      | . Meanwhile, n1 sent n0 {'type':'ack'}
           'from':'n0'    |                                     | . These messages have no msg_id, and n1 sent nothing back
           """)
@@ -64,7 +65,7 @@ class RetransmissionsTest {
     arrive("n0", "n1", "{'type':'tell','msg_id':300,'value':1}");
     assertThat(response()).isEmpty();
     resendAfter(0.5);
-    assertThat(response()).isEqualTo(". n1 did not answer the first");
+    assertThat(response()).isEqualTo(". n1 did not answer this copy of the first message");
   }
 
   @Test
@@ -109,6 +110,20 @@ class RetransmissionsTest {
     assertThat(retransmissions.found().orElseThrow().messages())
         .extracting(Packet::src)
         .containsOnly("n0");
+  }
+
+  @Test
+  void acknowledgements_that_a_timer_delays_are_not_taken_for_the_retries() throws Exception {
+    for (int i = 0; i < 16; i++, seconds += 0.1) {
+      deliver("n0", "n1", "{'type':'tell','value':1}");
+      deliver("n0", "n1", "{'type':'tell','value':2}");
+      seconds += 0.4;
+      deliver("n1", "n0", "{'type':'ack','value':1}");
+      deliver("n1", "n0", "{'type':'ack','value':2}");
+    }
+    assertThat(retransmissions.found().orElseThrow().messages())
+        .extracting(Packet::type)
+        .containsOnly("tell");
   }
 
   @Test
