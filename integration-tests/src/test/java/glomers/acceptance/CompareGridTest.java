@@ -36,9 +36,8 @@ class CompareGridTest {
     String givesUp =
         Files.readString(source)
             .replace(
-                "unacked.add(new Pending(value, peer));",
-                "unacked.add(new Pending(value, peer));"
-                    + " node.runLater(Duration.ofSeconds(8), () -> unacked.remove(new Pending(value, peer)));");
+                "unacked.add(pending);",
+                "unacked.add(pending); node.runLater(Duration.ofSeconds(8), () -> unacked.remove(pending));");
     Path copy = Files.writeString(directory.resolve(source.getFileName()), givesUp);
     String path = directory + File.pathSeparator + System.getProperty("java.class.path");
     assertThat(

@@ -2,6 +2,7 @@ package glomers.part3b;
 
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
+import glomers.common.node.Option;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
@@ -26,9 +27,7 @@ public final class MultiNodeBroadcast implements NodeProgram {
 
   @Override
   public void start(Node node, List<String> args) {
-    if (!args.isEmpty()) {
-      throw new IllegalArgumentException("3b takes no arguments, but got " + args);
-    }
+    Option.requireNone(name(), args);
     this.node = node;
     node.on(Broadcast.class, this::broadcast);
     node.on(Read.class, this::read);

@@ -54,15 +54,20 @@ public final class FaultTolerantBroadcast implements NodeProgram {
     }
     node.reply(request, new BroadcastOk());
     unacked.remove(new Pending(value, request.src())); // a node that sends a value has it
-    // With --relay origin, only the node that got the value from a client sends it.
-    if (isNew && (flood || !node.peers().contains(request.src()))) {
+    if (isNew && shouldRelay(request.src())) {
       for (String peer : node.peers()) {
         if (!peer.equals(request.src())) {
-          unacked.add(new Pending(value, peer));
-          sendUntilAcked(new Pending(value, peer));
+          Pending pending = new Pending(value, peer);
+          unacked.add(pending);
+          sendUntilAcked(pending);
         }
       }
     }
+  }
+
+  /** Without flooding, only the node that got a value from a client sends it to its peers. */
+  private boolean shouldRelay(String src) {
+    return flood || !node.peers().contains(src);
   }
 
   /** Sends the value to the peer now and after each interval, until it is acknowledged. */

@@ -9,6 +9,18 @@ public final class Option {
   private Option() {}
 
   /**
+   * Checks that a program without options got no arguments.
+   *
+   * @param program the program's name, for the error message
+   * @throws IllegalArgumentException if there are arguments
+   */
+  public static void requireNone(String program, List<String> args) {
+    if (!args.isEmpty()) {
+      throw new IllegalArgumentException(program + " takes no arguments, but got " + args);
+    }
+  }
+
+  /**
    * Parses a program's only option, such as {@code --relay flood} or {@code --relay=flood}.
    *
    * @param program the program's name, for the error message
