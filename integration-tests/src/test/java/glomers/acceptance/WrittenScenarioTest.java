@@ -16,12 +16,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code simulate} prints and draws of a small scenario that lists its operations. */
 class WrittenScenarioTest {
+  private static final String SAMPLE = RetryingNode.NAME;
+
   @TempDir private Path directory;
 
   @ParameterizedTest
   @CsvSource({
-    "3c, --brief, 'n0 shows [7, 8], n1 shows [8, 7]', Everything looks good!",
-    "3b, --no-report, 'n0 shows [7], n1 shows [8]', Analysis invalid!"
+    SAMPLE + ", --brief, 'n0 shows [7, 8], n1 shows [8, 7]', Everything looks good!",
+    "relay, --no-report, 'n0 shows [7], n1 shows [8]', Analysis invalid!"
   })
   void its_events_and_last_reads_are_printed_whatever_the_verdict(
       String program, String flag, String last, String verdict) throws Exception {
@@ -35,8 +37,8 @@ class WrittenScenarioTest {
   @ParameterizedTest
   @ValueSource(strings = {"--json", "--shrink", "--seeds=2"})
   void flags_with_their_own_output_leave_the_events_out(String flag) throws Exception {
-    assertThat(simulate("3c", experiment("both-sides"), flag))
-        .contains("3c")
+    assertThat(simulate(SAMPLE, experiment("both-sides"), flag))
+        .contains(SAMPLE)
         .doesNotContain("is asked to");
   }
 
@@ -47,14 +49,14 @@ class WrittenScenarioTest {
     String scenario =
         "{'operations': %s, 'faults': [{'fault': 'slow', 'from': '0 s', 'to': '1 s'}]}"
             .formatted(Collections.nCopies(reads, read));
-    assertThat(simulate("3c", scenario).lines())
+    assertThat(simulate(SAMPLE, scenario).lines())
         .filteredOn(line -> line.contains("is asked to"))
         .hasSize(printed);
   }
 
   @Test
   void drawn_operations_are_not_printed() throws Exception {
-    assertThat(simulate("3c", "{'time-limit': '1 s'}"))
+    assertThat(simulate(SAMPLE, "{'time-limit': '1 s'}"))
         .contains("looks good")
         .doesNotContain("  at the end  ");
   }
@@ -91,7 +93,7 @@ class WrittenScenarioTest {
         {'node-count': 2, 'latency': '600 ms', 'operations': [
           {'at': '0 s', 'node': 'n1', 'broadcast': 7}, {'at': '0.1 s', 'node': 'n0', 'read': true}]}
         """;
-    assertThat(simulate("3b", scenario).lines())
+    assertThat(simulate("relay", scenario).lines())
         .contains(
             "  0.000 s       n1 is asked to broadcast 7, and acknowledges it",
             "  0.100 s       n0 is asked to read, and shows [7] at 0.600 s");
@@ -138,7 +140,7 @@ class WrittenScenarioTest {
   }
 
   private String picture(String scenario) throws Exception {
-    simulate("3c", scenario, "--svg", "value.svg");
+    simulate(SAMPLE, scenario, "--svg", "value.svg");
     return Files.readString(directory.resolve("value.svg"));
   }
 

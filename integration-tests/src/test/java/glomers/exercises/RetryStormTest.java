@@ -9,34 +9,47 @@ import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
 import glomers.exercises.backoff.BackoffBroadcast;
 import glomers.part3c.FaultTolerantBroadcast;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 /** The numbers of chapter 9: a node has 1,000 values for a peer that pauses for 15 seconds. */
 class RetryStormTest {
+  private static final String PAGE = "docs/09-alternatives.md";
   private static final int TICKS_PER_SECOND = 10;
 
   private final Queue<Message> queue = new ArrayDeque<>(); // what the peer has not answered yet
   private TestNode node;
 
   @Test
-  void retries_at_a_fixed_interval_keep_the_queue_growing() {
+  void retries_at_a_fixed_interval_keep_the_queue_growing() throws IOException {
     startAndPause(new FaultTolerantBroadcast());
-    assertThat(queue.size()).isEqualTo(30_000);
+    int waiting = queue.size();
     runPeer(12, 1_500);
-    assertThat(queue.size()).isEqualTo(30_000 + 12 * 500);
+    assertPageSays("so %,d are waiting", waiting);
+    assertPageSays("it grows by %,d messages per second", (queue.size() - waiting) / 12);
   }
 
   @Test
   void retries_that_back_off_let_the_peer_catch_up() {
     startAndPause(new BackoffBroadcast());
-    assertThat(queue.size()).isBetween(5_500, 6_500);
+    assertThat(queue.size()).as("the queue in " + PAGE).isBetween(5_500, 6_500);
     runPeer(5, 1_500);
     runPeer(10, 0); // any further retry would stay in the queue
     assertThat(queue.size()).isZero();
+  }
+
+  private static void assertPageSays(String format, int figure) throws IOException {
+    String words = String.format(Locale.ROOT, format, figure);
+    assertThat(Files.readString(Path.of("..", PAGE)).replace('\n', ' ').contains(words))
+        .withFailMessage("%s should say \"%s\", as measured with part 3c", PAGE, words)
+        .isTrue();
   }
 
   private void startAndPause(NodeProgram program) {

@@ -1,6 +1,7 @@
 package glomers.part3c;
 
 import static glomers.common.testing.NodeAssertions.shownValues;
+import static glomers.part3c.RetryTest.RETRY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body;
@@ -28,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Five nodes in memory: counts the messages between them. */
 class ClusterTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
-  private static final Duration RETRY = Duration.ofMillis(500);
   private static final int VALUES = 20;
   private static final int MAX_MESSAGES = 10_000; // ends a test whose nodes never stop sending
 

@@ -2,6 +2,7 @@ package glomers.part3c;
 
 import static glomers.common.testing.NodeAssertions.assertOneToEach;
 import static glomers.common.testing.NodeAssertions.assertShows;
+import static glomers.part3c.RetryTest.RETRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -12,7 +13,6 @@ import glomers.common.protocol.Body.Topology;
 import glomers.common.protocol.Body.TopologyOk;
 import glomers.common.protocol.Message;
 import glomers.common.testing.TestNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -26,7 +26,6 @@ class RelayingTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
   private static final List<Long> VALUES =
       List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE - 1, Long.MAX_VALUE, Long.MIN_VALUE);
-  private static final Duration RETRY = Duration.ofMillis(500);
 
   private TestNode node;
 

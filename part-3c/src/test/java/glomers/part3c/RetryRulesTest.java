@@ -2,6 +2,7 @@ package glomers.part3c;
 
 import static glomers.common.testing.NodeAssertions.assertOneToEach;
 import static glomers.common.testing.NodeAssertions.onlyMessageTo;
+import static glomers.part3c.RetryTest.RETRY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body;
@@ -23,7 +24,6 @@ class RetryRulesTest {
   private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
   private static final List<Long> VALUES =
       List.of(7L, 0L, -1L, 1L << 32, Long.MAX_VALUE - 1, Long.MAX_VALUE, Long.MIN_VALUE);
-  private static final Duration RETRY = Duration.ofMillis(500);
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration INSTANT = Duration.ofNanos(1);
 
@@ -36,7 +36,7 @@ class RetryRulesTest {
   }
 
   @Test
-  void a_value_is_sent_again_every_half_second_until_it_is_acknowledged() {
+  void a_value_is_sent_again_after_each_interval_until_it_is_acknowledged() {
     node.send("c1", new Broadcast(7));
     Message toN2 = onlyMessageTo(node.takeSent(), "n2");
     node.advance(RETRY.minus(INSTANT));
@@ -67,7 +67,7 @@ class RetryRulesTest {
   @Test
   void a_node_does_not_give_up_on_a_silent_peer() {
     node.send("c1", new Broadcast(7));
-    for (int i = 0; i < 1200; i++) { // ten minutes
+    for (int i = 0; i < Duration.ofMinutes(10).dividedBy(RETRY); i++) {
       assertThat(takeValuesSentTo("n2")).as("retry %d", i).isEqualTo(List.of(7L));
       node.advance(RETRY);
     }

@@ -11,6 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RetryTest {
+  /** The interval that all tests of this part expect between two attempts. */
+  static final Duration RETRY = Duration.ofMillis(500);
+
   @Test
   void a_value_is_sent_until_it_is_acknowledged() {
     TestNode node = TestNode.start(new FaultTolerantBroadcast(), "n0", List.of("n0", "n1"));
@@ -18,7 +21,7 @@ class RetryTest {
     node.request("c1", new Broadcast(7));
     node.takeSent(); // the first attempt, and the reply to c1
 
-    node.advance(Duration.ofMillis(500));
+    node.advance(RETRY);
     List<Message> retry = node.takeSent();
     assertThat(retry.size()).as("retries").isOne();
     assertThat(retry.get(0).body()).isEqualTo(new Broadcast(7));
