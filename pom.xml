@@ -54,7 +54,9 @@
          Most tests run a lot of code, but only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM
          reserves too little room for compiled code. The initial sizes save the full collections with which a JVM would grow. -->
     <short.tests>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xms512m -XX:MetaspaceSize=256m</short.tests>
-    <argLine>${short.tests}</argLine>
+    <!-- Set by the profile "final-fields". -->
+    <final.fields/>
+    <argLine>${short.tests} ${final.fields}</argLine>
     <!-- For the modules whose tests run long with -Pall. -->
     <long.tests>${short.tests}</long.tests>
     <test.timeout>10 m</test.timeout>
@@ -494,10 +496,23 @@
       <build>
         <plugins>
           <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <!-- The rule of IndependenceTest needs only the names of the classes that a part uses. Reading them all would take seconds. -->
+                <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
+                <!-- ArchUnit logs with SLF4J, which would warn that it has nowhere to write. -->
+                <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+          <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
             <executions>
               <execution>
+                <!-- Runs after the tests, so that ArchUnit can first name the line that uses another part. -->
                 <id>common-alone</id>
+                <phase>prepare-package</phase>
                 <goals>
                   <goal>enforce</goal>
                 </goals>
@@ -603,6 +618,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- LockCheck puts its wrappers into a program's final fields. From JDK 26 on, that needs permission. -->
+      <id>final-fields</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <final.fields>--enable-final-field-mutation=ALL-UNNAMED</final.fields>
+      </properties>
     </profile>
     <profile>
       <!-- The formatter needs a class that javac 27 lacks. -->

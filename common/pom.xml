@@ -14,7 +14,7 @@
   <description>The wire protocol, the node runtime, and the IO that every part shares</description>
 
   <properties>
-    <argLine>${long.tests}</argLine>
+    <argLine>${long.tests} ${final.fields}</argLine>
     <names.libraries>true</names.libraries>
     <!-- With -am, this module is built first, even if -Dtest names only another module's test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

@@ -14,7 +14,7 @@
   <description>The tests that need the parts and the workbench</description>
 
   <properties>
-    <argLine>${long.tests}</argLine>
+    <argLine>${long.tests} ${final.fields}</argLine>
   </properties>
 
   <dependencies>

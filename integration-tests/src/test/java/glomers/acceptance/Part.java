@@ -1,6 +1,6 @@
 package glomers.acceptance;
 
-import glomers.workbench.scenario.Challenge;
+import glomers.workbench.program.OurProgram;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -16,9 +16,7 @@ record Part(Path directory) {
 
   /** All parts. A learner's copy of one is not a part. */
   static List<Part> all() {
-    return Challenge.parts().stream()
-        .map(part -> new Part(HOME.resolve(PREFIX + part.id())))
-        .toList();
+    return OurProgram.PARTS.stream().map(part -> new Part(HOME.resolve(part.source()))).toList();
   }
 
   /** The part's challenge, such as {@code 3a}. */

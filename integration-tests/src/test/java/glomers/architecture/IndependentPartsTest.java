@@ -12,6 +12,11 @@ import com.tngtech.archunit.lang.ArchRule;
 import glomers.architecture.planted.common.KnowingCommon;
 import glomers.architecture.planted.part3x.KnowingPart;
 import glomers.architecture.planted.workbench.KnowingWorkbench;
+import glomers.workbench.program.OurProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -28,8 +33,31 @@ class IndependentPartsTest {
                 .map(JavaClass::getPackageName)
                 .filter(name -> name.startsWith("glomers.part"))
                 .collect(Collectors.toSet()))
-        .containsExactlyInAnyOrder("glomers.part3a", "glomers.part3b", "glomers.part3c");
+        .containsExactlyInAnyOrderElementsOf(
+            OurProgram.PARTS.stream().map(part -> "glomers.part" + part.name()).toList());
     assertThat(CLASSES.contain("glomers.common.node.Node")).isTrue();
+  }
+
+  @Test
+  void the_parts_that_maven_builds_are_those_that_the_workbench_lists() throws IOException {
+    String pom = Files.readString(Path.of("../pom.xml"));
+    assertThat(
+            Pattern.compile("<module>(part-.+)</module>")
+                .matcher(pom)
+                .results()
+                .map(module -> module.group(1)))
+        .as("the modules in pom.xml, compared with the parts in OurProgram")
+        .containsExactlyElementsOf(OurProgram.PARTS.stream().map(OurProgram::source).toList());
+  }
+
+  @Test
+  void each_part_has_the_test_that_chapter_6_shows() throws IOException {
+    String file = "../part-%1$s/src/test/java/glomers/part%1$s/IndependenceTest.java";
+    String shown = Files.readString(Path.of(file.formatted("3c")));
+    for (OurProgram part : OurProgram.PARTS) {
+      assertThat(Path.of(file.formatted(part.name())))
+          .hasContent(shown.replace("part3c", "part" + part.name()));
+    }
   }
 
   @Test

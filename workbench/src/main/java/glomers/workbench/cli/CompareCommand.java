@@ -125,8 +125,8 @@ final class CompareCommand implements Callable<Integer> {
         .filter(program -> !(hasOwn && program instanceof Ours))
         // A project that --program names has its challenge only in its POM.
         .map(program -> program.challenge().or(new JavaProject(program.path())::challenge))
-        .map(id -> id.flatMap(Challenge::of).orElseGet(Challenge::last))
+        .map(id -> id.flatMap(Challenge::of).orElse(Challenge.DEFAULT))
         .max(Challenge::compareTo)
-        .orElseGet(Challenge::last);
+        .orElse(Challenge.DEFAULT);
   }
 }

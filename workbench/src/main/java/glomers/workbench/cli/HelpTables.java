@@ -70,7 +70,7 @@ final class HelpTables {
     @Override
     protected Object[][] getContents() {
       return new Object[][] {
-        {"last-part", Challenge.last().id()},
+        {"default-challenge", Challenge.DEFAULT.id()},
         {"tasks", String.join("|", PartNames.TASKS)},
         {"a-task", PartNames.ANY_TASK}
       };

@@ -110,7 +110,7 @@ final class LearnCommand implements Callable<Integer> {
       completionCandidates = Completions.Challenges.class,
       description =
           "The challenge to work on (default: the program's own challenge, or"
-              + " ${bundle:last-part}).")
+              + " ${bundle:default-challenge}).")
   private Optional<String> challenge = Optional.empty();
 
   @HelpSection.In(HelpSection.STEPS)
@@ -322,6 +322,6 @@ final class LearnCommand implements Callable<Integer> {
 
   private Challenge top() {
     Optional<String> ofProgram = named().flatMap(NamedProgram::challenge);
-    return ScenarioFlags.challenge(challenge.or(() -> ofProgram).orElse(Challenge.last().id()));
+    return ScenarioFlags.challenge(challenge.or(() -> ofProgram).orElse(Challenge.DEFAULT.id()));
   }
 }

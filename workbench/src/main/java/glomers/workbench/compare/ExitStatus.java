@@ -74,10 +74,12 @@ record ExitStatus(Verdict verdict, String text) {
   /** Returns the programs that decide the exit status of {@code --seeds}. There is at least one. */
   static List<ComparedProgram> countedInSweep(Lineup lineup, boolean isOneScenario) {
     List<ComparedProgram> judged = lineup.judged().isEmpty() ? lineup.all() : lineup.judged();
-    Function<ComparedProgram, Challenge> challenge =
-        it -> it.challenge().orElseGet(Challenge::last);
+    Function<ComparedProgram, Challenge> challenge = it -> it.challenge().orElse(Challenge.DEFAULT);
     Challenge latest = judged.stream().map(challenge).max(Challenge::compareTo).orElseThrow();
-    return judged.stream().filter(it -> isOneScenario || challenge.apply(it) == latest).toList();
+    Challenge swept = lineup.judged().isEmpty() ? Challenge.DEFAULT : latest;
+    return judged.stream()
+        .filter(it -> isOneScenario || challenge.apply(it).compareTo(swept) >= 0)
+        .toList();
   }
 
   /**

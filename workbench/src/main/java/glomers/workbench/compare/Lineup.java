@@ -121,13 +121,13 @@ public record Lineup(
 
   /**
    * Chooses a challenge for the program's baseline. Prefers the program's own challenge, then the
-   * user's choice. If neither has a solution on the page, returns {@link Challenge#last}.
+   * user's choice. If neither has a solution on the page, returns {@link Challenge#DEFAULT}.
    */
   private Challenge referenceChallenge(ComparedProgram program) {
     return Stream.concat(program.challenge().stream(), compared.stream())
         .filter(challenge -> solution(challenge).isPresent())
         .findFirst()
-        .orElseGet(Challenge::last);
+        .orElse(Challenge.DEFAULT);
   }
 
   private Optional<ComparedProgram> solution(Challenge challenge) {

@@ -7,10 +7,11 @@ import java.util.Locale;
 
 /** The names of this workbook's parts, for checks, messages and shells that complete words. */
 public final class PartNames {
-  public static final List<String> NAMES = Challenge.parts().stream().map(Challenge::id).toList();
+  public static final List<String> NAMES = OurProgram.PARTS.stream().map(OurProgram::name).toList();
 
   /** All of them in words, such as {@code 3a, 3b or 3c}. */
-  public static final String ANY = Challenge.anyOf(Challenge.parts().stream());
+  public static final String ANY =
+      Challenge.anyOf(OurProgram.PARTS.stream().map(OurProgram::challenge));
 
   /** The names of the challenges that one can begin a program for. */
   public static final List<String> TASKS =

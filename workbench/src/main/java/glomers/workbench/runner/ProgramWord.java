@@ -69,8 +69,7 @@ public record ProgramWord(String word, Path directory) {
    */
   public static Optional<OurProgram> oursToCopy(Path path, Path directory) {
     return Files.isDirectory(path)
-        ? Challenge.parts().stream()
-            .map(OurProgram::solving)
+        ? OurProgram.PARTS.stream()
             .filter(part -> isSameFile(new Ours(part).path(), path))
             .findFirst()
         : OurProgram.ALL.stream()
@@ -115,8 +114,8 @@ public record ProgramWord(String word, Path directory) {
   }
 
   private static NamedProgram resolvePartDirectory(NamedProgram named) {
-    return Challenge.parts().stream()
-        .<NamedProgram>map(part -> new Ours(OurProgram.solving(part)))
+    return OurProgram.PARTS.stream()
+        .<NamedProgram>map(Ours::new)
         .filter(part -> named instanceof Project && isSameFile(part.path(), named.path()))
         .findFirst()
         .orElse(named);

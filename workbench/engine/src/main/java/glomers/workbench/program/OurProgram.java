@@ -26,6 +26,7 @@ public record OurProgram(
 
   /**
    * All programs that can be selected by name. For each challenge, the main solution comes first.
+   * The rows made by {@link #part} define the workbook's parts.
    *
    * <p>A name such as {@code 3c-batch} implies that the program solves challenge 3c. The {@code
    * peers} and {@code service} programs sometimes fail their challenge, so they are not listed.
@@ -49,6 +50,10 @@ public record OurProgram(
   /** The names of the programs in {@link #ALL}, in the same order. */
   public static final List<String> NAMES = ALL.stream().map(OurProgram::name).toList();
 
+  /** The parts, without their variants. The directory {@code part-3a} holds the part {@code 3a}. */
+  public static final List<OurProgram> PARTS =
+      ALL.stream().filter(it -> !it.isExercise() && !it.isVariant()).toList();
+
   /** The program with this name, such as {@code 3c-batch}. */
   public static Optional<OurProgram> named(String name) {
     return ALL.stream().filter(program -> program.name.equals(name)).findFirst();
@@ -65,7 +70,7 @@ public record OurProgram(
 
   /** Returns the workbook's parts, with each part expanded into its variants. */
   public static List<OurProgram> parts() {
-    return Challenge.parts().stream().flatMap(part -> solving(part).variants().stream()).toList();
+    return PARTS.stream().flatMap(part -> part.variants().stream()).toList();
   }
 
   /** Returns this program's variants, or just this program if it has none. */

@@ -9,8 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The parts of Gossip Glomers challenge 3, and one challenge of the workbook's own, with the
- * settings that programs are tested with. For each of the former that has no targets, there is a
- * part: the directory {@code part-3a} for {@code 3a}.
+ * settings that programs are tested with.
  */
 public enum Challenge {
   /**
@@ -52,6 +51,12 @@ public enum Challenge {
               .rate(10)
               .nemesis(FaultKind.PARTITION, CrashKind.CRASH, CrashKind.BLACKOUT));
 
+  /**
+   * The challenge of a program that names none: {@code learn} runs its steps, and {@code compare}
+   * judges the program by it. A new part does not change it.
+   */
+  public static final Challenge DEFAULT = C3C;
+
   private final String id;
   private final String task;
   private final Consumer<ScenarioBuilder> settings;
@@ -86,24 +91,14 @@ public enum Challenge {
     return all().toList();
   }
 
-  /** The challenges that the workbook has a part for, in order. */
-  public static List<Challenge> parts() {
-    return all().filter(challenge -> !challenge.isOwn() && challenge.targets().isEmpty()).toList();
-  }
-
   /** Whether it is the workbook's own, and not one of Gossip Glomers. */
   public boolean isOwn() {
     return this == CRASH;
   }
 
-  /** The last challenge that has a part. */
-  public static Challenge last() {
-    return parts().get(parts().size() - 1);
-  }
-
   /** This challenge without its targets: 3c for 3d and 3e. */
   public Challenge solved() {
-    return targets().isPresent() ? last() : this;
+    return targets().isPresent() ? C3C : this;
   }
 
   /** The challenges that can come next, in the order of the chapters. Neither needs the other. */

@@ -41,7 +41,7 @@ public final class ProjectClimb {
   ProjectClimb(JavaProject project, List<String> skipped) {
     this.project = project;
     ladder =
-        Ladder.to(project.challenge().flatMap(Challenge::of).orElseGet(Challenge::last))
+        Ladder.to(project.challenge().flatMap(Challenge::of).orElse(Challenge.DEFAULT))
             .skipping(skipped);
   }
 

@@ -301,7 +301,7 @@ public final class NewProject {
     int dot = className.lastIndexOf('.');
     Map<String, String> values = new LinkedHashMap<>();
     values.put("challenge", challenge.id());
-    values.put("real", (challenge.isOwn() ? Challenge.last() : challenge).id());
+    values.put("real", (challenge.isOwn() ? Challenge.DEFAULT : challenge).id());
     values.put("constant", challenge.name());
     values.put("glomers", launcher());
     values.put("command", RepeatCommand.quoted(launcher()));

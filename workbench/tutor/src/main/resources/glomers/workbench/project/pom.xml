@@ -15,8 +15,9 @@
     <challenge>{{challenge}}</challenge>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <final.fields/>
     <!-- Keep the stack traces of frequently thrown exceptions, so that the tests can report which line threw. -->
-    <argLine>-XX:-OmitStackTraceInFastThrow</argLine>
+    <argLine>-XX:-OmitStackTraceInFastThrow ${final.fields}</argLine>
   </properties>
 
   <repositories>
@@ -94,4 +95,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- A test that uses LockCheck changes your program's final fields. From JDK 26 on, that needs permission. -->
+      <id>final-fields</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <final.fields>--enable-final-field-mutation=ALL-UNNAMED</final.fields>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -66,9 +66,9 @@ final class Edges {
    */
   static List<EdgeCase> beyond(Challenge challenge) {
     List<EdgeCase> edges =
-        Challenge.parts().stream()
-            .filter(part -> part.compareTo(challenge) <= 0)
-            .flatMap(part -> rows("beyond " + part.id(), challenge))
+        Challenge.withTask().stream()
+            .filter(earlier -> earlier.compareTo(challenge) <= 0)
+            .flatMap(earlier -> rows("beyond " + earlier.id(), challenge))
             .toList();
     return challenge == Challenge.CRASH
         ? Stream.concat(edges.stream(), edges.stream().map(EdgeCase::withBlackout)).toList()
