@@ -14,6 +14,9 @@ final class Attempt {
   /** Half a second. On a busy machine, a relayed copy can overtake a faster reply. */
   private static final long MIN_LATE_IF_RELAYED = 500_000_000;
 
+  private static final String RELAY_ADVICE =
+      ". %s also received the repeated message itself, so check whether a node passes on a value that it already had";
+
   final Packet packet;
   final SentMessage message;
   private final Object id;
@@ -64,39 +67,27 @@ final class Attempt {
    */
   String describe(boolean hasOwnId) {
     String peer = packet.dest();
+    String relay = mayBeRelayed ? RELAY_ADVICE.formatted(packet.src()) : "";
     boolean hasId = packet.msgId().isPresent() || packet.hasOddMsgId();
     // The peer may still answer if it has not got the message, or the sender is still waiting.
     boolean isOverdue = isDelivered && resent != NEVER;
-    if (back != null && isReply(back) && hasOwnId) {
-      return ". %s replied to the first with %s".formatted(peer, back.bodyText())
-          + describeDelay()
-          + describeRelay();
+    if (back == null && !isOverdue) {
+      return "";
+    } else if (back == null) {
+      return hasId
+          ? ". %s did not answer this copy of the first message".formatted(peer)
+          : ". These messages have no msg_id, and %s sent nothing back%s".formatted(peer, relay);
+    } else if (isReply(back) && hasOwnId) {
+      return ". " + peer + " replied to the first with " + back.bodyText() + delay() + relay;
     }
-    String meanwhile =
-        back == null
-            ? ""
-            : ". Meanwhile, %s sent %s %s".formatted(peer, packet.src(), back.bodyText());
-    if (hasId && isOverdue && back == null) {
-      return ". " + peer + " did not answer this copy of the first message";
-    } else if (hasId && isOverdue && !isReply(back) && !isIdResent) {
-      return ". The test ended without a reply to the first message's msg_id" + meanwhile;
-    } else if (isOverdue && back == null) {
-      return ". These messages have no msg_id, and "
-          + peer
-          + " sent nothing back"
-          + describeRelay();
-    }
-    return meanwhile + describeRelay();
-  }
-
-  private String describeRelay() {
-    String advice =
-        ". %s also received the repeated message itself, so check whether a node passes on a value that it already had";
-    return mayBeRelayed ? advice.formatted(packet.src()) : "";
+    String meanwhile = ". Meanwhile, %s sent %s %s".formatted(peer, packet.src(), back.bodyText());
+    return hasId && isOverdue && !isReply(back) && !isIdResent
+        ? ". The test ended without a reply to the first message's msg_id" + meanwhile
+        : meanwhile + relay;
   }
 
   /** Describes a reply that arrived after the next attempt, and still did not end the attempts. */
-  private String describeDelay() {
+  private String delay() {
     long nanos = replyArrived - sent;
     boolean isLate = resent < replyArrived && replyArrived < message.last();
     // If the copies share an id, nobody knows which of them a reply belongs to.
