@@ -4,6 +4,7 @@ import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.docs.BrokenPart;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** The command {@code compare}, with any scenario and any program. */
 @Tag("golden")
 class CompareTest {
+  private static final List<String> PARTS =
+      OurProgram.parts().stream().map(OurProgram::label).toList();
+
   @TempDir Path directory;
 
   @Test
@@ -30,13 +34,14 @@ class CompareTest {
     for (JsonNode row : new JsonMapper().readTree(run.output())) {
       String name = row.get("node").asString();
       names.add(name);
+      boolean retries = !name.equals("3a") && !name.equals("3b");
       assertThat(row.get("challenge").asString()).isEqualTo("as the flags say");
       assertThat(row.at("/results/nemesis/faults/0/fault").asString()).isEqualTo("loss");
-      assertThat(row.get("retries").asLong() > 0).as(name).isEqualTo(name.startsWith("3c"));
-      assertThat(row.at("/results/valid?").asBoolean()).as(name).isEqualTo(name.startsWith("3c"));
+      assertThat(row.get("retries").asLong() > 0).as(name).isEqualTo(retries);
+      assertThat(row.at("/results/valid?").asBoolean()).as(name).isEqualTo(retries);
       assertThat(row.at("/results/command").asString()).contains("--nemesis loss", "--seed 3");
     }
-    assertThat(names).containsExactly("3a", "3b", "3c flood", "3c origin");
+    assertThat(names).isEqualTo(PARTS);
   }
 
   @Test
@@ -178,13 +183,13 @@ class CompareTest {
           3b 3c                       | 3b, 3c flood, 3c origin               | these programs: 3 of 3 runs
           3c                          | 3c flood, 3c origin                   | these programs: 2 of 2 runs
           3c-origin 3a-queue 3c       | 3c origin, 3a-queue, 3c flood         | these programs: 2 of 3 runs
-          3b 3b                       | 3a, 3b, 3c flood, 3c origin           | 3b: 1 of 1 run
-          3c-batch                    | 3a, 3b, 3c flood, 3c origin, 3c-batch | 3c-batch: 1 of 1 run
-          b ./b                       | 3a, 3b, 3c flood, 3c origin, b        | your program: 1 of 1 run
+          3b 3b                       | {parts}                               | 3b: 1 of 1 run
+          3c-batch                    | {parts}, 3c-batch                     | 3c-batch: 1 of 1 run
+          b ./b                       | {parts}, b                            | your program: 1 of 1 run
           c --program b 3a b/../c     | c, b, 3a                              | your programs: 2 of 2 runs
           3a c -- --relay origin      | 3a, c                                 | your program: 1 of 1 run
           3b mine/3b                  | 3b, mine/3b                           | your program: 1 of 1 run
-          --program b --program ./b   | 3a, 3b, 3c flood, 3c origin, b, ./b   | your programs: 2 of 2 runs
+          --program b --program ./b   | {parts}, b, ./b                       | your programs: 2 of 2 runs
           """)
   void the_named_programs_run_in_their_order_and_none_twice(
       String words, String labels, String covered) throws Exception {
@@ -193,7 +198,7 @@ class CompareTest {
     project("mine/3b", "3b", "3b");
     String json = compare(("--json --no-report --time-limit 2 " + words).split(" ")).output();
     assertThat(new JsonMapper().readTree(json).valueStream().map(row -> row.get("node").asString()))
-        .containsExactly(labels.split(", "));
+        .containsExactly(labels.replace("{parts}", String.join(", ", PARTS)).split(", "));
     assertThat(compare(("--no-report --time-limit 2 " + words).split(" ")).output())
         .contains("Verdict for " + covered + " valid")
         .doesNotContain("chapter 1");
@@ -233,7 +238,12 @@ class CompareTest {
       throws Exception {
     String mine = project("crash-disk", "3b", "3b");
     CommandRun run = compare(mine, "--challenge=crash", "--time-limit=1", "--json", "--no-report");
-    assertThat(new JsonMapper().readTree(run.output()).at("/4/results/command").asString())
+    assertThat(
+            new JsonMapper()
+                .readTree(run.output())
+                .get(PARTS.size())
+                .at("/results/command")
+                .asString())
         .containsPattern("simulate --program .*exercises/disk");
   }
 
@@ -267,7 +277,8 @@ class CompareTest {
     Path copy = Files.createDirectories(directory.resolve("mine/3b"));
     Files.copy(BrokenPart.source(Path.of("part-3b.md")), copy.resolve("MultiNodeBroadcast.java"));
     CommandRun run = compare("--json", "--program", "mine/3b", "--time-limit", "1");
-    assertThat(new JsonMapper().readTree(run.output()).at("/4/node").asString()).isEqualTo("3b");
+    assertThat(new JsonMapper().readTree(run.output()).get(PARTS.size()).get("node").asString())
+        .isEqualTo("3b");
   }
 
   @Tag("slow")

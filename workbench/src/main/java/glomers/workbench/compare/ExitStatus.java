@@ -77,9 +77,7 @@ record ExitStatus(Verdict verdict, String text) {
     Function<ComparedProgram, Challenge> challenge = it -> it.challenge().orElse(Challenge.DEFAULT);
     Challenge latest = judged.stream().map(challenge).max(Challenge::compareTo).orElseThrow();
     Challenge swept = lineup.judged().isEmpty() ? Challenge.DEFAULT : latest;
-    return judged.stream()
-        .filter(it -> isOneScenario || challenge.apply(it).compareTo(swept) >= 0)
-        .toList();
+    return judged.stream().filter(it -> isOneScenario || challenge.apply(it) == swept).toList();
   }
 
   /**

@@ -27,9 +27,9 @@ public record Lineup(
     return all.stream().filter(program -> !program.isOurs()).toList();
   }
 
-  /** Whether any program is written for a challenge with targets. */
+  /** Whether any program that the user named is written for a challenge with targets. */
   boolean aimsAtTargets() {
-    return all.stream().anyMatch(it -> it.aim().isPresent());
+    return named.stream().anyMatch(it -> it.aim().isPresent());
   }
 
   /**
@@ -37,7 +37,7 @@ public record Lineup(
    * else that of the user's programs.
    */
   Challenge aimOf(ComparedProgram program) {
-    List<Challenge> aims = all.stream().flatMap(it -> it.aim().stream()).toList();
+    List<Challenge> aims = named.stream().flatMap(it -> it.aim().stream()).toList();
     return program
         .aim()
         .or(() -> aims.stream().filter(program::solves).findFirst())
@@ -50,9 +50,11 @@ public record Lineup(
     return program.solves(Challenge.C3E) && !named.contains(program);
   }
 
-  /** Whether the user named a program, and asked for a scenario's targets or wrote it for them. */
+  /**
+   * Whether a program is written for a scenario's targets, or the user named it and asked for them.
+   */
   boolean mustMeetTargets(ComparedProgram program, Scenario scenario, boolean isChosen) {
-    return named.contains(program)
+    return (named.contains(program) || program.aim().isPresent())
         && (isChosen || program.aim().flatMap(Challenge::targets).equals(scenario.targets()));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.runner.NearestWord;
+import glomers.workbench.runner.PartNames;
 import glomers.workbench.runner.StopSignal;
 import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Fault;
@@ -41,9 +42,9 @@ class ArgumentErrorsTest {
           learning                  | there is no command 'learning'
           test 3bb                  | there is no program '3bb'. Specify {kinds}: {ours}. Did you mean 3b?
           bench part-3c             | there is no program 'part-3c'. Specify {kinds}: {ours}. Did you mean 3c?
-          test 3d                   | there is no program '3d'. Specify {kinds}: {ours}. To run our 3c-origin program in challenge 3d, use `3c-origin --challenge 3d`
+          test 3e                   | there is no program '3e'. Specify {kinds}: {ours}. To run our 3c-batch program in challenge 3e, use `3c-batch --challenge 3e`
           test ''                   | there is no program ''. Specify {kinds}: {ours}
-          test                      | specify a program to test: {kinds}, such as 3a, 3b or 3c
+          test                      | specify a program to test: {kinds}, such as {parts}
           simulate 3bb              | there is no program '3bb'. Specify a directory with Java source, or one of our programs: {ours}. Did you mean 3b?
           simulate nope --races     | there is no program 'nope'. Specify a directory with Java source, or one of our programs: {ours}
           test 3b 3c                | unexpected argument: '3c'
@@ -130,7 +131,7 @@ class ArgumentErrorsTest {
           simulate 3a --test-count 3 | --test-count is for the test command. To simulate many runs, use --seeds
           simulate relay --log-stderr --seeds 2 | --log-stderr needs a single run, so use --seed, not --seeds
           compare --log-net-send    | --log-net-send is for the test command. To see a stored run's messages, read its messages.jsonl
-          learn                     | specify a program to test: {kinds}, such as 3a, 3b or 3c
+          learn                     | specify a program to test: {kinds}, such as {parts}
           learn 3a --bin x          | specify the program either as an argument or with --bin FILE, not both
           learn mine --json         | --json needs --once
           learn mine --repeat 2     | --repeat needs --once
@@ -157,6 +158,7 @@ class ArgumentErrorsTest {
             .replace(
                 "{kinds}",
                 "a directory with Java source, an executable file, or one of our programs")
+            .replace("{parts}", PartNames.ANY)
             .replace("{ours}", String.join(", ", OurProgram.NAMES))
             .replace("{faults}", Fault.Kind.names())
             .replace("{transactions}", TRANSACTIONS)
