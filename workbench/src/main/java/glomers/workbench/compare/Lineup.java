@@ -51,11 +51,15 @@ public record Lineup(
   }
 
   /**
-   * Whether a program is written for a scenario's targets, or the user named it and asked for them.
+   * Whether a program must meet a scenario's targets: the user named it and asked for them, or it
+   * is written for them. A part that was not named counts only if no program was.
    */
   boolean mustMeetTargets(ComparedProgram program, Scenario scenario, boolean isChosen) {
-    return (named.contains(program) || program.aim().isPresent())
-        && (isChosen || program.aim().flatMap(Challenge::targets).equals(scenario.targets()));
+    boolean isWrittenForThem =
+        program.aim().filter(aim -> aim.targets().equals(scenario.targets())).isPresent();
+    return named.contains(program)
+        ? isChosen || isWrittenForThem
+        : named.isEmpty() && isWrittenForThem;
   }
 
   /** Returns the programs that the user wants judged: their own, or else those that they named. */

@@ -57,6 +57,23 @@ class LineupTest {
   }
 
   @Test
+  void a_part_with_targets_must_meet_its_own_and_imposes_them_on_no_other_program()
+      throws Exception {
+    OurProgram row = new OurProgram("3d", Challenge.C3D, "part-3d", List.of(), "");
+    ComparedProgram part =
+        ComparedProgram.ours(SystemUnderTest.part("3d", Path.of("node"), List.of()), row, Map.of());
+    ComparedProgram mine = executableInProjectFor("3c");
+    Lineup alone = new Lineup(List.of(part), List.of(), List.of(), Optional.empty());
+    Lineup beside = new Lineup(List.of(part, mine), List.of(mine), List.of(), Optional.empty());
+    var own = ScenarioBuilder.of(Challenge.C3D).build();
+    assertThat(alone.mustMeetTargets(part, own, false)).isTrue();
+    assertThat(alone.mustMeetTargets(part, ScenarioBuilder.of(Challenge.C3E).build(), true))
+        .isFalse();
+    assertThat(beside.mustMeetTargets(part, own, true)).isFalse();
+    assertThat(beside.aimsAtTargets()).isFalse();
+  }
+
+  @Test
   void an_executable_counts_everywhere_even_if_it_is_in_a_project() throws Exception {
     assertThat(executableInProjectFor("3a").notWrittenFor()).isEmpty();
   }
