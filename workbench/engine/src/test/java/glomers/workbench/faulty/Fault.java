@@ -56,7 +56,7 @@ public record Fault(String name, String kind, String words, String step) {
       sends-as-another       | sends-as-another          | and partitions, and is not counted as a message between nodes. The message was c | -
       storm                  | message-storm             | -> n | storm
       back-and-forth         | not-quiet                 | messages per second | -
-      resends-for-ever       | not-quiet                 | Meanwhile, n | quiet
+      resends-for-ever       | not-quiet                 | kept repeating the same messages, such as n | quiet
       """;
 
   /** All of them. */
