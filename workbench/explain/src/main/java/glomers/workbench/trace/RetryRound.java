@@ -73,13 +73,13 @@ record RetryRound(
    */
   private static Optional<Effect> answerTo(EffectRecorder run, Packet request, Event delivery) {
     List<Effect> back =
-        sends(run, request.dest(), request.src())
+        sends(run, /* src= */ request.dest(), /* dest= */ request.src())
             .filter(send -> send.event().id() >= delivery.id())
             .toList();
     Stream<Predicate<Effect>> preferences =
         Stream.of(
             send -> packetOf(send).isReply() && packetOf(send).inReplyTo().equals(request.msgId()),
-            send -> send.event() == delivery,
+            send -> send.event().id() == delivery.id(),
             send -> mayAcknowledge(packetOf(send), request));
     return preferences.flatMap(preference -> back.stream().filter(preference)).findFirst();
   }

@@ -115,7 +115,7 @@ final class Attempt {
   }
 
   private boolean isFromPeer(Packet other) {
-    return other.isOn(packet.dest(), packet.src());
+    return other.isOn(/* src= */ packet.dest(), /* dest= */ packet.src());
   }
 
   private boolean isCopy(Packet other) {

@@ -46,7 +46,8 @@ class RetransmissionsTest {
           """)
   void what_came_back_is_quoted(String field, String answers, String expected) throws Exception {
     for (int id = 0; id < 32; id++) {
-      seconds = id / 2 * 0.5;
+      int round = id / 2;
+      seconds = round * 0.5;
       int value = id % 2 + 1;
       String number = "" + id;
       UnaryOperator<String> filled = text -> text.replace("#", number).replace("@", "" + value);
