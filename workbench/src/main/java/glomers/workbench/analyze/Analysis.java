@@ -198,9 +198,15 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
         paint.lastLine(verdict, withTargets(run).filter(Outcome::missesTargets).isPresent()));
   }
 
-  /** Says why the workbench would fail a run that Maelstrom passed; empty if it would not. */
+  /**
+   * Says why the workbench would fail a run that Maelstrom passed; empty if it would not. Missing
+   * values don't count if they may be due to a fault that has no such effect in the workbench.
+   */
   private static Optional<String> luck(AnalyzedRun run) {
+    List<FindingKind> excuses = List.of(FindingKind.UNKNOWN_FAULT, FindingKind.SILENCED_BY_FAULT);
+    boolean isExcused = run.findings().stream().map(Finding::what).anyMatch(excuses::contains);
     return run.findings().stream()
+        .filter(it -> !(isExcused && it.is(FindingKind.NOT_EVERYWHERE)))
         .filter(
             it -> run.verdict() == Verdict.VALID && (it.has(Trait.INVALID) || it.has(Trait.ENDS)))
         .findFirst()

@@ -14,6 +14,7 @@ import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.Operation;
 import glomers.workbench.maelstrom.MaelstromStore;
 import glomers.workbench.maelstrom.RecordingConverter;
+import glomers.workbench.maelstrom.UnknownFaults;
 import glomers.workbench.report.StoredResults;
 import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
@@ -80,15 +81,26 @@ final class Analyzer {
    *     called only if a journal exists
    */
   AnalyzedRun analyze(boolean strict, Supplier<Path> messages) throws IOException {
-    List<Finding> findings = new ArrayList<>(store.causes());
+    List<Finding> findings = new ArrayList<>();
     boolean hasJournal = !history.isEmpty() && RecordingConverter.isInStore(source);
     Optional<Recording> run =
         hasJournal ? convertJournal(messages.get(), findings) : Optional.empty();
+    Optional<Finding> unknown = UnknownFaults.in(history, run.isPresent());
+    if (run.isEmpty()) {
+      findings.addAll(
+          0, store.causes(it -> it.finding(Optional.empty(), unknown.isPresent(), false)));
+      unknown.ifPresent(findings::add);
+    }
     boolean hasCause = store.hasCrash() || findings.stream().anyMatch(Finding::isAgainstProgram);
     Optional<Outcome> outcome = run.map(Recording::outcome);
     Failures failures =
         outcome.map(Outcome::failures).orElse(Failures.withoutCrashes(process -> "nodes"));
-    Reasons.SilentEnd silent = Reasons.silentEnd(history, failures);
+    List<String> excused =
+        findings.stream()
+            .filter(it -> it.is(FindingKind.SILENCED_BY_FAULT))
+            .flatMap(it -> it.node().stream())
+            .toList();
+    Reasons.SilentEnd silent = Reasons.silentEnd(history, failures, excused);
     // Only Maelstrom's journal identifies the silent nodes. Without it, quote every node's error.
     boolean quotesAllNodes = history.isEmpty() || (run.isEmpty() && silent.text().isPresent());
     String errors = store.lastErrors(node -> quotesAllNodes || silent.nodes().contains(node));
@@ -114,17 +126,21 @@ final class Analyzer {
             : stored
                 .map(StoredResults::explanations)
                 .orElseGet(() -> Explainer.explain(history, checked.workload())),
-        !hasCause && isMaelstromRun() && lacksReplies(findings),
+        !hasCause && unknown.isEmpty() && isMaelstromRun() && lacksReplies(findings),
         !errors.isEmpty(),
         store.lacksGnuplot());
   }
 
-  /** Converts Maelstrom's journal. Appends its findings, or the read error, to the given list. */
+  /**
+   * Converts Maelstrom's journal. Appends the findings from the logs and the journal to the given
+   * list, or only the read error.
+   */
   private Optional<Recording> convertJournal(Path messages, List<Finding> findings)
       throws IOException {
     try {
-      Recording run =
-          new RecordingConverter(source, history, finalReadsStart).record(checked, store, messages);
+      RecordingConverter converter = new RecordingConverter(source, history, finalReadsStart);
+      Recording run = converter.record(checked, store, messages);
+      findings.addAll(store.causes(converter::judge));
       findings.addAll(run.outcome().findings());
       return Optional.of(run);
     } catch (IOException | IllegalArgumentException e) {
@@ -168,9 +184,9 @@ final class Analyzer {
             : process -> "the node of client process " + process;
     Findings found = new Findings();
     boolean mayUseService = outcome.filter(it -> it.net().services().isEmpty()).isEmpty();
+    boolean noGuess = mayUseService || outcome.orElseThrow().has(FindingKind.UNKNOWN_FAULT);
     List<Operation> operations = outcome.map(Outcome::history).orElse(history);
-    Anomalies.find(
-        operations, nodeOf, finalReadsStart, failures.crashes(), mayUseService, found::add);
+    Anomalies.find(operations, nodeOf, finalReadsStart, failures.crashes(), noGuess, found::add);
     return found.list().stream()
         .filter(finding -> isMaelstromRun() || !finding.is(FindingKind.FORGOTTEN_VALUE))
         .toList();

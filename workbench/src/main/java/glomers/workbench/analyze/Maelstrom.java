@@ -83,6 +83,10 @@ public final class Maelstrom {
     boolean isSource = system.origin() instanceof SystemUnderTest.FromSource;
     words.addAll(List.of("--bin", isSource ? node.get(0) : system.executable().toString()));
     Settings.ALL.forEach(setting -> words.addAll(setting.forMaelstrom(scenario)));
+    if (scenario.hasCrashes()) {
+      int faults = words.lastIndexOf(Settings.NEMESIS.flag()) + 1;
+      words.set(faults, words.get(faults).replace("crash", "kill"));
+    }
     words.addAll(moreFlags);
     if (node.size() > 1) {
       words.add("--");

@@ -7,6 +7,7 @@ import glomers.workbench.program.executable.NodeArchive;
 import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NamedProgram.Use;
 import glomers.workbench.runner.UsageException;
+import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import picocli.CommandLine.ParentCommand;
       "Tests a program under the real Maelstrom.",
       "Our solutions run with their challenge's settings, including the faults. Flags override"
           + " these settings.",
+      "Release 0.2.4 lacks the faults kill and pause.",
       "Set $MAELSTROM to Maelstrom's executable or its directory, or put maelstrom on the PATH. The"
           + " workbench explains the run, and exits with Maelstrom's status."
     },
@@ -71,11 +73,6 @@ final class MaelstromCommand implements Callable<Integer> {
     List<String> args = program.args(glomers.nodeArgs());
     NamedProgram named = program.named(own, glomers.directory());
     Scenario scenario = flags.scenario(named);
-    if (scenario.hasCrashes()) {
-      throw new UsageException(
-          "the real Maelstrom can't crash nodes. To test without crashes, use --challenge 3c"
-              + (flags.value(Settings.NEMESIS).isPresent() ? ", and leave out --nemesis" : ""));
-    }
     Optional<String> problem = Maelstrom.problem(scenario);
     if (problem.isPresent()) {
       throw new UsageException(problem.get());
@@ -104,6 +101,12 @@ final class MaelstromCommand implements Callable<Integer> {
     }
     if (flags.value(Settings.NEMESIS_INTERVAL).isPresent() && scenario.faults().isEmpty()) {
       notes.add("--nemesis-interval is ignored because this run has no faults");
+    }
+    if (scenario.hasCrashes() || scenario.faults().contains(FaultKind.PAUSE)) {
+      notes.add("Maelstrom's release 0.2.4 lacks kill and pause, so you need a later version");
+    }
+    if (scenario.hasCrashes()) {
+      notes.add("under Maelstrom, a restarted node gets neither a disk nor a topology message");
     }
     if (scenario.targets().isPresent() && dryRun) {
       notes.add(

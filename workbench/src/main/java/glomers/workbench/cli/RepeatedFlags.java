@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.scenario.Setting;
+import glomers.workbench.scenario.Settings;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
@@ -39,9 +40,16 @@ final class RepeatedFlags {
         });
   }
 
-  /** Returns a flag's last value as typed, or all values joined by commas if it is multi-valued. */
+  /**
+   * Returns a flag's last value as typed, or all values joined by commas if it is multi-valued.
+   * Maelstrom's fault {@code kill} becomes {@code crash}, so that results have only one name for
+   * it.
+   */
   static String value(OptionSpec option) {
     List<String> values = option.originalStringValues();
+    if (option.userObject() == Settings.NEMESIS) {
+      return String.join(",", values).replaceAll("(?i)(?<![^, ])kill(?![^, ])", "crash");
+    }
     return option.isMultiValue() || values.isEmpty()
         ? String.join(",", values)
         : values.get(values.size() - 1);

@@ -162,6 +162,24 @@ class MaelstromCommandTest {
   }
 
   @Tag("slow")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kill            | kill           | 2
+          crash,partition | partition,kill | 2
+          pause           | pause          | 1
+          """)
+  void kills_and_pauses_are_passed_on_with_notes(String given, String passed, int notes)
+      throws Exception {
+    CommandLineRun run = maelstrom(fake, "3c", "--nemesis", given);
+    assertThat(Files.readAllLines(home.resolve("arguments"))).containsSequence("--nemesis", passed);
+    assertThat(run.err()).contains("release 0.2.4 lacks kill and pause").hasLineCount(notes);
+    assertThat(run.err().contains("neither a disk nor a topology")).isEqualTo(notes == 2);
+  }
+
+  @Tag("slow")
   @Test
   void without_a_nemesis_maelstrom_gets_none() throws Exception {
     maelstrom(fake, "3c", "--nemesis", "none");
@@ -212,9 +230,9 @@ class MaelstromCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--nemesis=one-way, 'supports only --nemesis partition'",
-    "'--nemesis=partition,pause', 'supports only --nemesis partition'",
-    "--nemesis=crash, 'use --challenge 3c, and leave out --nemesis'",
-    "--challenge=crash, 'can''t crash nodes. To test without crashes, use --challenge 3c'",
+    "'--nemesis=pause,loss', 'after release 0.2.4, kill and pause. It lacks our other faults'",
+    "--nemesis=blackout, 'such as the blackout'",
+    "--challenge=crash, 'the blackout in challenge crash'",
     "--repeat-values, no --repeat-values",
     "--strict, no --strict",
     "--latency-dist=exponential, needs a --latency of 1 or more",

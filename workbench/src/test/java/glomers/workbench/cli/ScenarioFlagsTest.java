@@ -46,6 +46,13 @@ class ScenarioFlagsTest {
   }
 
   @Test
+  void kill_is_another_name_for_crash_that_no_output_shows() {
+    ScenarioFlags killing = flags("--nemesis loss,kill");
+    assertThat(killing.over(DRAWN)).isEqualTo(flags("--nemesis loss,crash").over(DRAWN));
+    assertThat(killing.words()).containsExactly("--nemesis", "loss,crash");
+  }
+
+  @Test
   void every_flag_beside_a_file_takes_effect() throws Exception {
     Scenario changed =
         flags(

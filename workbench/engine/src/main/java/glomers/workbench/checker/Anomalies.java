@@ -38,7 +38,7 @@ public final class Anomalies {
 
   private final IntFunction<String> nodeOf;
   private final Crashes crashes;
-  private final boolean usesService;
+  private final boolean noGuess;
   private final FindingListener listener;
   private final Set<Long> broadcast = new LinkedHashSet<>();
   private final Map<Integer, Operation> pendingReads = new LinkedHashMap<>(); // by process
@@ -47,8 +47,8 @@ public final class Anomalies {
   private final Map<String, ReadSnapshot> padded = new TreeMap<>(); // by node: its longest read
 
   private Anomalies(
-      IntFunction<String> nodeOf, Crashes crashes, boolean usesService, FindingListener listener) {
-    this.usesService = usesService;
+      IntFunction<String> nodeOf, Crashes crashes, boolean noGuess, FindingListener listener) {
+    this.noGuess = noGuess;
     this.nodeOf = nodeOf;
     this.crashes = crashes;
     this.listener = listener;
@@ -59,16 +59,17 @@ public final class Anomalies {
    *
    * @param nodeOf the node that a process reads from
    * @param finalReads when the final reads began, in nanoseconds since the operations began
-   * @param usesService whether nodes asked a service, which may have lost what they showed
+   * @param noGuess whether to omit the guess about forgotten values, because a service or an
+   *     unknown fault may have lost them
    */
   public static void find(
       Collection<Operation> history,
       IntFunction<String> nodeOf,
       long finalReads,
       Crashes crashes,
-      boolean usesService,
+      boolean noGuess,
       FindingListener listener) {
-    Anomalies anomalies = new Anomalies(nodeOf, crashes, usesService, listener);
+    Anomalies anomalies = new Anomalies(nodeOf, crashes, noGuess, listener);
     history.stream().filter(it -> it.byClient() && it.isOkRead()).forEach(anomalies::keepIfLongest);
     anomalies.padded.values().removeIf(longest -> !isPadded(longest));
     history.stream().filter(Operation::byClient).forEach(anomalies::add);
@@ -129,7 +130,7 @@ public final class Anomalies {
     }
     long life = // a node that comes back without its values may get them from others
         crashes
-            .lastBefore(node, read.invocation().time())
+            .lastBefore(node, read.completion().time()) // a read may wait for the restart
             .map(InjectedFault::begin)
             .orElse(Long.MIN_VALUE);
     shown.lackedBy(read, life).ifPresent(missing -> reportRegression(missing, node, read, fresh));
@@ -176,7 +177,7 @@ public final class Anomalies {
                 at(missing.shownBy()),
                 at(read),
                 others,
-                startsOver && !usesService ? WHY_FORGOTTEN : ""));
+                startsOver && !noGuess ? WHY_FORGOTTEN : ""));
   }
 
   private void compareLastReads(long finalReads) {

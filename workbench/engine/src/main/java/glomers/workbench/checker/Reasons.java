@@ -95,8 +95,13 @@ public final class Reasons {
   /** The nodes that stopped answering, and a text about them, unless only one reply is missing. */
   public record SilentEnd(Set<String> nodes, Optional<String> text) {}
 
-  /** Finds the nodes in a stored history that stopped answering, as after a crash. */
-  public static SilentEnd silentEnd(Collection<Operation> history, Failures failures) {
+  /**
+   * Finds the nodes in a stored history that stopped answering, as after a crash.
+   *
+   * @param excused the nodes to leave out, because a fault explains their silence
+   */
+  public static SilentEnd silentEnd(
+      Collection<Operation> history, Failures failures, List<String> excused) {
     Map<String, Operation> lastReply = new LinkedHashMap<>(); // by node
     Map<Integer, Operation> pending = new LinkedHashMap<>(); // by process
     Map<String, Integer> unanswered = new TreeMap<>(BY_NUMBER); // by node, since its last reply
@@ -113,6 +118,7 @@ public final class Reasons {
         unanswered.merge(node, 1, Integer::sum);
       }
     }
+    excused.forEach(unanswered::remove);
     List<String> nodes = new ArrayList<>();
     unanswered.forEach(
         (node, count) -> {

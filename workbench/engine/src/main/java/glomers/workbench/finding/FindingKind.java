@@ -68,6 +68,8 @@ public enum FindingKind {
           "What does the program wait for before it replies? Could it reply right away instead?"),
       INVALID,
       DEPENDS_ON_TIME),
+  /** Like {@link #SILENCED}, but a fault of Maelstrom may have made the reply late. */
+  SILENCED_BY_FAULT("silenced-by-fault", NOTE),
   SECOND_INIT_OK(
       SILENCED.id,
       "exactly one reply to init",
@@ -214,6 +216,8 @@ public enum FindingKind {
   BUSY_MACHINE("busy-machine", NOTE),
   TOO_MANY_OPERATIONS("too-many-operations", NOTE),
   NO_MESSAGES("no-messages", NOTE),
+  /** A fault may have had any effect, so explanations must not guess at the program's code. */
+  UNKNOWN_FAULT("unknown-fault", NOTE),
   MORE_FINDINGS("more-findings", NOTE),
 
   // Kinds reported only by the steps of the learn command.

@@ -138,7 +138,8 @@ public record Outcome(
     return has(FindingKind.STOPPED);
   }
 
-  private boolean has(FindingKind kind) {
+  /** Whether it has a finding of this kind. */
+  public boolean has(FindingKind kind) {
     return findings.stream().anyMatch(finding -> finding.is(kind));
   }
 

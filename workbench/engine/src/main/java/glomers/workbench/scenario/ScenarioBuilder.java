@@ -169,7 +169,7 @@ public final class ScenarioBuilder {
     return nemesis(List.of(some));
   }
 
-  ScenarioBuilder nemesis(List<? extends Fault.Kind> some) {
+  public ScenarioBuilder nemesis(List<? extends Fault.Kind> some) {
     faults = List.copyOf(some);
     return this;
   }

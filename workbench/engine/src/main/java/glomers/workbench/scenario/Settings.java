@@ -149,7 +149,7 @@ public final class Settings {
           .help(
               "The faults to inject, separated by commas: "
                   + Fault.Kind.names()
-                  + ", or none (default: see below).")
+                  + ", or none (default: see below). kill is another name for crash.")
           .defaultIf(it -> it.faults().isEmpty() && it.schedule().faults().isEmpty())
           .explicit()
           .text(
@@ -159,8 +159,11 @@ public final class Settings {
                       .map(written -> count(written.size(), "scheduled fault"))
                       .orElseGet(() -> faults(it)))
           .maelstromLacks(
-              it -> !List.of(FaultKind.PARTITION).containsAll(it.faults()),
-              " supports only --nemesis partition");
+              it ->
+                  !List.of(FaultKind.PARTITION, FaultKind.PAUSE, CrashKind.CRASH)
+                      .containsAll(it.faults()),
+              " supports only --nemesis partition and, after release 0.2.4, kill and pause. It lacks"
+                  + " our other faults, such as the blackout in challenge crash");
 
   public static final Setting<Long> NEMESIS_INTERVAL =
       setting("nemesis-interval", FAULTS, Format.SECONDS)

@@ -2,7 +2,6 @@ package glomers.workbench.explain;
 
 import static glomers.workbench.explain.TransmissionText.names;
 import static glomers.workbench.explain.TransmissionText.seconds;
-import static glomers.workbench.explain.TransmissionText.times;
 
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.MessageColumns;
@@ -43,6 +42,7 @@ final class Diagnosis {
   private final boolean unseen;
   private final List<String> unread; // had it, and what they wrote is not known
   private final Outcome outcome;
+  private final boolean mayGuess; // whether to suggest what is wrong with the code
   private final Crashes crashes;
   private final CrashLosses crashLosses;
   private final Set<String> suspects = new LinkedHashSet<>(); // had it, and did not pass it on
@@ -74,6 +74,7 @@ final class Diagnosis {
             .toList();
     this.unseen = unseen || !unread.isEmpty();
     this.outcome = outcome;
+    mayGuess = !outcome.has(FindingKind.UNKNOWN_FAULT);
     crashes = new Crashes(outcome.injectedFaults());
     crashLosses = new CrashLosses(question, calls, dissemination, crashes);
   }
@@ -113,6 +114,7 @@ final class Diagnosis {
         .limit(NODES_REPORTED)
         .forEach(this::reportStopped);
     inStore.forEach(this::say);
+    advice.removeIf(guess -> !mayGuess);
     if (!inStore.isEmpty()) {
       advice.removeIf(guess -> guess.kind() != Advice.Kind.HANDLER); // they are about its memory
     }
@@ -128,7 +130,7 @@ final class Diagnosis {
   List<Fact> whyNotAtTheEnd(List<String> lacking, List<String> showing) {
     showingAtTheEnd = question.before() == Question.END ? List.of() : showing;
     whyMissing(lacking);
-    if (!question.isLate() && dissemination.attemptsBesides(Set.of()).isEmpty()) {
+    if (mayGuess && !question.isLate() && dissemination.attemptsBesides(Set.of()).isEmpty()) {
       lacking.stream()
           .flatMap(node -> dissemination.pathTo(node).stream())
           .filter(hop -> hop.sent() > question.before())
@@ -167,7 +169,8 @@ final class Diagnosis {
     suspects.add(node);
     Optional<Transmission> first =
         dissemination.pathTo(node).stream().filter(hop -> hop.dest().equals(node)).findFirst();
-    Holder holder = new Holder(node, question, calls, first, journal);
+    long handled = first.map(dissemination::handledAt).orElse(Possession.NEVER);
+    Holder holder = new Holder(node, question, calls, first, handled, journal);
     facts.addAll(holder.facts());
     advice.addAll(holder.advice());
   }
@@ -245,7 +248,7 @@ final class Diagnosis {
     List<String> holders =
         outcome.scenario().nodeIds().stream().filter(dissemination::had).toList();
     suspects.addAll(holders);
-    if (facts.addAll(dissemination.omittedZero().facts(untried))) {
+    if (mayGuess && facts.addAll(dissemination.omittedZero().facts(untried))) {
       return;
     }
     List<String> reached =
@@ -290,7 +293,7 @@ final class Diagnosis {
           .forEach(lost -> facts.add(messages -> messages.lostToHolder(lost)));
     }
     holders.stream()
-        .filter(this::isHeard)
+        .filter(holder -> isHeard(holder) && mayGuess)
         .flatMap(holder -> dissemination.silentLinks(holder).stream())
         .sorted(Comparator.comparing(last -> !path.contains(last.link()))) // stable
         .limit(LINKS_REPORTED)
@@ -335,8 +338,7 @@ final class Diagnosis {
         .filter(pause -> pause.begin() < question.before())
         .filter(pause -> pause.end().orElse(Long.MAX_VALUE) > dissemination.hadAt(node))
         .filter(pause -> !crashes.endedPause(node, pause))
-        .forEach(
-            pause -> say("%s was paused %s (%s).".formatted(node, times(pause), pause.name())));
+        .forEach(pause -> say(node + " was " + TransmissionText.outage(pause) + "."));
     crashLosses.since(node, dissemination.hadAt(node)).ifPresent(facts::add);
   }
 

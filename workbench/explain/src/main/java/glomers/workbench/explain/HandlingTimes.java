@@ -39,9 +39,14 @@ final class HandlingTimes implements MessageColumns.BroadcastListener {
     return arrivals.getOrDefault(call.begin().index(), Possession.NEVER) == call.begin().time();
   }
 
-  /** Returns the time for a broadcast. Without a recorded arrival, its invocation stands in. */
+  /** Returns when a broadcast arrived. Without a recorded arrival, its invocation stands in. */
+  long arrival(ClientCall call) {
+    return arrivals.getOrDefault(call.begin().index(), call.begin().time());
+  }
+
+  /** Returns the time for a broadcast. */
   long of(ClientCall call) {
-    long time = of(call.node(), arrivals.getOrDefault(call.begin().index(), call.begin().time()));
+    long time = of(call.node(), arrival(call));
     return call.worked() ? Math.min(time, call.end().orElseThrow().time()) : time;
   }
 

@@ -22,6 +22,7 @@ final class Holder {
   private final Question question;
   private final Calls calls;
   private final Optional<Transmission> firstDelivery;
+  private final long handledAt;
   private final MessageColumns messages;
   private final List<ClientCall> reads;
   private final List<Fact> facts = new ArrayList<>();
@@ -31,17 +32,21 @@ final class Holder {
    * Diagnoses the given node by examining its reads.
    *
    * @param firstDelivery the message that first brought the value to the node, if a peer sent it
+   * @param handledAt when the node could handle that message; a pause makes it later than the
+   *     delivery
    */
   Holder(
       String node,
       Question question,
       Calls calls,
       Optional<Transmission> firstDelivery,
+      long handledAt,
       MessageColumns messages) {
     this.node = node;
     this.question = question;
     this.calls = calls;
     this.firstDelivery = firstDelivery;
+    this.handledAt = handledAt;
     this.messages = messages;
     reads = calls.readsOf(node);
     List<ClientCall> shown =
@@ -140,8 +145,7 @@ final class Holder {
             () -> addFact("No read from " + node + " ever showed it."));
     if (firstDelivery.isEmpty() && isAcknowledged()) {
       advice.add(Advice.OLD_COPY);
-    } else if (firstDelivery.isPresent()
-        && question.before() - firstDelivery.get().arrived() > HANDLING_NANOS) {
+    } else if (firstDelivery.isPresent() && question.before() - handledAt > HANDLING_NANOS) {
       reportIgnored(firstDelivery.get());
     }
   }

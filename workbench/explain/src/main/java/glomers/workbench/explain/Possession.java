@@ -93,9 +93,10 @@ public final class Possession {
         long time = call.begin().time();
         lower(received.get(call.node()), value, time);
         // A node that is starting again may miss a request, and then does not acknowledge it.
-        lifeAt(call.node(), time)
+        // Under Maelstrom, a request may also wait for the restart.
+        lifeAt(call.node(), call.worked() ? handling.arrival(call) : time)
             .filter(life -> call.worked() || !life.isRestart())
-            .ifPresent(life -> lower(life.since, value, time));
+            .ifPresent(life -> lower(life.since, value, Math.max(time, life.begin)));
       }
     }
   }

@@ -19,7 +19,7 @@ import java.util.Set;
  * Makes the sentences about the messages of one explanation, and about the faults that stopped
  * them. The first sentence that names a fault describes it and gives its times. Not thread-safe.
  */
-final class TransmissionText {
+public final class TransmissionText {
   /** Further nodes and messages are counted, not named. */
   private static final int MOST_NAMED = 8;
 
@@ -59,7 +59,7 @@ final class TransmissionText {
         + ", and it was delivered at "
         + seconds(message.arrived())
         + slowed(message)
-        + paused(message)
+        + stopped(message)
         + ".";
   }
 
@@ -115,6 +115,15 @@ final class TransmissionText {
     return "from " + seconds(fault.begin()) + " to " + end;
   }
 
+  /** Describes a crash or a pause, such as "down from 1.000 s to 2.000 s (crash 1)". */
+  public static String outage(InjectedFault fault) {
+    return state(fault) + " " + times(fault) + " (" + fault.name() + ")";
+  }
+
+  private static String state(InjectedFault outage) {
+    return outage.fault().kind().crashes() ? "down" : "paused";
+  }
+
   private String lost(List<Transmission> alike) {
     Transmission message = alike.get(0);
     String name = message.lostBy().orElseThrow();
@@ -134,9 +143,9 @@ final class TransmissionText {
     if (by.isEmpty()) {
       return "the message was lost (" + name + ")";
     }
-    if (by.get().fault().crashed().contains(message.dest())) {
-      String down = isOne ? message.dest() + " was down" : "these nodes were down";
-      return described.add(name) ? down + " " + times(by.get()) + " (" + name + ")" : down;
+    if (by.get().fault().nodes().contains(message.dest())) {
+      String who = isOne ? message.dest() + " was " : "these nodes were ";
+      return who + (described.add(name) ? outage(by.get()) : state(by.get()));
     }
     String about = by.get().detail() + ", " + times(by.get());
     if (by.get().fault().kind().target() != FaultKind.Target.LINKS) {
@@ -158,12 +167,16 @@ final class TransmissionText {
         .orElse("");
   }
 
-  private String paused(Transmission message) {
+  /** Says that the receiver was paused, or down: Maelstrom may write to a process that is dying. */
+  private String stopped(Transmission message) {
     return faults.values().stream()
-        .filter(pause -> pause.fault().paused().contains(message.dest()))
-        .filter(pause -> !crashes.endedPause(message.dest(), pause))
-        .filter(pause -> isIn(pause, message.arrived()))
-        .map(pause -> ", while " + message.dest() + " was paused (" + times(pause) + ")")
+        .filter(it -> it.fault().nodes().contains(message.dest()) && isIn(it, message.arrived()))
+        .filter(
+            it ->
+                it.fault().kind().crashes()
+                    ? it.begin() < message.arrived()
+                    : !crashes.endedPause(message.dest(), it))
+        .map(it -> ", while " + message.dest() + " was " + state(it) + " (" + times(it) + ")")
         .findFirst()
         .orElse("");
   }

@@ -1,6 +1,5 @@
 package glomers.workbench.maelstrom;
 
-import glomers.workbench.finding.Finding;
 import glomers.workbench.history.MalformedReply;
 import glomers.workbench.maelstrom.LogEntries.Entry;
 import glomers.workbench.program.language.Languages;
@@ -34,8 +33,11 @@ final class JepsenLog {
   private static final String STDERR_END = "Full STDERR logs are available in";
   private static final int MAX_CHARS = 300;
 
-  /** The reason why Maelstrom stopped reading a node's output, keyed by node. */
-  final Map<String, Finding> refused = new LinkedHashMap<>();
+  /**
+   * The lines at which Maelstrom stopped reading a node's output, keyed by node and kind of
+   * problem. A node that was restarted can have several.
+   */
+  final Map<List<?>, RefusedLine> refused = new LinkedHashMap<>();
 
   /** Whether the log exists and could be read to the end. */
   final boolean isComplete;
@@ -72,7 +74,8 @@ final class JepsenLog {
     if (reader.matches()) {
       // Maelstrom rejects even valid messages while it removes nodes, so ignore teardown errors.
       if (text.startsWith("Error!") && !isTearingDown) {
-        refused.computeIfAbsent(reader.group(1), node -> RefusedLine.of(node, nodes, entry.rest()));
+        RefusedLine line = RefusedLine.of(reader.group(1), nodes, entry.rest());
+        refused.putIfAbsent(List.of(line.node(), line.problem().what()), line);
       }
     } else if (!entry.thread().endsWith(" stderr")) { // Skip copies of the nodes' own logs.
       addMaelstromEntry(entry);

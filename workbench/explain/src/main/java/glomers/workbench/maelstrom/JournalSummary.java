@@ -8,8 +8,10 @@ import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Topology;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -28,20 +30,38 @@ final class JournalSummary {
   /** The time at which each node, client or service last sent a message. */
   final Map<String, Long> lastSent = new HashMap<>();
 
-  /** The longest time that any delivered message was in flight, in nanoseconds. */
+  /** The time at which each reply reached its client, keyed by [client, msg_id]. */
+  final Map<List<?>, Long> replyTimes = new HashMap<>();
+
+  /** The longest time that a delivered message was in flight, unless it waited for a restart. */
   long longestDelay;
 
+  /** The starts of each node, in the order of the nodes' names in {@code init}. */
+  final Map<String, List<Start>> starts = new LinkedHashMap<>();
+
   private final Map<Object, Event> broadcastsByValue = new HashMap<>();
-  private final Map<List<?>, Long> replyTimes = new HashMap<>(); // each key is [client, msg_id]
   private List<String> nodes = List.of();
   private Object topology;
+
+  /**
+   * The arrival of {@code init} at a node.
+   *
+   * @param lastSent when the node's previous process last sent a message; 0 if there was none
+   */
+  record Start(long time, long lastSent) {}
 
   void add(Event event) {
     Message message = event.message();
     Map<?, ?> body = message.body();
     if (!event.isSend()) {
       Long sent = unreceived.remove(message.id());
-      longestDelay = Math.max(longestDelay, sent == null ? 0 : event.time() - sent);
+      List<Start> own = starts.getOrDefault(message.dest(), new ArrayList<>());
+      if (NodeNames.isClient(message.src()) && "init".equals(body.get("type"))) {
+        own.add(new Start(event.time(), lastSent.getOrDefault(message.dest(), 0L)));
+      }
+      if (sent != null && (own.size() < 2 || own.get(own.size() - 1).time < sent)) {
+        longestDelay = Math.max(longestDelay, event.time() - sent);
+      }
       if (NodeNames.isClient(message.dest()) && body.get("in_reply_to") instanceof Long request) {
         replyTimes.putIfAbsent(List.of(message.dest(), request), event.time());
       }
@@ -52,6 +72,7 @@ final class JournalSummary {
     Object type = NodeNames.isClient(message.src()) ? body.get("type") : "";
     if ("init".equals(type) && body.get("node_ids") instanceof List<?> names) {
       nodes = names.stream().map(String::valueOf).toList();
+      nodes.forEach(node -> starts.putIfAbsent(node, new ArrayList<>()));
     } else if ("topology".equals(type)) {
       topology = body.get("topology");
     } else if (Operation.BROADCAST.equals(type)) {

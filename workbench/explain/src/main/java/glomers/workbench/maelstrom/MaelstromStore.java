@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -58,7 +58,6 @@ public final class MaelstromStore {
     directory = directory(history);
     log = new JepsenLog(directory.resolve(LOG));
     hasResults = LogEntries.lines(directory.resolve("results.edn"), this::addResult);
-    log.refused.values().forEach(causes::add);
     crashFinding = log.crash.flatMap(this::readCrashFinding);
     crashFinding.ifPresent(causes::add);
     // A workbench run (history.jsonl) has already analysed its node logs, so skip them.
@@ -136,9 +135,13 @@ public final class MaelstromStore {
     }
   }
 
-  /** Returns the findings from the logs. Findings about rejected node output come first. */
-  public List<Finding> causes() {
-    return causes.list();
+  /**
+   * Returns the findings from the logs. Findings about rejected node output come first.
+   *
+   * @param judge makes the finding about a rejected line
+   */
+  public List<Finding> causes(Function<RefusedLine, Finding> judge) {
+    return Stream.concat(log.refused.values().stream().map(judge), causes.list().stream()).toList();
   }
 
   /**
@@ -173,8 +176,8 @@ public final class MaelstromStore {
   }
 
   /** Returns the nodes whose output Maelstrom stopped reading. */
-  Set<String> unread() {
-    return log.refused.keySet();
+  List<String> unread() {
+    return log.refused.values().stream().map(RefusedLine::node).toList();
   }
 
   /** Whether the test was aborted because {@code init} or {@code topology} got no reply. */

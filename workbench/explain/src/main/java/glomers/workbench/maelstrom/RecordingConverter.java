@@ -4,6 +4,7 @@ import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.explain.Recording;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
@@ -17,13 +18,15 @@ import glomers.workbench.network.NetworkStats;
 import glomers.workbench.network.Traffic;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.RecordedSchedule;
-import glomers.workbench.scenario.FaultKind;
+import glomers.workbench.run.Timeouts;
 import glomers.workbench.scenario.Link;
 import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +53,8 @@ public final class RecordingConverter {
   private final long historyOrigin;
   private final Scenario scenario;
   private final List<Operation> earlyInvocations; // client requests made before the final reads
-  private final List<InjectedFault> partitions;
+  private final Outages outages;
+  private final List<InjectedFault> faults = new ArrayList<>();
   private final Findings findings = new Findings();
   private final ReplyMatcher replies = new ReplyMatcher(this::hadFault, findings);
   private final MessageChecks checks;
@@ -75,14 +79,17 @@ public final class RecordingConverter {
     List<Operation> invoked =
         operations.stream().filter(it -> it.type() == Operation.Type.INVOKE).toList();
     earlyInvocations = invoked.stream().filter(it -> it.time() < finalReadsBegin).toList();
-    scenario =
+    ScenarioBuilder builder =
         summary
             .scenario(invoked.size() - earlyInvocations.size())
-            .timeLimit(earlyInvocations.stream().mapToLong(Operation::time).max().orElse(0))
-            .faults(history.size() > operations.size() ? List.of(FaultKind.PARTITION) : List.of())
-            .build();
-    historyOrigin = summary.origin(operations, scenario::nodeOf);
-    partitions = Partitions.of(history, scenario.nodeIds());
+            .timeLimit(earlyInvocations.stream().mapToLong(Operation::time).max().orElse(0));
+    historyOrigin = summary.origin(operations, builder.build()::nodeOf);
+    outages = new Outages(history, summary.starts, historyOrigin);
+    faults.addAll(Partitions.of(history, builder.build().nodeIds()));
+    faults.addAll(outages.faults);
+    faults.sort(Comparator.comparingLong(InjectedFault::begin));
+    scenario = builder.nemesis(faults.stream().map(it -> it.fault().kind()).toList()).build();
+    UnknownFaults.in(history, /* hasJournal= */ true).ifPresent(findings::add);
     long end =
         finalReadsBegin == Long.MAX_VALUE ? finalReadsBegin : finalReadsBegin + historyOrigin;
     checks = new MessageChecks(scenario, end, net.clients()::sent, findings);
@@ -112,6 +119,30 @@ public final class RecordingConverter {
           checks.end();
           return outcome(checked, store.exceptions());
         });
+  }
+
+  /** Returns the finding about a rejected line, taking the run's faults into account. */
+  public Finding judge(RefusedLine line) {
+    boolean wasRestarted = summary.starts.getOrDefault(line.node(), List.of()).size() > 1;
+    // A restarted node is read again, so its last message does not tell when it was silenced.
+    long heard = wasRestarted ? 0 : lastSent(line.node());
+    Optional<InjectedFault> delay = line.packet().flatMap(reply -> delayedBy(reply, heard));
+    return line.finding(delay, UnknownFaults.in(history, true).isPresent(), wasRestarted);
+  }
+
+  /**
+   * Returns the fault that made a reply late. As in the workbench's own runs, the node is to blame
+   * if it had a whole timeout to reply, before or after the fault, or if it replied twice.
+   *
+   * @param heard a time before which the node did not send the reply
+   */
+  private Optional<InjectedFault> delayedBy(Packet reply, long heard) {
+    long timeout = Timeouts.MAELSTROM.answerNanos();
+    long asked = lastSent(reply.dest()); // a client leaves after the request that timed out
+    List<?> request = List.of(reply.dest(), reply.inReplyTo().orElse(0));
+    return outages
+        .during(reply.src(), Math.max(asked, heard - timeout), asked + timeout)
+        .filter(any -> reply.isReply() && !summary.replyTimes.containsKey(request));
   }
 
   private void add(Event event, Journal journal) {
@@ -168,27 +199,31 @@ public final class RecordingConverter {
   }
 
   private boolean hadFault() {
-    return !partitions.isEmpty() && partitions.get(0).begin() <= now;
+    return !faults.isEmpty() && faults.get(0).begin() <= now;
   }
 
   /**
-   * Records a message that never arrived. Maelstrom logs no cause, so this looks for a partition to
-   * blame. The partition may begin after the send, because Maelstrom drops messages on delivery.
-   * Near the end of the test, an unexplained message counts as still in flight.
+   * Records a message that never arrived. Maelstrom logs no cause, so this looks for a fault to
+   * blame. The fault may begin after the send, because Maelstrom drops messages on delivery.
+   * Nothing is delivered to a node that is down, so a partition can't be the cause then. Near the
+   * end of the test, an unexplained message counts as still in flight.
    */
   private void addUnreceived(long id, Packet packet, Journal journal) {
-    long due = now + summary.longestDelay;
+    Optional<InjectedFault> outage = outages.during(packet.dest(), now, now);
+    boolean isDown = outage.filter(it -> it.fault().kind().crashes()).isPresent();
+    long due = outage.isPresent() ? now : now + summary.longestDelay;
     Optional<InjectedFault> cut =
-        partitions.stream()
-            .filter(it -> it.begin() <= due && now <= it.end().orElse(Long.MAX_VALUE))
+        faults.stream()
+            .filter(it -> !isDown && it.begin() <= due && now <= it.end().orElse(Long.MAX_VALUE))
             .filter(it -> it.fault().links().contains(new Link(packet.src(), packet.dest())))
             .findFirst();
     cut.ifPresent(InjectedFault::affect);
-    if (cut.isEmpty() && due >= finalReadsBegin) {
+    Optional<InjectedFault> fault = cut.or(() -> outages.during(packet.dest(), now, due));
+    if (fault.isEmpty() && due >= finalReadsBegin) {
       journal.underWay(id, packet, now);
     } else {
-      long lost = Math.max(now, cut.map(InjectedFault::begin).orElse(now));
-      String cause = cut.map(InjectedFault::name).orElse(Journal.NO_RECEIPT);
+      long lost = Math.max(now, fault.map(InjectedFault::begin).orElse(now));
+      String cause = fault.map(InjectedFault::name).orElse(Journal.NO_RECEIPT);
       pendingLosses.add(new Journal.Entry(id, packet, now, lost, Optional.of(cause)));
     }
   }
@@ -221,7 +256,7 @@ public final class RecordingConverter {
         Verdict.VALID,
         net,
         new Lateness(),
-        partitions,
+        faults,
         Optional.empty(),
         findings.list(),
         exceptions,

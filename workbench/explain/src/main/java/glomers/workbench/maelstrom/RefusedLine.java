@@ -5,11 +5,13 @@ import static java.util.stream.Collectors.joining;
 
 import glomers.common.protocol.MalformedMessageException;
 import glomers.workbench.cluster.process.MalformedLines;
+import glomers.workbench.explain.TransmissionText;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.history.EdnHistory;
 import glomers.workbench.message.Packet;
+import glomers.workbench.network.InjectedFault;
 import glomers.workbench.run.watch.ProtocolMonitor;
 import glomers.workbench.run.watch.SilencedNodes;
 import glomers.workbench.text.Printable;
@@ -22,11 +24,11 @@ import java.util.regex.Pattern;
  * A line of a node's output that Maelstrom rejected. Maelstrom reads nothing more from such a node.
  * This class tries to recover the line from the logged error and apply the workbench's checks.
  */
-record RefusedLine(String node, List<String> nodes, String error) {
+public record RefusedLine(String node, List<String> nodes, String error) {
   private static final int MAX_CHARS = 300;
 
   private static final String CLIENT_GONE_HINT =
-      ". A client disconnects after it receives init_ok, or when its broadcast request times out."
+      " A client disconnects after it receives init_ok, or when its broadcast request times out."
           + " Answer each request right away, and only once.";
 
   private static final String TOO_EARLY =
@@ -46,20 +48,42 @@ record RefusedLine(String node, List<String> nodes, String error) {
       Pattern.compile("(?:No such node in network:|Invalid dest .*?:dest) \"(.*?)\"");
 
   /**
-   * Returns the finding that the {@code test} command would report for the rejected line.
+   * Creates a line from its entry in the log.
    *
    * @param nodes the names of all nodes in the test
    * @param stackTrace the logged exception, including its stack trace
    */
-  static Finding of(String node, List<String> nodes, String stackTrace) {
+  static RefusedLine of(String node, List<String> nodes, String stackTrace) {
     String error =
         stackTrace.lines().takeWhile(line -> !line.startsWith("\tat ")).collect(joining("\n"));
-    Finding why = new RefusedLine(node, nodes, error).finding();
-    String text = why.message() + "\nMaelstrom read nothing more from " + node + ".";
+    return new RefusedLine(node, nodes, error);
+  }
+
+  /**
+   * Returns the finding. A fault can excuse only a message to a client that has left.
+   *
+   * @param delay the fault that kept the node from replying in time, if one did
+   * @param wasRestarted whether the node had several processes. Maelstrom reads each new one
+   */
+  public Finding finding(
+      Optional<InjectedFault> delay, boolean hasUnknownFault, boolean wasRestarted) {
+    Finding why = problem();
+    if (why.is(FindingKind.SILENCED) && (delay.isPresent() || hasUnknownFault)) {
+      why = new Finding(FindingKind.SILENCED_BY_FAULT, delay.map(this::late).orElse(why.message()));
+    }
+    String hint = why.is(FindingKind.SILENCED) ? CLIENT_GONE_HINT : "";
+    String unread = (wasRestarted ? "that process of " : "") + node;
+    String text = why.message() + hint + "\nMaelstrom read nothing more from " + unread + ".";
     return new Finding(why.what(), Optional.of(node), text);
   }
 
-  private Finding finding() {
+  private String late(InjectedFault delay) {
+    return "%s was %s, and replied after its client had given up: %s."
+        .formatted(node, TransmissionText.outage(delay), packet().orElseThrow().text());
+  }
+
+  /** Returns the finding that the {@code test} command would report, without advice. */
+  Finding problem() {
     Matcher notJson = NOT_JSON.matcher(error);
     if (notJson.find()) {
       return check(notJson.group(1).getBytes(UTF_8)).orElseGet(this::findingFromErrorText);
@@ -67,14 +91,12 @@ record RefusedLine(String node, List<String> nodes, String error) {
     Matcher unknownDest = UNKNOWN_DEST.matcher(error);
     if (unknownDest.find()) {
       String dest = unknownDest.group(1);
-      String message = message().flatMap(RefusedLine::text).orElse(quotedError());
+      String message = packet().map(Packet::text).orElse(quotedError());
       if (nodes.contains(dest)) {
         return new Finding(FindingKind.INVALID_DEST, TOO_EARLY.formatted(node, dest, message));
       }
       return dest.matches("c\\d+")
-          ? new Finding(
-              FindingKind.SILENCED,
-              SilencedNodes.ofGoneClient(node, dest, message) + CLIENT_GONE_HINT)
+          ? new Finding(FindingKind.SILENCED, SilencedNodes.ofGoneClient(node, dest, message) + ".")
           : new Finding(FindingKind.INVALID_DEST, ProtocolMonitor.ofUnknown(node, dest, message));
     }
     return message().flatMap(this::check).orElseGet(this::findingFromErrorText);
@@ -125,9 +147,11 @@ record RefusedLine(String node, List<String> nodes, String error) {
     return message.find() ? EdnHistory.asJson(message.group(1)) : Optional.empty();
   }
 
-  private static Optional<String> text(byte[] line) {
+  /** Returns the rejected message; empty if the log does not show a well-formed one. */
+  Optional<Packet> packet() {
     try {
-      return Optional.of(Packet.parse(line).text());
+      Optional<byte[]> line = message();
+      return line.isPresent() ? Optional.of(Packet.parse(line.get())) : Optional.empty();
     } catch (MalformedMessageException e) {
       return Optional.empty();
     }

@@ -1,0 +1,90 @@
+package glomers.workbench.maelstrom;
+
+import glomers.workbench.history.Operation;
+import glomers.workbench.maelstrom.JournalSummary.Start;
+import glomers.workbench.network.InjectedFault;
+import glomers.workbench.scenario.CrashKind;
+import glomers.workbench.scenario.Fault;
+import glomers.workbench.scenario.FaultKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Converts Maelstrom's kills and pauses to the workbench's faults. Times are on the history's
+ * clock. Not thread-safe.
+ *
+ * <p>The history has two lines for each action of the nemesis, and the action takes effect between
+ * them. Like a partition, a pause is taken to span all four of its lines. A crash needs better
+ * times, because they decide which values it erased. So it begins with the last message that a
+ * killed node sent, and ends when the first of these nodes gets its new {@code init}.
+ */
+final class Outages {
+  /** The crashes and pauses that hit at least one node, in order. */
+  final List<InjectedFault> faults = new ArrayList<>();
+
+  private final Map<String, List<Start>> starts;
+  private final long origin;
+
+  /**
+   * Reads the faults.
+   *
+   * @param starts the starts of each node, on the journal's clock
+   * @param origin the journal's time at the history's time 0
+   */
+  Outages(List<Operation> history, Map<String, List<Start>> starts, long origin) {
+    this.starts = starts;
+    this.origin = origin;
+    long previous = 0;
+    for (Operation line : history.stream().filter(it -> !it.byClient()).toList()) {
+      if (line.value().orElse("") instanceof Map<?, ?> states) { // the action's second line
+        switch (line.function()) {
+          case "kill" -> add(CrashKind.CRASH, states, "killed", previous);
+          case "pause" -> add(FaultKind.PAUSE, states, "paused", previous);
+          case "resume" ->
+              faults.stream()
+                  .filter(it -> it.is(FaultKind.PAUSE) && it.end().isEmpty())
+                  .forEach(it -> it.end(line.time()));
+          default -> {}
+        }
+      }
+      previous = line.time();
+    }
+  }
+
+  /** Adds a fault that hit the nodes which {@code states} maps to {@code hit}, if there are any. */
+  private void add(Fault.Kind kind, Map<?, ?> states, String hit, long from) {
+    List<String> nodes = starts.keySet().stream().filter(it -> hit.equals(states.get(it))).toList();
+    if (nodes.isEmpty()) {
+      return;
+    }
+    Fault fault = Fault.stop(kind, nodes, 0);
+    int number = 1 + (int) faults.stream().filter(it -> it.is(kind)).count();
+    InjectedFault injected = new InjectedFault(fault, number, from, fault.effect());
+    faults.add(injected);
+    nodes.forEach(node -> injected.affect());
+    for (Start start :
+        fault.crashed().stream().flatMap(it -> restart(it, from).stream()).toList()) {
+      injected.begin(Math.max(injected.begin(), start.lastSent() - origin));
+      injected.end(Math.min(injected.end().orElse(Long.MAX_VALUE), start.time() - origin));
+    }
+  }
+
+  private Optional<Start> restart(String node, long killed) {
+    return starts.get(node).stream().filter(it -> it.time() - origin > killed).findFirst();
+  }
+
+  /** Returns the last fault that may have stopped {@code node} at some time in an interval. */
+  Optional<InjectedFault> during(String node, long from, long to) {
+    return faults.stream()
+        .filter(it -> it.fault().nodes().contains(node) && it.from() <= to && from <= end(it, node))
+        .reduce((earlier, later) -> later);
+  }
+
+  private long end(InjectedFault fault, String node) {
+    return fault.is(FaultKind.PAUSE)
+        ? fault.end().orElse(Long.MAX_VALUE)
+        : restart(node, fault.from()).map(it -> it.time() - origin).orElse(Long.MAX_VALUE);
+  }
+}
