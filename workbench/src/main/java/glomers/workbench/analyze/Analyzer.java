@@ -99,6 +99,7 @@ final class Analyzer {
         findings.stream()
             .filter(it -> it.is(FindingKind.SILENCED_BY_FAULT))
             .flatMap(it -> it.node().stream())
+            .filter(node -> outcome.stream().allMatch(it -> it.net().unread().containsKey(node)))
             .toList();
     Reasons.SilentEnd silent = Reasons.silentEnd(history, failures, excused);
     // Only Maelstrom's journal identifies the silent nodes. Without it, quote every node's error.

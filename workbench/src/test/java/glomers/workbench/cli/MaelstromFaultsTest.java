@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -85,6 +86,25 @@ class MaelstromFaultsTest {
     unpack("pause");
     replace("history.edn", "{\"n0\" :paused, \"n1\"", "{\"n1\"");
     assertThat(analyze()).contains("Answer each request right away", "(finding: silenced)");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          staggered-restarts   | but n2 was down from 1.000 s to 5.000 s (crash 1)  | did not arrive
+          waits-for-restart    | delivered at 4.311 s, but n1 was down from 1.000 s | Perhaps
+          pause-ended-by-kill  | Answer each request right away                     | silenced-by-fault
+          short-pause          | Answer each request right away                     | silenced-by-fault
+          silenced-twice       | n0 sent a message to c9, which was not connected   | 2 occurrences
+          silenced-then-killed | Nobody sent it to n1, n2 again.                    | stopped reading
+          killed-then-silenced | n2 crashed at 1.000 s (crash 1), and restarted     | stopped reading
+          """)
+  void each_process_of_a_node_is_judged_by_its_own_times(String name, String said, String unsaid)
+      throws Exception {
+    unpack(name);
+    assertThat(analyze()).contains(said).doesNotContain(unsaid);
   }
 
   @Test

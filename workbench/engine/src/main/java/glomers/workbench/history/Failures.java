@@ -26,8 +26,9 @@ public record Failures(IntFunction<String> nodeOf, Crashes crashes) {
       return end.failure();
     }
     long invokedAt = invocation.time();
-    for (InjectedFault crash : crashes.of(nodeOf.apply(end.process()))) {
-      if (crash.begin() < invokedAt && invokedAt < crash.end().orElse(Long.MAX_VALUE)) {
+    String node = nodeOf.apply(end.process());
+    for (InjectedFault crash : crashes.of(node)) {
+      if (crash.begin() < invokedAt && invokedAt < crash.endFor(node)) {
         return "was down";
       }
       if (crash.begin() == invokedAt) {

@@ -19,6 +19,7 @@ public final class InjectedFault {
   private long begin;
   private final Effect effect;
   private final Map<String, List<String>> unsynced = new LinkedHashMap<>(); // by node
+  private final Map<String, Long> ownEnds = new LinkedHashMap<>(); // by node
   private OptionalLong end = OptionalLong.empty();
   private long affected;
 
@@ -72,6 +73,16 @@ public final class InjectedFault {
   /** When it ended, in nanoseconds since the operations began; empty if it has not. */
   public OptionalLong end() {
     return end;
+  }
+
+  /** When it ended for a node; {@code Long.MAX_VALUE} if it has not. */
+  public long endFor(String node) {
+    return ownEnds.getOrDefault(node, end.orElse(Long.MAX_VALUE));
+  }
+
+  /** Records that it ends at another time for one node, unless such a time is already known. */
+  public void endFor(String node, long time) {
+    ownEnds.putIfAbsent(node, time);
   }
 
   /** The number of messages, or paused nodes, that it affected. */

@@ -71,6 +71,7 @@ final class Diagnosis {
         outcome.net().unread().entrySet().stream()
             .filter(last -> dissemination.had(last.getKey()) && last.getValue() < question.before())
             .map(Map.Entry::getKey)
+            .filter(node -> dissemination.takenBy(node).isEmpty())
             .toList();
     this.unseen = unseen || !unread.isEmpty();
     this.outcome = outcome;
@@ -82,7 +83,10 @@ final class Diagnosis {
   /** Why these nodes did not have the value. */
   List<Fact> whyMissing(List<String> lacking) {
     List<String> crashed =
-        lacking.stream().filter(node -> dissemination.takenBy(node).isPresent()).toList();
+        Stream.concat(lacking.stream(), outcome.net().unread().keySet().stream())
+            .distinct()
+            .filter(node -> dissemination.takenBy(node).isPresent())
+            .toList();
     facts.addAll(crashLosses.facts(crashed, outcome.scenario().nodeIds(), unseen));
     List<String> holders =
         lacking.stream()
@@ -338,7 +342,7 @@ final class Diagnosis {
         .filter(pause -> pause.begin() < question.before())
         .filter(pause -> pause.end().orElse(Long.MAX_VALUE) > dissemination.hadAt(node))
         .filter(pause -> !crashes.endedPause(node, pause))
-        .forEach(pause -> say(node + " was " + TransmissionText.outage(pause) + "."));
+        .forEach(pause -> say(node + " was " + TransmissionText.outage(pause, node) + "."));
     crashLosses.since(node, dissemination.hadAt(node)).ifPresent(facts::add);
   }
 

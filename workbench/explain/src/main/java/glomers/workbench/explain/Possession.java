@@ -72,7 +72,7 @@ public final class Possession {
       long begin = Long.MIN_VALUE;
       for (InjectedFault crash : crashes.of(node)) {
         own.add(new Life(begin, Optional.of(crash)));
-        begin = crash.end().orElse(NEVER);
+        begin = crash.endFor(node);
       }
       own.add(new Life(begin, Optional.empty()));
       lives.put(node, own);

@@ -111,13 +111,19 @@ public final class TransmissionText {
 
   /** The begin and end of a fault. */
   static String times(InjectedFault fault) {
-    String end = fault.end().isPresent() ? seconds(fault.end().getAsLong()) : "the end";
-    return "from " + seconds(fault.begin()) + " to " + end;
+    return times(fault, fault.end().orElse(Long.MAX_VALUE));
   }
 
-  /** Describes a crash or a pause, such as "down from 1.000 s to 2.000 s (crash 1)". */
-  public static String outage(InjectedFault fault) {
-    return state(fault) + " " + times(fault) + " (" + fault.name() + ")";
+  private static String times(InjectedFault fault, long end) {
+    return "from "
+        + seconds(fault.begin())
+        + " to "
+        + (end == Long.MAX_VALUE ? "the end" : seconds(end));
+  }
+
+  /** Describes a node's crash or pause, such as "down from 1.000 s to 2.000 s (crash 1)". */
+  public static String outage(InjectedFault fault, String node) {
+    return state(fault) + " " + times(fault, fault.endFor(node)) + " (" + fault.name() + ")";
   }
 
   private static String state(InjectedFault outage) {
@@ -145,7 +151,7 @@ public final class TransmissionText {
     }
     if (by.get().fault().nodes().contains(message.dest())) {
       String who = isOne ? message.dest() + " was " : "these nodes were ";
-      return who + (described.add(name) ? outage(by.get()) : state(by.get()));
+      return who + (described.add(name) ? outage(by.get(), message.dest()) : state(by.get()));
     }
     String about = by.get().detail() + ", " + times(by.get());
     if (by.get().fault().kind().target() != FaultKind.Target.LINKS) {
@@ -167,18 +173,23 @@ public final class TransmissionText {
         .orElse("");
   }
 
-  /** Says that the receiver was paused, or down: Maelstrom may write to a process that is dying. */
+  /** Says that the receiver was paused or down. Maelstrom keeps messages until a node restarts. */
   private String stopped(Transmission message) {
-    return faults.values().stream()
-        .filter(it -> it.fault().nodes().contains(message.dest()) && isIn(it, message.arrived()))
-        .filter(
-            it ->
-                it.fault().kind().crashes()
-                    ? it.begin() < message.arrived()
-                    : !crashes.endedPause(message.dest(), it))
-        .map(it -> ", while " + message.dest() + " was " + state(it) + " (" + times(it) + ")")
-        .findFirst()
-        .orElse("");
+    String node = message.dest();
+    for (InjectedFault fault : faults.values()) {
+      long end = fault.endFor(node);
+      if (fault.fault().paused().contains(node)
+          && isIn(fault, message.arrived())
+          && !crashes.endedPause(node, fault)) {
+        return ", while " + node + " was paused (" + times(fault) + ")";
+      }
+      if (fault.fault().crashed().contains(node)
+          && fault.begin() < message.arrived()
+          && message.sent() < end) {
+        return ", but " + node + " was " + outage(fault, node);
+      }
+    }
+    return "";
   }
 
   private static boolean isIn(InjectedFault fault, long time) {

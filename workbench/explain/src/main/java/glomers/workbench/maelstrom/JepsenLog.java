@@ -6,9 +6,8 @@ import glomers.workbench.program.language.Languages;
 import glomers.workbench.program.language.Trait;
 import glomers.workbench.text.Printable;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
@@ -33,11 +32,8 @@ final class JepsenLog {
   private static final String STDERR_END = "Full STDERR logs are available in";
   private static final int MAX_CHARS = 300;
 
-  /**
-   * The lines at which Maelstrom stopped reading a node's output, keyed by node and kind of
-   * problem. A node that was restarted can have several.
-   */
-  final Map<List<?>, RefusedLine> refused = new LinkedHashMap<>();
+  /** The lines at which Maelstrom stopped reading a node: at most one for each process. */
+  final List<RefusedLine> refused = new ArrayList<>();
 
   /** Whether the log exists and could be read to the end. */
   final boolean isComplete;
@@ -74,8 +70,7 @@ final class JepsenLog {
     if (reader.matches()) {
       // Maelstrom rejects even valid messages while it removes nodes, so ignore teardown errors.
       if (text.startsWith("Error!") && !isTearingDown) {
-        RefusedLine line = RefusedLine.of(reader.group(1), nodes, entry.rest());
-        refused.putIfAbsent(List.of(line.node(), line.problem().what()), line);
+        refused.add(RefusedLine.of(reader.group(1), nodes, entry.rest()));
       }
     } else if (!entry.thread().endsWith(" stderr")) { // Skip copies of the nodes' own logs.
       addMaelstromEntry(entry);

@@ -141,7 +141,9 @@ public final class MaelstromStore {
    * @param judge makes the finding about a rejected line
    */
   public List<Finding> causes(Function<RefusedLine, Finding> judge) {
-    return Stream.concat(log.refused.values().stream().map(judge), causes.list().stream()).toList();
+    Findings refused = new Findings();
+    log.refused.stream().map(judge).forEach(refused::add);
+    return Stream.concat(refused.list().stream(), causes.list().stream()).toList();
   }
 
   /**
@@ -177,7 +179,7 @@ public final class MaelstromStore {
 
   /** Returns the nodes whose output Maelstrom stopped reading. */
   List<String> unread() {
-    return log.refused.values().stream().map(RefusedLine::node).toList();
+    return log.refused.stream().map(RefusedLine::node).toList();
   }
 
   /** Whether the test was aborted because {@code init} or {@code topology} got no reply. */

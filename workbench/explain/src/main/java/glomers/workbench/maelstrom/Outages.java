@@ -18,7 +18,7 @@ import java.util.Optional;
  * <p>The history has two lines for each action of the nemesis, and the action takes effect between
  * them. Like a partition, a pause is taken to span all four of its lines. A crash needs better
  * times, because they decide which values it erased. So it begins with the last message that a
- * killed node sent, and ends when the first of these nodes gets its new {@code init}.
+ * killed node sent, and ends for each node when its new {@code init} arrives.
  */
 final class Outages {
   /** The crashes and pauses that hit at least one node, in order. */
@@ -42,10 +42,7 @@ final class Outages {
         switch (line.function()) {
           case "kill" -> add(CrashKind.CRASH, states, "killed", previous);
           case "pause" -> add(FaultKind.PAUSE, states, "paused", previous);
-          case "resume" ->
-              faults.stream()
-                  .filter(it -> it.is(FaultKind.PAUSE) && it.end().isEmpty())
-                  .forEach(it -> it.end(line.time()));
+          case "resume" -> openPauses().forEach(pause -> pause.end(line.time()));
           default -> {}
         }
       }
@@ -64,27 +61,32 @@ final class Outages {
     InjectedFault injected = new InjectedFault(fault, number, from, fault.effect());
     faults.add(injected);
     nodes.forEach(node -> injected.affect());
-    for (Start start :
-        fault.crashed().stream().flatMap(it -> restart(it, from).stream()).toList()) {
-      injected.begin(Math.max(injected.begin(), start.lastSent() - origin));
-      injected.end(Math.min(injected.end().orElse(Long.MAX_VALUE), start.time() - origin));
+    for (String node : fault.crashed()) {
+      openPauses().forEach(pause -> pause.endFor(node, from));
+      for (Start start : restart(node, from).stream().toList()) {
+        injected.begin(Math.max(injected.begin(), start.lastSent() - origin));
+        injected.end(Math.min(injected.end().orElse(Long.MAX_VALUE), start.time() - origin));
+        injected.endFor(node, start.time() - origin);
+      }
     }
   }
 
-  private Optional<Start> restart(String node, long killed) {
-    return starts.get(node).stream().filter(it -> it.time() - origin > killed).findFirst();
+  private List<InjectedFault> openPauses() {
+    return faults.stream().filter(it -> it.is(FaultKind.PAUSE) && it.end().isEmpty()).toList();
+  }
+
+  /** Returns the node's first start after a time, with times on the journal's clock. */
+  Optional<Start> restart(String node, long after) {
+    return starts.getOrDefault(node, List.of()).stream()
+        .filter(it -> it.time() - origin > after)
+        .findFirst();
   }
 
   /** Returns the last fault that may have stopped {@code node} at some time in an interval. */
   Optional<InjectedFault> during(String node, long from, long to) {
     return faults.stream()
-        .filter(it -> it.fault().nodes().contains(node) && it.from() <= to && from <= end(it, node))
+        .filter(
+            it -> it.fault().nodes().contains(node) && it.from() <= to && from <= it.endFor(node))
         .reduce((earlier, later) -> later);
-  }
-
-  private long end(InjectedFault fault, String node) {
-    return fault.is(FaultKind.PAUSE)
-        ? fault.end().orElse(Long.MAX_VALUE)
-        : restart(node, fault.from()).map(it -> it.time() - origin).orElse(Long.MAX_VALUE);
   }
 }

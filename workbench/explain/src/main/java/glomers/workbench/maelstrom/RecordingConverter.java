@@ -110,7 +110,10 @@ public final class RecordingConverter {
    */
   public Recording record(CheckResult checked, MaelstromStore store, Path messages)
       throws IOException {
-    store.unread().forEach(node -> net.unreadAfter(node, Math.max(0, lastSent(node))));
+    // Maelstrom reads a node's next process again, which shows in its reply to the final read.
+    store.unread().stream()
+        .filter(node -> !wasRestarted(node) || lastSent(node) < finalReadsBegin)
+        .forEach(node -> net.unreadAfter(node, Math.max(0, lastSent(node))));
     return Recording.of(
         messages,
         journal -> {
@@ -123,22 +126,28 @@ public final class RecordingConverter {
 
   /** Returns the finding about a rejected line, taking the run's faults into account. */
   public Finding judge(RefusedLine line) {
-    boolean wasRestarted = summary.starts.getOrDefault(line.node(), List.of()).size() > 1;
-    // A restarted node is read again, so its last message does not tell when it was silenced.
-    long heard = wasRestarted ? 0 : lastSent(line.node());
-    Optional<InjectedFault> delay = line.packet().flatMap(reply -> delayedBy(reply, heard));
-    return line.finding(delay, UnknownFaults.in(history, true).isPresent(), wasRestarted);
+    Optional<InjectedFault> delay = line.packet().flatMap(this::delayedBy);
+    return line.finding(
+        delay, UnknownFaults.in(history, true).isPresent(), wasRestarted(line.node()));
+  }
+
+  private boolean wasRestarted(String node) {
+    return outages.restart(node, 0).isPresent();
   }
 
   /**
    * Returns the fault that made a reply late. As in the workbench's own runs, the node is to blame
    * if it had a whole timeout to reply, before or after the fault, or if it replied twice.
-   *
-   * @param heard a time before which the node did not send the reply
    */
-  private Optional<InjectedFault> delayedBy(Packet reply, long heard) {
+  private Optional<InjectedFault> delayedBy(Packet reply) {
     long timeout = Timeouts.MAELSTROM.answerNanos();
     long asked = lastSent(reply.dest()); // a client leaves after the request that timed out
+    // The reply followed the last message that Maelstrom read from the same process.
+    long heard =
+        outages
+            .restart(reply.src(), asked + timeout)
+            .map(next -> next.lastSent() - historyOrigin)
+            .orElse(lastSent(reply.src()));
     List<?> request = List.of(reply.dest(), reply.inReplyTo().orElse(0));
     return outages
         .during(reply.src(), Math.max(asked, heard - timeout), asked + timeout)

@@ -79,11 +79,11 @@ public record RefusedLine(String node, List<String> nodes, String error) {
 
   private String late(InjectedFault delay) {
     return "%s was %s, and replied after its client had given up: %s."
-        .formatted(node, TransmissionText.outage(delay), packet().orElseThrow().text());
+        .formatted(node, TransmissionText.outage(delay, node), packet().orElseThrow().text());
   }
 
   /** Returns the finding that the {@code test} command would report, without advice. */
-  Finding problem() {
+  private Finding problem() {
     Matcher notJson = NOT_JSON.matcher(error);
     if (notJson.find()) {
       return check(notJson.group(1).getBytes(UTF_8)).orElseGet(this::findingFromErrorText);
