@@ -119,7 +119,7 @@ class CompareTest {
     CommandRun run = compare("--program", own.toString(), "--challenge", "3b");
     assertThat(run.output())
         .containsPattern("part-3b +valid +0 ")
-        .contains("Verdict for your program: 1 of 1 run valid");
+        .contains("Verdict for your program: 30 of 30 runs valid");
     assertThat(run.status()).isZero();
     CommandRun json = compare("--json", "--program", own.toString(), "--challenge", "3c");
     assertThat(new JsonMapper().readTree(json.output()).get(4).at("/results/command").asString())

@@ -84,6 +84,22 @@ class CostsAgreeTest {
     assertThat(output.contains("Results can vary by seed")).as(output).isEqualTo(!isSwept);
   }
 
+  @Test
+  void the_verdict_counts_the_runs_that_the_table_of_costs_counts() throws Exception {
+    write();
+    assertThat(run("compare mine --challenge 3b --no-report").output())
+        .contains("Verdict for your program: 30 of 30 runs valid\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3b, '90 of 120 runs valid (not valid: 3a)'", "crash, 30 of 150 runs valid"})
+  void an_intended_failure_is_not_repeated_below_the_verdict(String challenge, String verdict)
+      throws Exception {
+    CommandRun run = run("compare --no-report --challenge " + challenge);
+    assertThat(run.output()).doesNotContain("seed 0").contains(verdict);
+    assertThat(run.status()).isOne();
+  }
+
   /** Writes a copy of part 3c, in which each second text replaces the one before it. */
   private void write(String... edits) throws IOException {
     Path part = BrokenPart.source(Path.of("part-3c.md"));

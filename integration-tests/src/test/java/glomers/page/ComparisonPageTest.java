@@ -13,6 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -55,6 +57,26 @@ class ComparisonPageTest {
             .isTrue();
       }
       assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void the_kinds_of_messages_add_up_even_if_nodes_send_some_during_the_setup() throws Exception {
+    String reply = "node.reply(request, new TopologyOk());";
+    String source = Files.readString(MULTI);
+    String greets = "node.peers().forEach(peer -> node.send(peer, new Read())); " + reply;
+    Files.writeString(
+        Files.createDirectory(directory.resolve("mine")).resolve(MULTI.getFileName()),
+        source.replace(reply, greets));
+    compare("--json", "mine", "3b", "--challenge", "3b", "--time-limit", "2");
+    try (Browser page = Browser.open(page())) {
+      String text = String.join(" ", page.texts("body"));
+      Matcher figures =
+          Pattern.compile(
+                  "most messages: ([0-9.]+) per value.*? Of these, ([0-9.]+) are first attempts")
+              .matcher(text);
+      assertThat(figures.find()).as(text).isTrue();
+      assertThat(figures.group(2)).isEqualTo(figures.group(1)).isNotEqualTo("4.0");
     }
   }
 

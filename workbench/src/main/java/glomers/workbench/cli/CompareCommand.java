@@ -85,8 +85,11 @@ final class CompareCommand implements Callable<Integer> {
     boolean isOneScenario = file.isGiven() || flags.any();
     Optional<Challenge> chosen = flags.value(Settings.CHALLENGE);
     ScenarioArguments arguments = file.arguments(flags);
+    boolean choseSeed = !given.isEmpty() && flags.value(Settings.SEED).isPresent();
+    boolean isOneRun = choseSeed || (isOneScenario && !flags.isOnly(Settings.CHALLENGE));
     try {
-      return new Comparison(given, args, real, scenarios, isOneScenario, chosen, seeds, arguments)
+      return new Comparison(
+              given, args, real, scenarios, isOneScenario, isOneRun, chosen, seeds, arguments)
           .run(store.output(), glomers.stop());
     } catch (NotSimulatedException e) {
       throw seeds.isPresent() ? e : e.withCommand(glomers.commandWith("--real"));

@@ -188,6 +188,11 @@ final class ScenarioFlags {
     return matched().anyMatch(option -> option.userObject() != Settings.SEED);
   }
 
+  /** Whether a setting's flag is given, and no other flag of this class. */
+  boolean isOnly(Setting<?> setting) {
+    return value(setting).isPresent() && matched().count() == 1;
+  }
+
   /**
    * The scenario of a file, with the settings replaced for which a flag is given.
    *

@@ -23,7 +23,6 @@ import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
-import glomers.workbench.scenario.Settings;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,6 +44,7 @@ import java.util.function.UnaryOperator;
  * @param real whether the user asked for real processes
  * @param scenarios the scenarios by name
  * @param isOneScenario whether the user gave one scenario, which replaces the challenges'
+ * @param isOneRun whether the user's flags describe a single run, so that no other seeds should run
  * @param challenge the challenge that the user chose
  * @param seeds the seeds of a sweep; empty to run each scenario's own seed
  */
@@ -54,6 +54,7 @@ public record Comparison(
     boolean real,
     Map<String, Scenario> scenarios,
     boolean isOneScenario,
+    boolean isOneRun,
     Optional<Challenge> challenge,
     Optional<SeedRange> seeds,
     ScenarioArguments arguments) {
@@ -142,13 +143,22 @@ public record Comparison(
           .toList();
     }
 
-    /** Returns the sweeps that count, and that failed a seed or were cut short. */
+    /**
+     * Returns the sweeps that count, and that failed a seed or were cut short. Leaves out a program
+     * that fails as intended, because its own run already decides the status.
+     */
     List<ProgramSweep> troubled() {
       return counting.stream()
           .filter(it -> !sweeps.isEmpty() && it.settings().equals(costed.get()))
+          .filter(it -> !failsAsIntended(it))
           .map(it -> sweeps.get(it.program()))
           .filter(it -> it.first(Verdict.INVALID).isPresent() || it.whyCutShort().isPresent())
           .toList();
+    }
+
+    private boolean failsAsIntended(Entry entry) {
+      List<Row> own = rows(entry::equals);
+      return own.stream().anyMatch(new Lesson(entry.program(), own)::failsAsIntended);
     }
   }
 
@@ -157,9 +167,10 @@ public record Comparison(
     List<Entry> counting =
         entries.stream().filter(it -> ExitStatus.counts(it, lineup, isOneScenario)).toList();
     Optional<String> costed = challengeWithCosts(counting);
+    boolean runsSeeds = !isOneRun && !isReal() && !output.json(); // scripts expect one seed
     // The seeds come first, because a single run stops the pooling of a program's classes.
     Map<ComparedProgram, ProgramSweep> sweeps =
-        costed.isPresent() && runsSeeds(output) ? sweep(lineup, costed.get(), stop) : Map.of();
+        costed.isPresent() && runsSeeds ? sweep(lineup, costed.get(), stop) : Map.of();
     ComparisonRuns planned = new ComparisonRuns(entries, isReal());
     List<ComparedRun> runs = new ArrayList<>();
     for (ComparedRun run : planned.run(output, stop)) {
@@ -171,7 +182,13 @@ public record Comparison(
 
   private ExitStatus judge(Lineup lineup, Ran ran) {
     List<Row> counted = ran.rows(ran.counting::contains);
-    ExitStatus status = ExitStatus.ofOneSeed(about(lineup.judged()), counted, ran.lessons(lineup));
+    String about = about(lineup.judged());
+    boolean isSwept = !ran.sweeps.isEmpty() && !ran.isStopped;
+    ExitStatus status = ExitStatus.ofOneSeed(about, counted, ran.lessons(lineup), isSwept);
+    if (isOneScenario && isSwept) {
+      List<ComparedProgram> programs = ran.counting.stream().map(Entry::program).toList();
+      status = status.countingSeeds(about, programs.stream().map(ran.sweeps::get).toList());
+    }
     if (!ran.troubled().isEmpty()) {
       return status.withFailures(ran.costed.get(), ran.troubled());
     }
@@ -226,14 +243,6 @@ public record Comparison(
         .reduce((earlier, later) -> later);
   }
 
-  /** Whether costs come from many seeds. Scripts, and users who chose a run, get only that run. */
-  private boolean runsSeeds(Output output) {
-    boolean choseSeed = !given.isEmpty() && arguments.settings().contains(Settings.SEED.flag());
-    boolean choseOnlyChallenge =
-        challenge.isPresent() && arguments.words().size() == 2; // the flag and its value
-    return (!isOneScenario || choseOnlyChallenge) && !isReal() && !output.json() && !choseSeed;
-  }
-
   /** Measures each program's costs in a challenge. Returns no runs if the user stops it. */
   private Map<ComparedProgram, ProgramSweep> sweep(Lineup lineup, String id, StopSignal stop)
       throws InterruptedException {
@@ -265,7 +274,8 @@ public record Comparison(
     System.out.println(
         isOneScenario ? Lines.wrapped(status.text()) : Overview.wrapped(status.text()));
     for (ProgramSweep failed : ran.troubled()) {
-      failed.first(Verdict.INVALID).map(SweepTable::failure).ifPresent(System.out::print);
+      String name = failed.name() + ": ";
+      failed.first(Verdict.INVALID).ifPresent(it -> System.out.print(SweepTable.failure(name, it)));
     }
     printEnd(page, ran.sweeps.isEmpty());
     System.out.println(

@@ -12,7 +12,6 @@ import glomers.workbench.scenario.Targets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -171,8 +170,7 @@ public final class ComparisonPage {
   private static Map<String, Object> run(ComparedRun run, Lesson lesson) {
     Map<String, Object> sent = new LinkedHashMap<>();
     for (TrafficSeries.Kind kind : TrafficSeries.Kind.values()) {
-      long count = Arrays.stream(run.traffic().counts(kind)).sum();
-      sent.put(kind.name().toLowerCase(Locale.ROOT), count);
+      sent.put(kind.name().toLowerCase(Locale.ROOT), run.traffic().total(kind));
     }
     Map<String, Object> map = new LinkedHashMap<>(run.json());
     if (run.row().outcome().targets().isPresent()) { // these may differ from the JSON's targets

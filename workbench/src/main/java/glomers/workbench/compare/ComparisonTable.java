@@ -152,7 +152,7 @@ public final class ComparisonTable {
    * if there is none.
    */
   public static String why(Row row) {
-    String cause = (isUnexplained(row) ? " even though " : ": ") + cause(row);
+    String cause = cause(row, ": ", " even though ");
     return why(row, it -> missing(it) + (threw(row) ? " (finding: exception)" : "") + cause);
   }
 
@@ -179,7 +179,7 @@ public final class ComparisonTable {
 
   /** Returns a row's problem for the grid, whose cell already counts the missing values. */
   static String reason(Row row) {
-    String cause = (isUnexplained(row) ? "values are missing even though " : "") + cause(row);
+    String cause = cause(row, "", "values are missing even though ");
     return shortened(why(row, missing -> cause + (threw(row) ? " (finding: exception)" : "")));
   }
 
@@ -200,33 +200,34 @@ public final class ComparisonTable {
         : values.size() + " values are missing";
   }
 
-  /** Whether the nodes sent messages, and neither a crash nor a dropped request explains a loss. */
-  private static boolean isUnexplained(Row row) {
-    return row.outcome.net().servers().sent() > 0
-        && new Crashes(row.outcome.injectedFaults()).faults().isEmpty()
-        && row.retries.stopped() == 0;
-  }
-
-  private static String cause(Row row) {
+  /**
+   * Describes what happened to the messages.
+   *
+   * @param because the words before a description that explains missing values
+   * @param although the words before one that does not
+   */
+  private static String cause(Row row, String because, String although) {
     if (row.outcome.net().servers().sent() == 0) {
-      return "the nodes never send messages to each other";
+      return because + "the nodes never send messages to each other";
     }
     long stopped = row.retries.stopped();
     long replies = row.retries.stoppedReplies();
     int crashes = new Crashes(row.outcome.injectedFaults()).faults().size();
     if (crashes > 0) {
-      return "the run had %s and %s"
-          .formatted(
-              crashes == 1 ? "1 crash" : crashes + " crashes",
-              Phrases.count(stopped + replies, "dropped message"));
+      return because
+          + "the run had %s and %s"
+              .formatted(
+                  crashes == 1 ? "1 crash" : crashes + " crashes",
+                  Phrases.count(stopped + replies, "dropped message"));
     }
     if (stopped + replies == 0) {
-      return "the network dropped no messages";
+      return although + "the network dropped no messages";
     }
     if (stopped == 0) {
-      return "the network dropped only " + Phrases.count(replies, "reply");
+      return although + "the network dropped only " + Phrases.count(replies, "reply");
     }
-    return Phrases.count(stopped, "message")
+    return because
+        + Phrases.count(stopped, "message")
         + (row.outcome.hasCopies() ? " (counting duplicates)" : "")
         + (stopped == 1 ? " was dropped" : " were dropped")
         // An exception may have ended the retries, and then their number misleads.

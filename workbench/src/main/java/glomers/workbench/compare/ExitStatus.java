@@ -41,12 +41,21 @@ record ExitStatus(Verdict verdict, String text) {
    * Judges a comparison with one seed by the runs that count, except those that a lesson excuses.
    *
    * @param about names these runs
+   * @param namesSeed whether other seeds ran, too, which the count leaves out
    */
-  static ExitStatus ofOneSeed(String about, List<Row> counted, List<Lesson> lessons) {
+  static ExitStatus ofOneSeed(
+      String about, List<Row> counted, List<Lesson> lessons, boolean namesSeed) {
     List<Row> rows = new ArrayList<>(counted);
     rows.removeAll(lessons.stream().flatMap(Lesson::excused).toList());
     Stream<Verdict> verdicts = rows.stream().map(row -> row.outcome().verdict());
-    return new ExitStatus(verdicts.reduce(Verdict.VALID, Verdict::and), text(about, rows));
+    return new ExitStatus(
+        verdicts.reduce(Verdict.VALID, Verdict::and), text(about, rows, namesSeed));
+  }
+
+  /** Counts the seeds of the costs instead, if their scenario is the only one. */
+  ExitStatus countingSeeds(String about, List<ProgramSweep> counted) {
+    Stream<ProgramSweep> failed = counted.stream().filter(it -> it.summary().failures() > 0);
+    return new ExitStatus(verdict, text(about, counted) + notValid(failed.map(ProgramSweep::name)));
   }
 
   /** Words the verdict on our parts in their own challenges. */
@@ -89,32 +98,41 @@ record ExitStatus(Verdict verdict, String text) {
    */
   static ExitStatus ofSweep(List<ProgramSweep> counted, boolean isAll, Optional<String> hung) {
     Verdict atBest = hung.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
-    long runs = counted.stream().mapToLong(it -> it.summary().runs()).sum();
-    long failures = counted.stream().mapToLong(it -> it.summary().failures()).sum();
     String names = counted.stream().map(ProgramSweep::name).collect(Collectors.joining(", "));
     String end = hung.map(name -> " (stopped early because " + name + " hangs)").orElse("");
     return new ExitStatus(
         counted.stream().map(it -> it.summary().verdict()).reduce(atBest, Verdict::and),
-        "Verdict for %s: %s of %s valid%s"
-            .formatted(
-                isAll ? "all programs" : names, runs - failures, Phrases.count(runs, "run"), end));
+        text(isAll ? "all programs" : names, counted) + end);
+  }
+
+  private static String notValid(Stream<String> names) {
+    String all = names.collect(Collectors.joining(", "));
+    return all.isEmpty() ? "" : " (not valid: " + all + ")";
   }
 
   /** One line: the rows that decide, and those of them that are not valid. */
-  private static String text(String about, List<Row> rows) {
+  private static String text(String about, List<Row> rows, boolean namesSeed) {
     List<Row> others =
         rows.stream().filter(row -> row.outcome().verdict() != Verdict.VALID).toList();
     boolean oneScenario = rows.stream().map(Row::settings).distinct().count() <= 1;
-    String names =
+    Stream<String> names =
         others.stream()
             .map(
                 row ->
                     oneScenario
                         ? row.name()
-                        : row.name() + " in " + Lesson.column("", row.settings()))
-            .collect(Collectors.joining(", "));
-    String count = others.isEmpty() ? "" : " (not valid: " + names + ")";
-    return "Verdict for %s: %s of %s valid%s"
-        .formatted(about, rows.size() - others.size(), Phrases.count(rows.size(), "run"), count);
+                        : row.name() + " in " + Lesson.column("", row.settings()));
+    String seed = namesSeed ? " with seed " + rows.get(0).outcome().scenario().seed() : "";
+    return text(about, rows.size(), others.size()) + seed + notValid(names);
+  }
+
+  private static String text(String about, List<ProgramSweep> sweeps) {
+    long runs = sweeps.stream().mapToLong(it -> it.summary().runs()).sum();
+    return text(about, runs, sweeps.stream().mapToLong(it -> it.summary().failures()).sum());
+  }
+
+  private static String text(String about, long runs, long failures) {
+    return "Verdict for %s: %s of %s valid"
+        .formatted(about, runs - failures, Phrases.count(runs, "run"));
   }
 }

@@ -54,15 +54,18 @@ public final class SweepTable {
       program
           .first(Verdict.INVALID)
           .or(() -> program.first(Verdict.UNKNOWN))
-          .map(SweepTable::failure)
+          .map(run -> failure("", run))
           .ifPresent(table::append);
     }
     return table + "\n" + LEGEND;
   }
 
-  /** Formats a failed run's seed and summary, and the command that repeats it. */
-  static String failure(SeedResult run) {
-    return new Row("seed " + run.seed(), run.summary())
+  /**
+   * Formats a failed run's seed and summary, and the command that repeats it. The summary follows
+   * {@code prefix}.
+   */
+  static String failure(String prefix, SeedResult run) {
+    return new Row("seed " + run.seed(), prefix + run.summary())
         + "\n"
         + Row.repeating(run.command())
         + "\n";
