@@ -317,11 +317,16 @@ public final class ProgramGuard {
     return node;
   }
 
-  /** Code of the program prints. Called on the simulation's thread. */
+  /**
+   * Code of the program prints. Called on the simulation's thread. Drops the output of a call that
+   * must end instead of throwing, because an error would leave the text in the buffer of the shared
+   * {@code PrintStream}, where the next caller would find it.
+   */
   void print(byte[] bytes, int offset, int length, boolean toStdout) {
-    checkUse();
-    hasPrinted = true;
-    (toStdout ? stdout : stderr).add(bytes, offset, length);
+    if (!isHalted && !around.orElse(this).watchdog.isAbandoned()) {
+      hasPrinted = true;
+      (toStdout ? stdout : stderr).add(bytes, offset, length);
+    }
   }
 
   private Overrun overrun(String limit) {

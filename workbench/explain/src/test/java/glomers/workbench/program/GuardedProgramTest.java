@@ -107,6 +107,18 @@ class GuardedProgramTest {
   }
 
   @Test
+  void what_a_halted_handler_prints_does_not_appear_later() throws Exception {
+    for (String text : List.of("late", "later, and longer")) {
+      simulate(
+          "try { new CompletableFuture<Long>().join(); } finally { System.err.println(\"%s\"); }"
+              .formatted(text),
+          "");
+    }
+    simulate("System.err.println(\"next\");", "");
+    assertThat(log).isNotEmpty().containsOnly("next");
+  }
+
+  @Test
   void a_null_future_is_not_a_blocking_call() throws Exception {
     assertThat(simulate("CompletableFuture<Long> none = null; none.join();", "").completed())
         .isTrue();
