@@ -77,17 +77,19 @@ final class GlomersSteps {
                               "Which fields do your handlers share, and what happens if two"
                                   + " handlers use the same field at once?",
                               "While one handler iterates over a list, what other code can change"
-                                  + " that list?"))
+                                  + " that list?",
+                              "Each client numbers its own requests, so two requests may have the"
+                                  + " same msg_id."))
                       .withJavaHint(
                           "Read about synchronized and the collections in java.util.concurrent."
                               + " Which lines must run as one atomic step?"),
                   Check.All.of(
                       MistakeCheck.race(Sharing.CLIENTS),
+                      MistakeCheck.interleaving(Sharing.CLIENTS),
                       new ScenarioCheck(
-                          0,
-                          seed -> Scenarios.rush(),
-                          List.of(RealRun.of(Scenarios.rush()).with(Trait.ALONE))),
-                      MistakeCheck.interleaving(Sharing.CLIENTS)))
+                          1,
+                          seed -> Scenarios.atOnce(),
+                          List.of(RealRun.of(Scenarios.rush()).with(Trait.ALONE)))))
               .about(FindingKind.DATA_RACE)
               .beyond("in which a single client sends one request at a time", failure -> true),
           Step.solving(
@@ -248,7 +250,12 @@ final class GlomersSteps {
                           "A node may receive messages from a peer that it can't reach.",
                           "A paused node does not notice the pause. When the node resumes, which of"
                               + " its assumptions are out of date?")),
-                  check(40, Scenarios::faults, Scenarios.faultsShortly(), Scenarios.slowPeer()))
+                  check(
+                      40,
+                      Scenarios::faults,
+                      Scenarios.faultsShortly(),
+                      Scenarios.slowPeer(),
+                      Scenarios.lateReplies()))
               .beyond("in which partitions are the only faults", StepFailure::isLoss),
           Step.solving(
               Challenge.C3C,

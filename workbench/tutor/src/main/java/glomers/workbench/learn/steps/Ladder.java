@@ -126,8 +126,8 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
     ALL.stream().filter(this::skips).forEach(next -> fatal.addAll(next.kinds()));
     fatal.removeAll(others);
     others.addAll(fatal);
-    return new StepJudge(
-        others, later, step.extra().isEmpty() ? fatal : Set.of(), step.solves(step.challenge()));
+    boolean isChallenge = step.solves(step.challenge()) || step.challenge().targets().isPresent();
+    return new StepJudge(others, later, step.extra().isEmpty() ? fatal : Set.of(), isChallenge);
   }
 
   private static List<String> ids() {

@@ -273,6 +273,20 @@ public final class Scenarios {
         .build();
   }
 
+  /**
+   * A link is cut in one direction while values flow. Replies to earlier messages still arrive, so
+   * a program loses values if its replies don't say what they acknowledge.
+   */
+  static Scenario lateReplies() {
+    List<ScheduledOperation> operations = new ArrayList<>();
+    for (long value = 0; value < 12; value++) {
+      operations.add(ScheduledOperation.broadcast(Scenario.millis(70 * value), "n0", 100 + value));
+    }
+    Fault cut = Fault.cut(FaultKind.ONE_WAY, List.of(new Link("n0", "n1")));
+    ScheduledFault fault = new ScheduledFault(Scenario.millis(500), Scenario.millis(1500), cut);
+    return written(2, operations, List.of(fault)).latency(100).build();
+  }
+
   /** The first nodes of a cluster are cut off from the others. */
   static Fault cutOff(int first, int nodes) {
     List<String> names = NodeNames.numbered(nodes);
