@@ -1,7 +1,6 @@
 package glomers.workbench.explain;
 
 import glomers.workbench.checker.SetFull;
-import glomers.workbench.finding.FindingKind;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.MessageColumns;
@@ -139,7 +138,7 @@ public final class Explainer {
             : diagnosis.whyNotAtTheEnd(lacking, end.showing(value));
     Optional<Transmission> givenUp =
         lacking.stream().flatMap(node -> own.givenUp(node).stream()).findFirst();
-    if (givenUp.isPresent() && !outcome.has(FindingKind.UNKNOWN_FAULT)) {
+    if (givenUp.isPresent()) {
       SharedMsgId.of(value, givenUp.get(), messages).ifPresent(why::add);
     }
     lateValues.getOrDefault(value, List.of()).forEach(sentence -> why.add(Fact.of(sentence)));

@@ -15,7 +15,8 @@ import java.util.Set;
 /**
  * Detects a reused {@code msg_id} that may have made a node stop retrying a lost request. For
  * example, n0 sends id 7 to both n1 and n2, and mistakes n2's reply for n1's. A node may also reuse
- * an id after a crash.
+ * an id after a crash. The sentences state only the reuse, because the messages don't show whether
+ * the program would otherwise have retried.
  */
 final class SharedMsgId {
   private final long value;
@@ -85,7 +86,7 @@ final class SharedMsgId {
     both.retainAll(repliers.getOrDefault(id, Set.of()));
     return both.contains(lost.dest())
         ? Optional.of(
-                "%s sent %s another request with the same msg_id, %s, and %2$s replied to it. Perhaps %1$s matched that reply to the lost request."
+                "%s sent %s another request with the same msg_id, %s, and %2$s replied to it. The id alone does not show which request the reply answers."
                     .formatted(lost.src(), lost.dest(), id))
             .filter(sentence -> deliveredIds.contains(id))
             .map(Fact::of)
@@ -94,14 +95,7 @@ final class SharedMsgId {
             .map(
                 other ->
                     Fact.of(
-                        "%s's messages to %s and %s had the same msg_id, %s, and %s replied. Perhaps %s counted that as a reply from %s, too."
-                            .formatted(
-                                lost.src(),
-                                lost.dest(),
-                                other,
-                                id,
-                                other,
-                                lost.src(),
-                                lost.dest())));
+                        "%s's messages to %s and %s had the same msg_id, %s, and %3$s replied."
+                            .formatted(lost.src(), lost.dest(), other, id)));
   }
 }

@@ -186,7 +186,7 @@ class StuckValueTest {
 
   /** The answer of n2 has the id that the lost message to n1 had. */
   @Test
-  void an_answer_of_another_node_may_have_counted_if_requests_shared_a_msg_id() throws Exception {
+  void a_msg_id_that_another_node_answered_is_named_without_a_guess() throws Exception {
     for (boolean isShared : List.of(false, true)) {
       String ofAnother = isShared ? "1" : "2";
       HandMade test =
@@ -200,6 +200,7 @@ class StuckValueTest {
               .end()
               .read("n1", 9000);
 
+      assertThat(test.why(7, directory).toString()).doesNotContain("Perhaps"); // it may never retry
       assertGolden("id-shared-with-peer-" + isShared, test.why(7, directory));
     }
   }
