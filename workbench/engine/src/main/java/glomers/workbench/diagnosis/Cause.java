@@ -38,8 +38,19 @@ record Cause(Kind kind, String sentence, Form form, long delayNanos) {
     IDLE
   }
 
-  /** Infers the most likely cause from an observation. */
+  /**
+   * Infers the most likely cause from an observation. If the machine was busy, that replaces any
+   * guess about why a running process was silent.
+   */
   static Cause of(Observation observation) {
+    Cause cause = infer(observation);
+    boolean wasRunning = cause.kind == Kind.SPINNING || cause.kind == Kind.SLOW;
+    String busy = "This machine is busy: the node spent most of its time waiting for a processor.";
+    String sentence = wasRunning && observation.wasStarved() ? busy : cause.sentence;
+    return new Cause(cause.kind, sentence, cause.form, cause.delayNanos);
+  }
+
+  private static Cause infer(Observation observation) {
     if (!observation.replies().isEmpty()) {
       boolean awaitedInput =
           observation.wasIdle()

@@ -56,7 +56,9 @@ record Observation(
     /** The process logged that a handler was still running after STDIN was closed. */
     SLOW_HANDLER,
     /** The source code shows that the program buffers its output and never flushes it. */
-    NEVER_FLUSHES
+    NEVER_FLUSHES,
+    /** The workbench and all its nodes used less than half of the machine's processor time. */
+    LITTLE_CPU
   }
 
   boolean has(Sign sign) {
@@ -76,6 +78,11 @@ record Observation(
     return !wasBusy()
         && (waitedNanos > NANOS / 2
             || Collections.frequency(samples, Activity.RUNNING) > MAX_RUNNING_SAMPLES);
+  }
+
+  /** Whether other programs kept the process waiting for longer than it ran. */
+  boolean wasStarved() {
+    return has(Sign.LITTLE_CPU) && !wasIdle() && waitedNanos > cpuNanos;
   }
 
   /** Whether the process used almost no processor time, and was not waiting to run. */

@@ -97,7 +97,7 @@ public final class PostMortem {
     if (cases.isEmpty()) {
       conclude();
     } else {
-      look(Observation.NANOS / LOOK_NANOS);
+      look(Observation.NANOS / LOOK_NANOS, cpuShortfall());
     }
   }
 
@@ -115,14 +115,25 @@ public final class PostMortem {
    * Each look schedules the next. Otherwise, after a stall of the workbench, all would be overdue,
    * and STDIN would be closed before a reply is handled that the node wrote long ago.
    */
-  private void look(long times) {
+  private void look(long times, double shortfallAtStart) {
     cases.values().forEach(Case::look);
     if (times > 0) {
-      loop.after(LOOK_NANOS, () -> look(times - 1));
+      loop.after(LOOK_NANOS, () -> look(times - 1, shortfallAtStart));
     } else {
+      boolean usedLittle = cpuShortfall() > shortfallAtStart;
+      cases.values().forEach(one -> one.note(Sign.LITTLE_CPU, usedLittle));
       cases.values().forEach(Case::endInput);
       awaitOutput(OUTPUT_NANOS / LOOK_NANOS);
     }
+  }
+
+  /**
+   * Returns a counter that grows while the workbench and its nodes use less than half of the
+   * machine's processor time, and shrinks while they use more.
+   */
+  private double cpuShortfall() {
+    double half = loop.now() / 2.0 * Runtime.getRuntime().availableProcessors();
+    return half - ProcessTree.of(ProcessHandle.current()).cpuNanos().orElse(0);
   }
 
   private void awaitOutput(long times) {

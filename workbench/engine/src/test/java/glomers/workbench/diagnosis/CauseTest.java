@@ -98,6 +98,22 @@ class CauseTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "60, 440, LITTLE_CPU, true",
+    "40, 460, LITTLE_CPU, true",
+    "100, 400, STARTED, false", // the nodes themselves use the processors
+    "490, 10, LITTLE_CPU, false" // one node spins, and the other processors are idle
+  })
+  void a_busy_machine_is_named_but_changes_no_verdict(
+      long used, long waited, String fact, boolean isNamed) {
+    Cause cause = Cause.of(seen(used, waited, "RUNNING", fact));
+    assertThat(cause.sentence().contains("machine is busy")).isEqualTo(isNamed);
+    assertThat(cause.sentence().contains("infinite loop")).isEqualTo(!isNamed);
+    assertThat(cause.delayNanos())
+        .isEqualTo(Cause.of(seen(used, waited, "RUNNING", "")).delayNanos());
+  }
+
+  @ParameterizedTest
   @CsvSource({"STARTED ENDED", "SPOKE ENDED"})
   void no_buffer_is_suspected_if_a_node_that_ended_has_sent_a_message(String facts) {
     assertThat(Cause.of(seen(0, 0, "READING", facts)).sentence())
