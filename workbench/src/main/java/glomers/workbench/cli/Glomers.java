@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,7 +64,7 @@ public final class Glomers implements Runnable {
           MaelstromCommand.class,
           ManualCommand.class,
           HelpCommand.class,
-          AutoComplete.GenerateCompletion.class);
+          CompletionCommand.class);
 
   @Spec private CommandSpec command;
 

@@ -169,6 +169,12 @@ class HelpTest {
         .isEqualTo(completed + "\n");
   }
 
+  /** zsh expands no alias that the same {@code eval} defines, although {@code type} finds it. */
+  @Test
+  void the_completion_needs_no_alias() {
+    assertThat(completion).contains("bashcompinit").doesNotContainPattern("(?m)^ *alias ");
+  }
+
   private static String section(String help, String heading) {
     assertThat(help).containsOnlyOnce("\n" + heading + ":\n");
     return help.split("\n" + heading + ":\n")[1].split("\n\n")[0];

@@ -1,0 +1,24 @@
+package glomers.workbench.cli;
+
+import picocli.AutoComplete;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code glomers generate-completion}: prints a script that bash and zsh can both evaluate. */
+@Command(
+    name = "generate-completion",
+    description = "Prints a script that enables tab completion in bash or zsh.",
+    footerHeading = "%nExamples:%n",
+    footer = "  eval \"$(./glomers generate-completion)\"",
+    mixinStandardHelpOptions = true)
+final class CompletionCommand implements Runnable {
+  @Spec private CommandSpec command;
+
+  @Override
+  public void run() {
+    String script = AutoComplete.bash(command.root().name(), command.root().commandLine());
+    // In zsh, an alias takes effect only after the eval. The script also works without compopt.
+    System.out.println(script.replace("  alias compopt=complete\n", ""));
+  }
+}
