@@ -214,11 +214,9 @@ public final class ComparisonTable {
     long replies = row.retries.stoppedReplies();
     int crashes = new Crashes(row.outcome.injectedFaults()).faults().size();
     if (crashes > 0) {
-      return because
-          + "the run had %s and %s"
-              .formatted(
-                  crashes == 1 ? "1 crash" : crashes + " crashes",
-                  Phrases.count(stopped + replies, "dropped message"));
+      String dropped = Phrases.count(stopped + replies, "dropped message");
+      String crashed = crashes == 1 ? "1 crash" : crashes + " crashes";
+      return because + "the run had " + crashed + " and " + dropped;
     }
     if (stopped + replies == 0) {
       return although + "the network dropped no messages";

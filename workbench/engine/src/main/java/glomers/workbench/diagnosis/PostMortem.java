@@ -121,7 +121,7 @@ public final class PostMortem {
       loop.after(LOOK_NANOS, () -> look(times - 1, shortfallAtStart));
     } else {
       boolean usedLittle = cpuShortfall() > shortfallAtStart;
-      cases.values().forEach(one -> one.note(Sign.LITTLE_CPU, usedLittle));
+      cases.values().forEach(one -> one.note(Sign.LITTLE_CPU, usedLittle && one.isSteady));
       cases.values().forEach(Case::endInput);
       awaitOutput(OUTPUT_NANOS / LOOK_NANOS);
     }
@@ -200,6 +200,7 @@ public final class PostMortem {
     private ProcessTree tree; // at the last look
     private long used; // both negative until the input ends
     private long waited;
+    private boolean isSteady = true; // false if children come and go, whose time is not counted
     private Optional<String> child = Optional.empty();
     private String lastWords = ""; // before its threads were asked
 
@@ -238,6 +239,7 @@ public final class PostMortem {
         waited = -tree.waitedNanos();
       }
       boolean hasOneThread = language.filter(known -> known.has(Quirk.ONE_THREAD)).isPresent();
+      isSteady &= tree.equals(before);
       looks.add(tree.equals(before) ? tree.activity(hasOneThread) : Activity.RUNNING);
     }
 

@@ -318,12 +318,13 @@ public final class ProgramGuard {
   }
 
   /**
-   * Code of the program prints. Called on the simulation's thread. Drops the output of a call that
-   * must end instead of throwing, because an error would leave the text in the buffer of the shared
+   * Code of the program prints. Called on the simulation's thread. Drops the output of a halted
+   * call instead of throwing, because an error would leave the text in the buffer of the shared
    * {@code PrintStream}, where the next caller would find it.
    */
   void print(byte[] bytes, int offset, int length, boolean toStdout) {
-    if (!isHalted && !around.orElse(this).watchdog.isAbandoned()) {
+    if (!isHalted) {
+      endIfStopped(); // nothing else ends an abandoned loop that is in the JDK's code
       hasPrinted = true;
       (toStdout ? stdout : stderr).add(bytes, offset, length);
     }
