@@ -6,7 +6,6 @@ import glomers.workbench.text.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -111,10 +110,14 @@ class MaelstromFaultsTest {
   void a_pause_does_not_excuse_a_stray_print() throws Exception {
     unpack("pause");
     String entry =
-        "2027-01-02 19:29:20,000{GMT}\tWARN\t[n1 stdout] maelstrom.process: Error!\n"
-            + "java.lang.Error: not well-formed JSON:\ngot 4\nDid you mean\n";
+        """
+        2027-01-02 19:29:20,000{GMT}\tWARN\t[n1 stdout] maelstrom.process: Error!
+        java.lang.Error: not well-formed JSON:
+        got 4
+        Did you mean
+        """;
     Path log = run().resolve("jepsen.log");
-    Files.writeString(log, entry + Files.readString(log), StandardOpenOption.TRUNCATE_EXISTING);
+    Files.writeString(log, entry + Files.readString(log));
     assertThat(analyze()).contains("got 4", "(finding: malformed-line)", "n0 was paused");
   }
 
