@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,7 +40,11 @@ class GlossaryTest {
     assertThat(FINDING.matcher(section("Findings")).results())
         .extracting(entry -> entry.group(1) + ": " + entry.group(2))
         .containsExactlyElementsOf(
-            kinds.map(kind -> kind + ": " + whatFollows(kind)).distinct().sorted().toList());
+            kinds
+                .sorted(Comparator.comparing(FindingKind::toString))
+                .map(kind -> kind + ": " + whatFollows(kind))
+                .distinct()
+                .toList());
   }
 
   private static String whatFollows(FindingKind kind) {
