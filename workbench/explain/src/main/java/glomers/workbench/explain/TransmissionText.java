@@ -59,7 +59,7 @@ public final class TransmissionText {
         + ", and it was delivered at "
         + seconds(message.arrived())
         + slowed(message)
-        + stopped(message)
+        + receiverOutage(message)
         + ".";
   }
 
@@ -174,10 +174,9 @@ public final class TransmissionText {
   }
 
   /** Says that the receiver was paused or down. Maelstrom keeps messages until a node restarts. */
-  private String stopped(Transmission message) {
+  private String receiverOutage(Transmission message) {
     String node = message.dest();
     for (InjectedFault fault : faults.values()) {
-      long end = fault.endFor(node);
       if (fault.fault().paused().contains(node)
           && isIn(fault, message.arrived())
           && !crashes.endedPause(node, fault)) {
@@ -185,7 +184,7 @@ public final class TransmissionText {
       }
       if (fault.fault().crashed().contains(node)
           && fault.begin() < message.arrived()
-          && message.sent() < end) {
+          && message.sent() < fault.endFor(node)) {
         return ", but " + node + " was " + outage(fault, node);
       }
     }

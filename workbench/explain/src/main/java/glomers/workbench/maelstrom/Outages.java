@@ -82,7 +82,7 @@ final class Outages {
         .findFirst();
   }
 
-  /** Returns the last fault that may have stopped {@code node} at some time in an interval. */
+  /** Returns the last fault that may have affected {@code node} at some time in an interval. */
   Optional<InjectedFault> during(String node, long from, long to) {
     return faults.stream()
         .filter(

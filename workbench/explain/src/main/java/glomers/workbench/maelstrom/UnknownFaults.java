@@ -22,7 +22,7 @@ public final class UnknownFaults {
   /**
    * Returns a note that names these operations; empty if there are none.
    *
-   * @param hasJournal whether the messages are known. Only they link a client to a stopped node
+   * @param hasJournal whether the messages are known. Kills and pauses can be traced only with them
    */
   public static Optional<Finding> in(List<Operation> history, boolean hasJournal) {
     List<String> names =
