@@ -66,7 +66,7 @@ public final class NodeRuntime {
 
   /** Handles a message. An invalid request or a handler's exception is logged, not thrown. */
   public void receive(Message message) {
-    // The sender's record class may differ from ours, so convert a custom body to a map of fields.
+    // The sender's record class may differ from ours, so convert a custom body to JSON.
     Body body = MessageCodec.unbound(message.body());
     if (message.inReplyTo().isPresent()) {
       rpcs.answer(message.inReplyTo().getAsLong(), message.src(), body);

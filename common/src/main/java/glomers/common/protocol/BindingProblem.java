@@ -28,7 +28,7 @@ final class BindingProblem {
   static String of(JacksonException exception, Unbound body, JavaType record) {
     String name = "body";
     JavaType type = record;
-    Object value = body.fields();
+    Object value = MessageCodec.parse(body);
     String found = "";
     for (Iterator<Reference> path = exception.getPath().iterator(); path.hasNext(); ) {
       Reference step = path.next();

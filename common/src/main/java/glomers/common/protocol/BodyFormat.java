@@ -5,7 +5,6 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import tools.jackson.core.JsonGenerator;
 
@@ -15,10 +14,14 @@ import tools.jackson.core.JsonGenerator;
  */
 final class BodyFormat {
   /** The fields of a body that only the runtime sets. */
-  static final Set<String> RESERVED = Set.of("type", "msg_id", "in_reply_to");
+  private static final Set<String> RESERVED = Set.of("type", "msg_id", "in_reply_to");
 
   /** The predefined types that key-value stores use, too, with the field that only they have. */
   static final Map<String, String> OF_STORES = Map.of("read", "key", "read_ok", "value");
+
+  /** The predefined types that have fields to read. */
+  static final Set<String> WITH_FIELDS =
+      Set.of("init", "topology", "broadcast", "read_ok", "error");
 
   private static final ClassValue<String> TYPES =
       new ClassValue<>() {
@@ -30,28 +33,32 @@ final class BodyFormat {
 
   private BodyFormat() {}
 
-  /** The predefined body of a type; empty if there is none, or if it is the reply of a store. */
-  static Optional<Body> read(String type, Fields fields) throws MalformedMessageException {
-    return Optional.ofNullable(
-        switch (type) {
-          case "init" -> new Body.Init(fields.string("node_id"), fields.strings("node_ids"));
-          case "init_ok" -> new Body.InitOk();
-          case "topology" -> new Body.Topology(fields.stringLists("topology"));
-          case "topology_ok" -> new Body.TopologyOk();
-          case "broadcast" -> new Body.Broadcast(fields.number("message"));
-          case "broadcast_ok" -> new Body.BroadcastOk();
-          case "read" -> new Body.Read();
-          case "read_ok" ->
-              fields.values().containsKey("value") && !fields.values().containsKey("messages")
-                  ? null
-                  : new Body.ReadOk(fields.numbers("messages"));
-          case "error" -> new Body.Error(fields.smallNumber("code"), fields.optionalString("text"));
-          default -> null;
-        });
+  /** Reads a predefined body. Any other body, such as the reply of a store, stays JSON. */
+  static Body read(String type, Fields fields) throws MalformedMessageException {
+    return switch (type) {
+      case "init" -> new Body.Init(fields.string("node_id"), fields.strings("node_ids"));
+      case "init_ok" -> new Body.InitOk();
+      case "topology" -> new Body.Topology(fields.stringLists("topology"));
+      case "topology_ok" -> new Body.TopologyOk();
+      case "broadcast" -> new Body.Broadcast(fields.number("message"));
+      case "broadcast_ok" -> new Body.BroadcastOk();
+      case "read" -> new Body.Read();
+      case "read_ok" ->
+          fields.values().containsKey("value") && !fields.values().containsKey("messages")
+              ? unbound(type, fields)
+              : new Body.ReadOk(fields.numbers("messages"));
+      case "error" -> new Body.Error(fields.smallNumber("code"), fields.optionalString("text"));
+      default -> unbound(type, fields);
+    };
   }
 
-  /** Writes the fields of a body except its {@code type} and ids. */
-  static void write(Body body, JsonGenerator json) {
+  private static Unbound unbound(String type, Fields fields) {
+    fields.values().keySet().removeAll(RESERVED);
+    return new Unbound(type, JsonText.of(fields.values()));
+  }
+
+  /** Writes the fields of a predefined body except its {@code type} and ids. */
+  static void write(Predefined body, JsonGenerator json) {
     if (body instanceof Body.Init init) {
       json.writeStringProperty("node_id", init.nodeId());
       strings("node_ids", init.nodeIds(), json);
@@ -68,10 +75,6 @@ final class BodyFormat {
     } else if (body instanceof Body.Error error) {
       json.writeNumberProperty("code", error.code());
       json.writeStringProperty("text", error.text());
-    } else if (body instanceof Unbound unbound) {
-      JsonText.writeFields(unbound.fields(), json);
-    } else if (!(body instanceof Predefined)) {
-      RecordMapper.write(body, json);
     }
   }
 

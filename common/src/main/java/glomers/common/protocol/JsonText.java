@@ -1,11 +1,12 @@
 package glomers.common.protocol;
 
-import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.ByteArrayBuilder;
 
 /** Writes the values that {@link ObjectReader} reads. */
 final class JsonText {
@@ -13,22 +14,22 @@ final class JsonText {
 
   private JsonText() {}
 
-  /** A number that is not a {@code long}, as it was written. */
-  record OtherNumber(String text) {}
+  /** A value that is kept as it was written, such as a number that is not a {@code long}. */
+  record Raw(String text) {}
 
   /** A value as JSON. */
   static String of(Object value) {
-    StringWriter text = new StringWriter();
+    ByteArrayBuilder text = new ByteArrayBuilder();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
       write(value, json);
     }
-    return text.toString();
+    return new String(text.toByteArray(), StandardCharsets.UTF_8);
   }
 
-  static void write(Object value, JsonGenerator json) {
+  private static void write(Object value, JsonGenerator json) {
     if (value instanceof Map<?, ?> object) {
       json.writeStartObject();
-      writeFields(object, json);
+      object.forEach((name, field) -> write(field, json.writeName((String) name)));
       json.writeEndObject();
     } else if (value instanceof List<?> array) {
       json.writeStartArray();
@@ -36,23 +37,8 @@ final class JsonText {
       json.writeEndArray();
     } else if (value instanceof String string) {
       json.writeString(string);
-    } else if (value instanceof Long number) {
-      json.writeNumber(number);
-    } else if (value instanceof OtherNumber number) {
-      json.writeNumber(number.text);
-    } else if (value instanceof Boolean bool) {
-      json.writeBoolean(bool);
-    } else {
-      json.writeNull();
+    } else { // Java prints a long, a boolean and null as JSON does
+      json.writeRawValue(value instanceof Raw raw ? raw.text : String.valueOf(value));
     }
-  }
-
-  /** Writes the fields of an object whose start has been written. */
-  static void writeFields(Map<?, ?> object, JsonGenerator json) {
-    object.forEach(
-        (name, value) -> {
-          json.writeName((String) name);
-          write(value, json);
-        });
   }
 }

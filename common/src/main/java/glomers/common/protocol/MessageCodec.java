@@ -1,9 +1,7 @@
 package glomers.common.protocol;
 
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.json.JsonFactory;
@@ -45,7 +43,7 @@ public final class MessageCodec {
     if (line.length > MAX_LINE_BYTES) {
       throw new MalformedMessageException("longer than " + MAX_LINE_BYTES + " bytes");
     }
-    Fields envelope = new Fields("", readers.get().read(line));
+    Fields envelope = new Fields("", readers.get().read(line, 2));
     Fields body = envelope.object("body");
     return new Message(
         envelope.string("src"),
@@ -63,7 +61,7 @@ public final class MessageCodec {
   /** Reads a body without its message. What is not JSON is {@link Unreadable}. */
   public Body decodeBody(byte[] body) {
     try {
-      return body(new Fields("body.", readers.get().read(body)));
+      return body(new Fields("body.", readers.get().read(body, 1)));
     } catch (MalformedMessageException e) {
       return unreadable("", e);
     }
@@ -114,17 +112,20 @@ public final class MessageCodec {
     return read ? body : SHARED.decodeBody(SHARED.encodeBody(Message.send("", "", body)));
   }
 
+  /** Converts all fields of a body to Java values, so that an error can quote one of them. */
+  static Map<String, Object> parse(Unbound body) {
+    try {
+      return SHARED.readers.get().read(body.fields().getBytes(StandardCharsets.UTF_8), 0);
+    } catch (MalformedMessageException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
   private static Body body(Fields fields) {
     String type = "";
     try {
       type = fields.string("type");
-      Optional<Body> predefined = BodyFormat.read(type, fields);
-      if (predefined.isPresent()) {
-        return predefined.get();
-      }
-      Map<String, Object> own = new LinkedHashMap<>(fields.values());
-      own.keySet().removeAll(BodyFormat.RESERVED);
-      return new Unbound(type, own);
+      return BodyFormat.read(type, fields);
     } catch (MalformedMessageException e) {
       return unreadable(type, e);
     }

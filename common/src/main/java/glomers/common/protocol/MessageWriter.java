@@ -43,7 +43,11 @@ final class MessageWriter {
       if (message.inReplyTo().isPresent()) {
         json.writeNumberProperty("in_reply_to", message.inReplyTo().getAsLong());
       }
-      BodyFormat.write(message.body(), json);
+      if (message.body() instanceof Body.Predefined predefined) {
+        BodyFormat.write(predefined, json);
+      } else {
+        appendFields(RecordMapper.write(message.body()));
+      }
       if (message.msgId().isPresent()) { // last, as in Maelstrom's requests
         json.writeNumberProperty("msg_id", message.msgId().getAsLong());
       }
@@ -52,6 +56,14 @@ final class MessageWriter {
       json = newGenerator(); // the old one holds half a message
       bytes.reset();
       throw e;
+    }
+  }
+
+  /** Appends the fields of a JSON object to the body that is being written. */
+  private void appendFields(byte[] object) {
+    if (object[0] == '{' && object[1] != '}') {
+      json.writeRaw(',').flush();
+      bytes.write(object, 1, object.length - 2);
     }
   }
 

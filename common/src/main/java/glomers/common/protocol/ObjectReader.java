@@ -25,6 +25,9 @@ final class ObjectReader {
 
   private final JsonFactory json;
   private JsonParser parser;
+  private byte[] line;
+  private long lineOffset; // the parser counts from its first line
+  private int bodyDepth;
 
   ObjectReader(JsonFactory json) {
     this.json = json;
@@ -33,11 +36,17 @@ final class ObjectReader {
 
   /**
    * The fields of a line's object, as Java values: maps, lists, strings, booleans, null and longs.
-   * Any other number is a {@link JsonText.OtherNumber}. Of two fields with the same name, the last
-   * one counts.
+   * Any other number stays {@link JsonText.Raw}. So do the lists and objects in the body of a
+   * program's own message, because only its record says what they should become. Of two fields with
+   * the same name, the last one counts.
+   *
+   * @param bodyDepth 1 if the line is a body, 2 if it is a message, and 0 to convert everything
    */
-  Map<String, Object> read(byte[] line) throws MalformedMessageException {
+  Map<String, Object> read(byte[] line, int bodyDepth) throws MalformedMessageException {
     requireUtf8(line);
+    this.line = line;
+    lineOffset = parser.currentLocation().getByteOffset();
+    this.bodyDepth = bodyDepth;
     try {
       ByteArrayFeeder feeder = (ByteArrayFeeder) parser.nonBlockingInputFeeder();
       feeder.feedInput(line, 0, lengthWithoutSpace(line));
@@ -92,11 +101,24 @@ final class ObjectReader {
 
   private Map<String, Object> object() {
     Map<String, Object> object = new LinkedHashMap<>();
+    boolean isBody = parser.streamReadContext().getNestingDepth() == bodyDepth;
     while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = parser.currentName();
-      object.put(name, value(parser.nextToken()));
+      JsonToken token = parser.nextToken();
+      Object type = isBody && token.isStructStart() ? object.get("type") : null;
+      boolean isOwn = type instanceof String && !BodyFormat.WITH_FIELDS.contains(type);
+      object.put(name, isOwn ? raw() : value(token));
     }
     return object;
+  }
+
+  /** Skips the list or object that has just begun, and returns its text. */
+  private JsonText.Raw raw() {
+    long before = parser.currentLocation().getByteOffset() - 1;
+    int length = (int) (parser.skipChildren().currentLocation().getByteOffset() - before);
+    int byteOrderMark = line[0] < 0 ? 3 : 0; // the parser does not count it
+    int begin = (int) (before - lineOffset) + byteOrderMark;
+    return new JsonText.Raw(new String(line, begin, length, StandardCharsets.UTF_8));
   }
 
   private List<Object> array() {
@@ -114,17 +136,16 @@ final class ObjectReader {
       case START_OBJECT -> object();
       case START_ARRAY -> array();
       case VALUE_STRING -> parser.getString();
-      case VALUE_NUMBER_INT ->
-          switch (parser.getNumberType()) {
-            case INT, LONG -> parser.getLongValue();
-            default -> new JsonText.OtherNumber(parser.getString()); // it does not fit a long
-          };
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case VALUE_NULL -> null;
       case NOT_AVAILABLE ->
           throw new UnexpectedEndOfInputException(parser, token, "the line ends too early");
-      default -> new JsonText.OtherNumber(parser.getString());
+      default ->
+          switch (parser.getNumberType()) {
+            case INT, LONG -> parser.getLongValue();
+            default -> new JsonText.Raw(parser.getString());
+          };
     };
   }
 

@@ -3,17 +3,15 @@ package glomers.common.protocol;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.CoercionAction;
@@ -75,7 +73,7 @@ public final class RecordMapper {
     BodyFormat.require(
         !BodyFormat.OF_STORES.containsKey(BodyFormat.type(type)),
         type.getSimpleName() + " is a key-value store message, so it can't have a handler");
-    read(new Unbound("", Map.of()), type); // most records can't be read without fields
+    read(new Unbound("", "{}"), type); // most records can't be read without fields
   }
 
   /** Clears Jackson's caches, which keep a finished program's classes and static fields alive. */
@@ -83,21 +81,20 @@ public final class RecordMapper {
     JSON.clearCaches();
   }
 
-  /** Writes a record's fields into an object whose start has been written. */
-  static void write(Body body, JsonGenerator json) {
-    JsonNode tree;
+  /**
+   * Returns the fields of a program's own message as a JSON object in UTF-8.
+   *
+   * @throws IllegalArgumentException if the record can't be written
+   */
+  public static byte[] write(Body body) {
     try {
-      tree = JSON.valueToTree(body);
+      return body instanceof Unbound unbound
+          ? unbound.fields().getBytes(StandardCharsets.UTF_8)
+          : JSON.writeValueAsBytes(body);
     } catch (JacksonException e) {
       throw new IllegalArgumentException(
           body.getClass().getSimpleName() + " can't be written as JSON", e);
     }
-    tree.properties()
-        .forEach(
-            field -> {
-              json.writeName(field.getKey());
-              JSON.writeValue(json, field.getValue());
-            });
   }
 
   /**
@@ -108,7 +105,7 @@ public final class RecordMapper {
    */
   public static Body read(Unbound body, Class<? extends Body> type) {
     try {
-      return JSON.readValue(JsonText.of(body.fields()), type);
+      return JSON.readValue(write(body), type);
     } catch (JacksonException e) {
       if (!isFaultOfType(e)) {
         String text = BindingProblem.of(e, body, JSON.constructType(type));

@@ -13,7 +13,6 @@ import glomers.common.testing.FakeEnvironment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +52,7 @@ class OwnMessageNodeTest {
     node.on(Gossip.class, request -> handled.add(request));
     Message record = Message.request("n1", "n0", 7, new Gossip(List.of(1L)));
     runtime.receive(record);
-    runtime.receive(record.withBody(gossip(List.of(1L))));
+    runtime.receive(record.withBody(gossip("[1]")));
     Request<Gossip> request = new Request<>("n1", "n0", record.msgId(), new Gossip(List.of(1L)));
     assertThat(handled).containsExactly(request, request);
   }
@@ -81,15 +80,15 @@ class OwnMessageNodeTest {
     Message request = rpc();
     runtime.receive(Message.reply("n1", "n0", id(request), new GossipOk(1)));
     runtime.receive(
-        Message.reply("n1", "n0", id(rpc()), new Unbound("gossip_ok", Map.of("count", 2L))));
+        Message.reply("n1", "n0", id(rpc()), new Unbound("gossip_ok", "{\"count\":2}")));
     assertThat(handled).containsExactly(new GossipOk(1), new GossipOk(2));
     assertThat(runtime.pendingRpcs()).isZero();
   }
 
   @Test
   void an_answer_with_a_wrong_field_or_of_another_type_fails_the_rpc_and_says_why() {
-    runtime.receive(Message.reply("n1", "n0", id(rpc()), new Unbound("gossip_ok", Map.of())));
-    runtime.receive(Message.reply("n1", "n0", id(rpc()), gossip(List.of())));
+    runtime.receive(Message.reply("n1", "n0", id(rpc()), new Unbound("gossip_ok", "{}")));
+    runtime.receive(Message.reply("n1", "n0", id(rpc()), gossip("[]")));
     runtime.receive(Message.reply("n1", "n0", id(rpc()), new BroadcastOk()));
     runtime.receive(Message.reply("n1", "n0", id(rpc()), new Body.Error(11, "busy")));
     assertThat(handled)
@@ -104,10 +103,10 @@ class OwnMessageNodeTest {
 
   @Test
   void a_request_of_an_unknown_type_or_with_a_wrong_field_is_refused() {
-    runtime.receive(Message.request("c1", "n0", 1, gossip(List.of(1L))));
+    runtime.receive(Message.request("c1", "n0", 1, gossip("[1]")));
     runtime.receive(Message.request("c1", "n0", 2, new Gossip(List.of(1L))));
     node.on(Gossip.class, request -> handled.add(request));
-    runtime.receive(Message.request("c1", "n0", 3, gossip("7")));
+    runtime.receive(Message.request("c1", "n0", 3, gossip("\"7\"")));
     runtime.receive(Message.request("c1", "n0", 4, new Broadcast(7)));
     Body.Error unknown = new Body.Error(10, "no handler for gossip");
     String wrong = "body.messages must be a list of whole numbers, but is \"7\"";
@@ -149,7 +148,7 @@ class OwnMessageNodeTest {
   @Test
   void a_record_that_jackson_can_not_create_is_a_crash_and_the_node_continues() {
     node.on(Drawing.class, request -> handled.add(request));
-    Map<String, Object> fields = Map.of("shapes", List.of(Map.of()));
+    String fields = "{\"shapes\":[{}]}";
     Message drawing = Message.request("n1", "n0", 7, new Unbound("drawing", fields));
     runtime.receive(drawing);
     String text =
@@ -203,7 +202,7 @@ class OwnMessageNodeTest {
     return request.msgId().orElseThrow();
   }
 
-  private static Body gossip(Object messages) {
-    return new Unbound("gossip", Map.of("messages", messages));
+  private static Body gossip(String messages) {
+    return new Unbound("gossip", "{\"messages\":" + messages + "}");
   }
 }

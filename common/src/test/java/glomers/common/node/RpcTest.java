@@ -16,7 +16,6 @@ import glomers.common.testing.FakeEnvironment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,7 +187,7 @@ class RpcTest {
   @Test
   void a_peer_that_invents_types_does_not_fill_the_log() {
     for (int i = 0; i < 1000; i++) {
-      answer(rpc(new Broadcast(i)), new Unbound("type_" + i, Map.of()));
+      answer(rpc(new Broadcast(i)), new Unbound("type_" + i, "{}"));
     }
     assertThat(environment.log()).hasSize(100);
   }

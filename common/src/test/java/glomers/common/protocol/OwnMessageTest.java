@@ -210,7 +210,7 @@ class OwnMessageTest {
     Body wire = MessageCodec.unbound(gossip);
     pending.clear();
     assertThat(sent).isEqualTo(new Gossip(List.of(1L)));
-    assertThat(wire).isEqualTo(new Unbound("gossip", Map.of("messages", List.of(1L))));
+    assertThat(wire).isEqualTo(new Unbound("gossip", "{\"messages\":[1]}"));
     Gossip first = (Gossip) RecordMapper.read((Unbound) wire, Gossip.class);
     first.messages().add(2L);
     assertThat(RecordMapper.read((Unbound) wire, Gossip.class)).isEqualTo(sent);
@@ -304,11 +304,40 @@ class OwnMessageTest {
         "{'src':'n1','dest':'n0','body':{'type':'x','in_reply_to':7,'a':[1.50,1e2,null,true,'s'],"
             + "'b':{'c':-1}}}";
     Message message = codec.decode(json(line));
-    assertThat(((Unbound) message.body()).fields().keySet()).isEqualTo(Set.of("a", "b"));
+    assertThat(((Unbound) message.body()).fields().replace('"', '\''))
+        .isEqualTo("{'a':[1.50,1e2,null,true,'s'],'b':{'c':-1}}");
     assertThat(encoded(message)).isEqualTo(line);
     assertThat(MessageCodec.text(message.body()).replace('"', '\''))
         .isEqualTo("{'type':'x','a':[1.50,1e2,null,true,'s'],'b':{'c':-1}}");
     assertThat(message.body()).isEqualTo(codec.decode(json(line)).body());
+  }
+
+  /** One parser reads all lines, so each line is read twice. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'src':'é','dest':'n0','body':{'type':'gossip','messages':[1,2],'more':{'a':[']']}}}",
+        "{'body':{'messages':[1,2],'type':'gossip'},'src':'n1','dest':'n0'}",
+        " {'type':'x', 'src':'n1', 'dest':'n0', 'body': {'type':'gossip', 'messages': [ 1, 2 ] } }\r",
+        "{'src':'n1','dest':'n0','body':{'type':'gossip','messages':['x'],'messages':[1,2]}}"
+      })
+  void a_list_is_found_wherever_it_stands_in_the_line(String line) throws Exception {
+    for (int i = 0; i < 2; i++) {
+      assertThat(RecordMapper.read((Unbound) codec.decode(json(line)).body(), Gossip.class))
+          .isEqualTo(new Gossip(List.of(1L, 2L)));
+    }
+  }
+
+  @Test
+  void a_byte_order_mark_does_not_shift_a_list() {
+    assertThat(read("\uFEFF{'type':'gossip','messages':[1,2]}", Gossip.class))
+        .isEqualTo(new Gossip(List.of(1L, 2L)));
+  }
+
+  @Test
+  void the_lists_of_a_programs_own_message_are_not_converted_before_they_are_bound() {
+    assertThat(codec.decodeBody(json("{'type':'gossip','messages':[1, 2]}")))
+        .isEqualTo(new Unbound("gossip", "{\"messages\":[1, 2]}"));
   }
 
   private record Bits(BitSet seen) implements Body {}

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,7 +98,7 @@ class UnreadableBodyTest {
 
   @Test
   void a_field_that_an_annotation_has_renamed_has_its_name_in_json() {
-    Unbound body = new Unbound("renamed", Map.of("id", "x"));
+    Unbound body = new Unbound("renamed", "{\"id\":\"x\"}");
     assertThat(RecordMapper.read(body, Renamed.class))
         .isEqualTo(
             new Unreadable(
