@@ -62,7 +62,7 @@ final class Journals {
     }
     List<Transmission> read = new ArrayList<>();
     MessageColumns messages =
-        new MessageColumns(file, NODES, Long.MAX_VALUE, (node, value, time) -> {});
+        new MessageColumns(file, NODES, Long.MAX_VALUE, (node, value, time) -> {}, 100);
     while (messages.next()) {
       read.add(messages.message());
     }

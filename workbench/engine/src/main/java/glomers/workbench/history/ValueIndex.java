@@ -10,7 +10,7 @@ import java.util.Arrays;
  * <p>Workloads count up from 0, so the positions of most values are kept in an array indexed by
  * value. The positions of much larger values are kept in a hash table.
  */
-final class ValueIndex {
+public final class ValueIndex {
   private static final int NOWHERE = -1;
   private static final int INITIAL_CAPACITY = 16;
 
@@ -26,7 +26,7 @@ final class ValueIndex {
   private int[] mostTimes = {}; // by position; 0 if never more than once
 
   /** The position of a value, from 0; -1 if it is absent. */
-  int positionOf(long value) {
+  public int positionOf(long value) {
     if (value >= 0 && value < small.length) {
       return small[(int) value] - 1;
     }
@@ -34,7 +34,7 @@ final class ValueIndex {
   }
 
   /** Adds an absent value, and returns its position. */
-  int add(long value) {
+  public int add(long value) {
     if (size == values.length) {
       values = Arrays.copyOf(values, size + size / 2);
     }
@@ -49,11 +49,11 @@ final class ValueIndex {
     return size - 1;
   }
 
-  long valueAt(int position) {
+  public long valueAt(int position) {
     return values[position];
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 

@@ -1,5 +1,6 @@
 package glomers.workbench.journal;
 
+import glomers.workbench.journal.MessageColumns.Run;
 import glomers.workbench.message.BodyNumbers;
 import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.text.DeepJson;
@@ -8,8 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.core.JsonParser;
@@ -22,11 +23,12 @@ final class JournalReader {
   private static final JsonFactory JSON = DeepJson.ofRecords().build();
 
   private final JsonParser parser;
-  private final long begin;
   private final Set<String> nodes;
   private final MessageColumns columns;
   private final BodyNumbers numbers;
-  private final Map<String, String> texts = new LinkedHashMap<>(); // each is in memory once
+  private final List<Run<String>> runs = new ArrayList<>(); // of the current body
+  private final Column run = new Column(); // the numbers since the path last changed
+  private String path = "";
   private String type = "";
   private long msgId;
   private long inReplyTo;
@@ -34,36 +36,29 @@ final class JournalReader {
   private long bodyBegin;
   private long bodyEnd;
 
-  private JournalReader(JsonParser parser, long begin, Set<String> nodes, MessageColumns columns) {
+  private JournalReader(JsonParser parser, Set<String> nodes, MessageColumns columns) {
     this.parser = parser;
-    this.begin = begin;
     this.nodes = nodes;
     this.columns = columns;
-    numbers = new BodyNumbers(parser, nodes, columns::add);
+    numbers = new BodyNumbers(parser, nodes, this::number);
   }
 
   /**
-   * Reads messages until the columns are full.
+   * Reads messages up to the columns' limit.
    *
-   * @param begin where in the journal to begin, in bytes
    * @param nodes the names of the nodes; other messages are skipped
-   * @return where in the journal it stopped
    */
-  static long read(Path journal, long begin, Set<String> nodes, MessageColumns columns)
-      throws IOException {
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(journal), 1 << 16)) {
-      in.skipNBytes(begin);
-      try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), in)) {
-        JournalReader reader = new JournalReader(parser, begin, nodes, columns);
-        while (!columns.isFull() && parser.nextToken() == JsonToken.START_OBJECT) {
-          reader.entry();
-        }
-        return begin + parser.currentLocation().getByteOffset();
+  static void read(Path journal, Set<String> nodes, MessageColumns columns) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(journal), 1 << 16);
+        JsonParser parser = JSON.createParser(ObjectReadContext.empty(), in)) {
+      JournalReader reader = new JournalReader(parser, nodes, columns);
+      while (!columns.isAtLimit() && parser.nextToken() == JsonToken.START_OBJECT) {
+        reader.entry();
       }
     }
   }
 
-  private void entry() {
+  private void entry() throws IOException {
     String src = "";
     String dest = "";
     long id = 0;
@@ -75,11 +70,11 @@ final class JournalReader {
       parser.nextToken();
       switch (field) {
         case "id" -> id = parser.getLongValue();
-        case "src" -> src = text();
-        case "dest" -> dest = text();
+        case "src" -> src = parser.getString();
+        case "dest" -> dest = parser.getString();
         case "sent" -> sent = parser.getLongValue();
         case "received", "lost" -> arrived = parser.getLongValue();
-        case "by" -> lostBy = Optional.of(text());
+        case "by" -> lostBy = Optional.of(parser.getString());
         case "body" -> {
           if (isBetweenNodes(src, dest) || NodeNames.isClient(src)) {
             body(isBetweenNodes(src, dest));
@@ -92,12 +87,8 @@ final class JournalReader {
     }
     columns.lastSent.merge(src, sent, Math::max);
     if (isBetweenNodes(src, dest)) {
-      columns.add(
-          new Transmission(id, src, dest, type, sent, arrived, lostBy),
-          msgId,
-          inReplyTo,
-          bodyBegin,
-          bodyEnd);
+      Transmission message = new Transmission(id, src, dest, type, sent, arrived, lostBy);
+      columns.add(message, runs, msgId, inReplyTo, bodyBegin, bodyEnd);
     } else if (NodeNames.isClient(src)
         && type.equals("broadcast")
         && lostBy.isEmpty()
@@ -106,8 +97,19 @@ final class JournalReader {
     }
   }
 
-  private String text() {
-    return texts.computeIfAbsent(parser.getString(), text -> text);
+  private void number(String at, long number) {
+    if (!at.equals(path)) {
+      endRun();
+    }
+    path = at;
+    run.add(number);
+  }
+
+  private void endRun() {
+    if (run.size() > 0) {
+      runs.add(new Run<>(path, run.toArray()));
+      run.clear();
+    }
   }
 
   private boolean isBetweenNodes(String src, String dest) {
@@ -125,12 +127,13 @@ final class JournalReader {
     type = "";
     msgId = MessageColumns.ABSENT;
     inReplyTo = MessageColumns.ABSENT;
-    bodyBegin = begin + parser.currentTokenLocation().getByteOffset();
+    runs.clear();
+    bodyBegin = parser.currentTokenLocation().getByteOffset();
     while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
       String field = parser.currentName();
       JsonToken token = parser.nextToken();
       switch (field) {
-        case "type" -> type = token == JsonToken.VALUE_STRING ? text() : "";
+        case "type" -> type = token == JsonToken.VALUE_STRING ? parser.getString() : "";
         case "msg_id" -> msgId = integer(token);
         case "in_reply_to" -> inReplyTo = integer(token);
         case "message" -> value = integer(token);
@@ -142,6 +145,7 @@ final class JournalReader {
         parser.skipChildren();
       }
     }
-    bodyEnd = begin + parser.currentLocation().getByteOffset();
+    endRun();
+    bodyEnd = parser.currentLocation().getByteOffset();
   }
 }

@@ -23,10 +23,12 @@ public final class NumberPath {
     return path.equals(".messages[]") || (type.equals("broadcast") && path.equals(".message"));
   }
 
-  void add(long number) {
-    count++;
-    min = Math.min(min, number);
-    max = Math.max(max, number);
+  void add(long[] numbers) {
+    count += numbers.length;
+    for (long number : numbers) {
+      min = Math.min(min, number);
+      max = Math.max(max, number);
+    }
   }
 
   /** Returns the path from the root of the message body, such as {@code .messages[]}. */

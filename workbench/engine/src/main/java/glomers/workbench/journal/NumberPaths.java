@@ -24,9 +24,9 @@ final class NumberPaths {
   }
 
   NumberPath of(String type, String path) {
-    Map<String, NumberPath> ofType = byType.getOrDefault(type, Map.of());
-    if (ofType.containsKey(path)) {
-      return ofType.get(path);
+    NumberPath known = byType.getOrDefault(type, Map.of()).get(path);
+    if (known != null) {
+      return known;
     }
     if (count >= MAX_PATHS && !NumberPath.isProtocolPath(type, path)) {
       return overflow;

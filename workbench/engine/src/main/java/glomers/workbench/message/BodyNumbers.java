@@ -153,11 +153,11 @@ public final class BodyNumbers {
   }
 
   private static Optional<Long> number(String text) {
-    int digits = text.startsWith("-") ? text.length() - 1 : text.length();
-    boolean isNumber =
-        digits >= 1
-            && digits <= LONGEST_NUMBER
-            && text.chars().skip(text.length() - digits).allMatch(c -> c >= '0' && c <= '9');
+    int begin = text.startsWith("-") ? 1 : 0;
+    boolean isNumber = begin < text.length() && text.length() - begin <= LONGEST_NUMBER;
+    for (int i = begin; isNumber && i < text.length(); i++) {
+      isNumber = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+    }
     return isNumber ? Optional.of(Long.parseLong(text)) : Optional.empty();
   }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageColumnsTest {
   private static final Set<String> NODES = Set.of("n0", "n1");
@@ -40,11 +42,11 @@ class MessageColumnsTest {
   }
 
   @Test
-  void a_journal_that_does_not_fit_into_memory_is_read_part_by_part_in_each_pass()
+  void a_journal_that_does_not_fit_into_memory_has_the_same_messages_in_each_pass()
       throws Exception {
     Path journal = journal();
     MessageColumns whole =
-        new MessageColumns(journal, NODES, Long.MAX_VALUE, (node, value, time) -> {});
+        new MessageColumns(journal, NODES, Long.MAX_VALUE, (node, value, time) -> {}, 10_000);
     List<String> all = pass(whole);
     assertThat(all)
         .hasSize(9)
@@ -60,11 +62,12 @@ class MessageColumnsTest {
     }
   }
 
-  @Test
-  void a_journal_that_fits_into_memory_is_read_once() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10_000})
+  void a_journal_is_parsed_once_whether_or_not_it_fits_into_memory(int room) throws Exception {
     Path journal = journal();
     MessageColumns messages =
-        new MessageColumns(journal, NODES, Long.MAX_VALUE, (node, value, time) -> {});
+        new MessageColumns(journal, NODES, Long.MAX_VALUE, (node, value, time) -> {}, room);
     Files.delete(journal);
     for (int pass = 0; pass < 2; pass++) {
       messages.rewind();
@@ -84,7 +87,8 @@ class MessageColumnsTest {
       assertThat(pass(messages)).hasSize(4);
       assertThat(messages.limit()).hasValue(4);
     }
-    MessageColumns messages = new MessageColumns(journal(), NODES, 10, (node, value, time) -> {});
+    MessageColumns messages =
+        new MessageColumns(journal(), NODES, 10, (node, value, time) -> {}, 10_000);
     assertThat(pass(messages)).hasSize(9);
     assertThat(messages.limit()).isEmpty();
   }

@@ -41,9 +41,7 @@ final class Carriers {
     messages.rewind();
     while (messages.next()) {
       Transmission message = messages.message();
-      rejectedAny |=
-          messages.rejectUnless(
-              number -> possession.mayKnow(message.src(), number, message.sent()));
+      rejectedAny |= messages.rejectUnless(possession.mayKnow(message.src(), message.sent()));
       possession.learn(message, messages.values());
     }
     return rejectedAny;

@@ -2,6 +2,7 @@ package glomers.workbench.explain;
 
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.ReadLog;
+import glomers.workbench.history.ValueIndex;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
@@ -12,6 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * From when to when each node had each value, according to the records. A node has a value from the
@@ -23,7 +27,7 @@ public final class Possession {
 
   private final Calls calls;
   final HandlingTimes handling;
-  private final Map<Long, Integer> columns = new LinkedHashMap<>(); // by value
+  private final ValueIndex columns = new ValueIndex(); // a broadcast value's position is its column
   private final Map<String, List<Life>> lives = new LinkedHashMap<>(); // by node, in order
   private final Map<String, long[]> received = new LinkedHashMap<>(); // by node and column
   private boolean invents; // whether a read showed a value that nobody broadcast
@@ -55,8 +59,7 @@ public final class Possession {
     }
 
     long since(long value) {
-      Integer column = columns.get(value);
-      return column == null ? NEVER : since[column];
+      return timeOf(since, value);
     }
   }
 
@@ -66,7 +69,9 @@ public final class Possession {
     calls.all().stream()
         .map(ClientCall::begin)
         .filter(Operation::isBroadcast)
-        .forEach(begin -> columns.putIfAbsent(begin.broadcastValue(), columns.size()));
+        .map(Operation::broadcastValue)
+        .distinct()
+        .forEach(columns::add);
     for (String node : nodes) {
       List<Life> own = new ArrayList<>();
       long begin = Long.MIN_VALUE;
@@ -89,39 +94,32 @@ public final class Possession {
     lives.keySet().forEach(this::learnFromReads);
     for (ClientCall call : calls.all()) {
       if (call.begin().isBroadcast()) {
-        long value = call.begin().broadcastValue();
+        int column = columns.positionOf(call.begin().broadcastValue());
         long time = call.begin().time();
-        lower(received.get(call.node()), value, time);
+        lower(received.get(call.node()), time, column);
         // A node that is starting again may miss a request, and then does not acknowledge it.
         // Under Maelstrom, a request may also wait for the restart.
         lifeAt(call.node(), call.worked() ? handling.arrival(call) : time)
             .filter(life -> call.worked() || !life.isRestart())
-            .ifPresent(life -> lower(life.since, value, Math.max(time, life.begin)));
+            .ifPresent(life -> lower(life.since, Math.max(time, life.begin), column));
       }
     }
   }
 
   /** Records a message that carried some values. */
   void learn(Transmission message, long[] values) {
-    Life sender = lifeAt(message.src(), message.sent()).orElse(null);
-    Life receiver =
-        message.isDelivered() ? lifeAt(message.dest(), message.arrived()).orElse(null) : null;
-    long handled = handling.of(message.dest(), message.arrived());
-    for (long value : values) {
-      if (sender != null) {
-        lower(sender.handled, value, message.sent());
-      }
-      // Only what it sends shows that a node got a value back from its disk.
-      if (sender != null && sender.isRestart()) {
-        lower(sender.since, value, message.sent());
-      }
-      if (receiver != null) {
-        lower(receiver.since, value, message.arrived());
-        lower(receiver.handled, value, handled);
-      }
-      if (message.isDelivered()) {
-        lower(received.get(message.dest()), value, message.arrived());
-      }
+    int[] carried = new int[values.length];
+    Arrays.setAll(carried, i -> columns.positionOf(values[i]));
+    Optional<Life> sender = lifeAt(message.src(), message.sent());
+    sender.ifPresent(life -> lower(life.handled, message.sent(), carried));
+    // Only what it sends shows that a node got a value back from its disk.
+    sender.filter(Life::isRestart).ifPresent(life -> lower(life.since, message.sent(), carried));
+    if (message.isDelivered()) {
+      long handled = handling.of(message.dest(), message.arrived());
+      Optional<Life> receiver = lifeAt(message.dest(), message.arrived());
+      receiver.ifPresent(life -> lower(life.since, message.arrived(), carried));
+      receiver.ifPresent(life -> lower(life.handled, handled, carried));
+      lower(received.get(message.dest()), message.arrived(), carried);
     }
   }
 
@@ -146,7 +144,7 @@ public final class Possession {
     return calls.broadcastsOf(value).stream()
         .filter(call -> call.node().equals(node) && call.begin().time() >= life.since(value))
         .mapToLong(handling::of)
-        .reduce(life.handled[columns.get(value)], Math::min);
+        .reduce(life.handled[columns.positionOf(value)], Math::min);
   }
 
   /** When a node first had a value. */
@@ -184,15 +182,16 @@ public final class Possession {
    * When a message or a client's broadcast first brought a value to a node, even if it was down.
    */
   long received(String node, long value) {
-    Integer column = columns.get(value);
-    return column == null ? NEVER : received.get(node)[column];
+    return timeOf(received.get(node), value);
   }
 
-  /** Whether a node can have known a value at a time, or may have invented it. */
-  boolean mayKnow(String node, long value, long time) {
-    return received(node, value) <= time
-        || had(node, value) <= time
-        || (invents && !columns.containsKey(value));
+  /** Tests whether a node can have known a value at a time, or may have invented it. */
+  LongPredicate mayKnow(String node, long time) {
+    long[] arrivals = received.get(node);
+    return value ->
+        timeOf(arrivals, value) <= time
+            || had(node, value) <= time
+            || (invents && columns.positionOf(value) < 0);
   }
 
   /**
@@ -201,8 +200,12 @@ public final class Possession {
    * by the program, such as the zeros of a list that was created with a length.
    */
   public boolean hasUnseenArrivals() {
-    long unseen = columns.keySet().stream().filter(this::cameUnseen).limit(2).count();
-    return unseen > 1 || (unseen == 1 && columns.keySet().stream().noneMatch(this::cameInMessage));
+    long unseen = values().filter(this::cameUnseen).limit(2).count();
+    return unseen > 1 || (unseen == 1 && values().noneMatch(this::cameInMessage));
+  }
+
+  private LongStream values() {
+    return IntStream.range(0, columns.size()).mapToLong(columns::valueAt);
   }
 
   /** Whether a node showed a value before any recorded message or broadcast brought it. */
@@ -242,9 +245,10 @@ public final class Possession {
       log = end.reading().log();
       for (; known < end.reading().end(); known++) {
         if (log.has(known)) {
-          invents |= !columns.containsKey(log.valueAt(known));
-          lower(life.since, log.valueAt(known), end.time());
-          lower(life.handled, log.valueAt(known), end.time());
+          int column = columns.positionOf(log.valueAt(known));
+          invents |= column < 0;
+          lower(life.since, end.time(), column);
+          lower(life.handled, end.time(), column);
         }
       }
     }
@@ -260,10 +264,17 @@ public final class Possession {
     return time <= own.get(last).end ? Optional.of(own.get(last)) : Optional.empty();
   }
 
-  private void lower(long[] times, long value, long time) {
-    Integer column = columns.get(value);
-    if (column != null) {
-      times[column] = Math.min(times[column], time);
+  private long timeOf(long[] times, long value) {
+    int column = columns.positionOf(value);
+    return column < 0 ? NEVER : times[column];
+  }
+
+  /** Lowers the times in some columns. A number that nobody broadcast has the column -1. */
+  private static void lower(long[] times, long time, int... columns) {
+    for (int column : columns) {
+      if (column >= 0 && time < times[column]) {
+        times[column] = time;
+      }
     }
   }
 }

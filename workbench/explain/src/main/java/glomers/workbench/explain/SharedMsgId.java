@@ -2,7 +2,6 @@ package glomers.workbench.explain;
 
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
-import glomers.workbench.message.Packet;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -47,34 +46,31 @@ final class SharedMsgId {
 
   private void read(MessageColumns messages) throws IOException {
     messages.rewind();
-    try (MessageColumns.Bodies bodies = messages.bodies()) {
-      while (messages.next()) {
-        Transmission message = messages.message();
-        if (message.src().equals(lost.src())) {
-          addOutgoing(message, bodies.packet(), messages.carries(value));
-        } else if (message.dest().equals(lost.src()) && message.isDelivered()) {
-          addIncoming(message, bodies.packet());
-        }
+    while (messages.next()) {
+      Transmission message = messages.message();
+      if (message.src().equals(lost.src()) && messages.msgId() != MessageColumns.ABSENT) {
+        addOutgoing(message, messages);
+      } else if (arrivedAfterLoss(message) && messages.inReplyTo() != MessageColumns.ABSENT) {
+        add(repliers, messages.inReplyTo(), message.src());
       }
     }
   }
 
-  private void addOutgoing(Transmission message, Packet packet, boolean hasValue) {
-    if (hasValue && message.dest().equals(lost.dest()) && message.sent() <= lost.sent()) {
-      packet.msgId().ifPresent(attemptIds::addFirst);
+  private void addOutgoing(Transmission message, MessageColumns body) {
+    boolean isOnLink = message.dest().equals(lost.dest());
+    if (isOnLink && message.sent() <= lost.sent() && body.carries(value)) {
+      attemptIds.addFirst(body.msgId());
     }
-    if (!packet.isReply() && packet.msgId().isPresent()) {
-      add(receivers, packet.msgId().getAsLong(), message.dest());
-      if (message.isDelivered() && message.dest().equals(lost.dest())) {
-        deliveredIds.add(packet.msgId().getAsLong());
+    if (body.inReplyTo() == MessageColumns.ABSENT) {
+      add(receivers, body.msgId(), message.dest());
+      if (message.isDelivered() && isOnLink) {
+        deliveredIds.add(body.msgId());
       }
     }
   }
 
-  private void addIncoming(Transmission message, Packet packet) {
-    if (packet.inReplyTo().isPresent() && message.arrived() >= lost.sent()) {
-      add(repliers, packet.inReplyTo().getAsLong(), message.src());
-    }
+  private boolean arrivedAfterLoss(Transmission it) {
+    return it.dest().equals(lost.src()) && it.isDelivered() && it.arrived() >= lost.sent();
   }
 
   private static void add(Map<Long, Set<String>> nodes, long id, String node) {

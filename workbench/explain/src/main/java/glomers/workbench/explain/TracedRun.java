@@ -35,6 +35,9 @@ public record TracedRun(
    */
   private static final long MAX_POSSESSIONS = 5_000_000;
 
+  /** The memory for a run's messages, in bytes: a tenth of the heap, but at most 64 MiB. */
+  private static final int ROOM = (int) Math.min(Runtime.getRuntime().maxMemory() / 10, 64 << 20);
+
   /** How many messages are read of a run without lost or stale values. */
   private static final long MAX_MESSAGES = 100_000;
 
@@ -60,6 +63,12 @@ public record TracedRun(
    */
   public static Optional<TracedRun> of(Outcome outcome, Path journal, long most)
       throws IOException {
+    return of(outcome, journal, most, ROOM);
+  }
+
+  /** Likewise, but keeps only {@code room} bytes of the messages in memory. */
+  static Optional<TracedRun> of(Outcome outcome, Path journal, long most, int room)
+      throws IOException {
     List<String> nodes = outcome.scenario().nodeIds();
     Crashes crashes = new Crashes(outcome.injectedFaults());
     long starts = nodes.stream().mapToLong(node -> 1 + crashes.of(node).size()).sum();
@@ -69,7 +78,7 @@ public record TracedRun(
     Calls calls = Calls.of(outcome.history(), outcome.failures());
     HandlingTimes handling = new HandlingTimes(calls, outcome.injectedFaults());
     MessageColumns messages =
-        new MessageColumns(journal, new LinkedHashSet<>(nodes), most, handling);
+        new MessageColumns(journal, new LinkedHashSet<>(nodes), most, handling, room);
     Possession possession = new Possession(nodes, calls, crashes, handling);
     Carriers.find(messages, possession);
     return Optional.of(

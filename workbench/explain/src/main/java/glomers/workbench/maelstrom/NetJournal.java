@@ -116,6 +116,9 @@ final class NetJournal {
     if (sizeBudget < 0 || depth > DeepJson.MAX_DEPTH) {
       throw new IllegalArgumentException("too large");
     }
+    if (value instanceof Number) {
+      return; // a test for a class is much cheaper than the failing tests for interfaces below
+    }
     if (value instanceof Map<?, ?> map) {
       map.keySet().forEach(key -> checkSize(key, depth));
       map.values().forEach(inner -> checkSize(inner, depth + 1));

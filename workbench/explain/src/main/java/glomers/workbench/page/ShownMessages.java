@@ -59,30 +59,32 @@ public final class ShownMessages {
     Stream.of("id", "src", "dest", "sent", "took", "lostBy", "template", "valueCount", "request")
         .forEach(name -> columns.put(name, new Column()));
     MessageColumns messages = run.messages();
-    Requests ofChosen =
-        new Requests(messages, it -> LongStream.of(it.values()).anyMatch(chosen::contains));
+    Requests ofChosen = new Requests(messages, this::carriesChosen);
     Requests first = others ? new Requests(messages, it -> true) : ofChosen;
     messages.rewind();
     try (MessageColumns.Bodies bodies = messages.bodies()) {
       while (messages.next()) {
-        long[] carried = messages.values();
         Optional<Long> request = ofChosen.answeredBy(messages);
-        boolean isChosen = request.isPresent() || LongStream.of(carried).anyMatch(chosen::contains);
+        boolean isChosen = request.isPresent() || carriesChosen(messages);
         if (size() > (isChosen ? ROOM_FOR_CHOSEN : ROOM)) {
           long sent = Math.max(0, RunData.micros(messages.message().sent()));
-          LongStream.of(carried)
-              .filter(chosen::contains)
+          chosen.stream()
+              .filter(messages::carries)
               .forEach(value -> fullAtOfValue.merge(value, sent, Math::min));
           fullAt = fullAt == Column.NONE ? sent : Math.min(fullAt, sent);
         } else if (isChosen || others) {
           add(
               messages.message(),
-              carried,
+              messages.values(),
               bodies.read(),
               request.or(() -> first.answeredBy(messages)));
         }
       }
     }
+  }
+
+  private boolean carriesChosen(MessageColumns messages) {
+    return chosen.stream().anyMatch(messages::carries);
   }
 
   private void add(Transmission message, long[] carried, String body, Optional<Long> request) {
