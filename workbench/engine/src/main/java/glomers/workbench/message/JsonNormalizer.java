@@ -3,6 +3,7 @@ package glomers.workbench.message;
 import glomers.workbench.text.DeepJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,23 @@ final class JsonNormalizer {
     } catch (JacksonException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns a copy of compact JSON without the whole numbers that stand between two commas. */
+  static byte[] withShortLists(byte[] json) {
+    byte[] kept = new byte[json.length];
+    int length = 0;
+    int comma = -1; // its index in the copy, as long as only digits follow it
+    for (byte c : json) {
+      if (c == ',') {
+        length = comma < 0 ? length : comma;
+        comma = length;
+      } else if (c < '0' || c > '9') {
+        comma = -1;
+      }
+      kept[length++] = c;
+    }
+    return Arrays.copyOf(kept, length);
   }
 
   private static Object read(byte[] json) {

@@ -4,6 +4,8 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.MalformedMessageException;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
+import glomers.common.protocol.RecordMapper;
+import glomers.common.protocol.Unbound;
 import glomers.workbench.text.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -29,6 +31,9 @@ public final class Packet {
 
   private static final int MAX_QUOTED_BODY = 240;
 
+  /** Parsing a shortened copy of a message has an overhead, so it must save at least this much. */
+  private static final int MIN_SAVED_BYTES = 200;
+
   private final Envelope.Header header;
   private final boolean madeHere;
   private byte[] json; // the encoded body; null until first used
@@ -52,11 +57,7 @@ public final class Packet {
    */
   public static Packet of(Message message) {
     if (!(message.body() instanceof Body.Predefined)) {
-      try {
-        return parse(CODEC.encode(message));
-      } catch (MalformedMessageException e) {
-        throw new IllegalArgumentException(e.getMessage(), e);
-      }
+      return ofOwn(message);
     }
     Envelope.Header header =
         new Envelope.Header(
@@ -71,14 +72,41 @@ public final class Packet {
   }
 
   /**
+   * Encodes a program's own record. Most of a large message is lists of numbers, which are slow to
+   * parse and which the network never changes. So a copy with shortened lists is parsed instead.
+   */
+  private static Packet ofOwn(Message message) {
+    byte[] fields = RecordMapper.write(message.body());
+    Message whole = withFields(message, fields);
+    byte[] shortened = JsonNormalizer.withShortLists(fields);
+    if (fields.length > 2 * shortened.length + MIN_SAVED_BYTES) {
+      Message sample = withFields(message, shortened);
+      Packet parsed = parseWritten(CODEC.encode(sample));
+      if (parsed.message().equals(sample) && Arrays.equals(parsed.json, CODEC.encodeBody(sample))) {
+        return new Packet(parsed.header, CODEC.encodeBody(whole), whole);
+      }
+    }
+    return parseWritten(CODEC.encode(whole));
+  }
+
+  private static Message withFields(Message message, byte[] fields) {
+    String type = MessageCodec.typeOf(message.body());
+    return message.withBody(new Unbound(type, new String(fields, StandardCharsets.UTF_8)));
+  }
+
+  /**
    * A packet with any body: a tree of JSON, or a map.
    *
    * @param src the address of its sender, from another packet
    * @param dest that of its receiver, likewise
    */
   public static Packet of(String src, String dest, Object body) {
+    return parseWritten(AnyValues.line(src, dest, body));
+  }
+
+  private static Packet parseWritten(byte[] line) {
     try {
-      return parse(AnyValues.line(src, dest, body));
+      return parse(line);
     } catch (MalformedMessageException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
