@@ -195,7 +195,7 @@ final class SideBySide implements AutoCloseable {
     Optional<Finding> finding = completed.failure(judge(planned.step));
     if (finding.isEmpty()) {
       return new StepResult.Passed(
-          completed.remarks(judge(planned.step)), Figures.of(completed.ran().outcome()));
+          completed.remarks(judge(planned.step)), Optional.of(completed.ran().outcome()));
     }
     StepFailure failure = new Counterexamples(subject, files).ofProcesses(completed, finding.get());
     return new StepResult.Failed(planned.run.unusual().map(failure::foundIn).orElse(failure));

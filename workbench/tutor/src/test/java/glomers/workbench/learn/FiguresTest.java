@@ -17,6 +17,7 @@ import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -48,11 +49,14 @@ class FiguresTest {
 
   @Test
   void a_step_that_passes_shows_its_figures() {
-    StepResult passed = new StepResult.Passed(List.of(), Optional.of("23.5 messages"));
+    Scenario scenario =
+        ScenarioBuilder.of(Challenge.C3D).nodes(3).timeLimit(Scenario.seconds(1)).build();
+    Outcome run = Simulation.run(scenario, () -> new MistakenNode("none"), List.of());
+    StepResult passed = new StepResult.Passed(List.of(), Optional.of(run));
     assertThat(new LadderText(LADDER, Ansi.OFF).explanation(new StepReport(TARGETS, passed, 0)))
         .singleElement()
         .asString()
-        .contains("measured", "23.5 messages");
+        .containsPattern(FIGURES);
   }
 
   @Test

@@ -83,7 +83,7 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
       observer.accept(outcome);
       return new Judged(
           judge.against(outcome).map(against -> new Suspect(outcome, against)),
-          new StepResult.Passed(judge.remarks(outcome), Figures.of(outcome)));
+          new StepResult.Passed(judge.remarks(outcome), Optional.of(outcome)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Judged(Optional.empty(), new StepResult.Passed()); // the sweep was abandoned

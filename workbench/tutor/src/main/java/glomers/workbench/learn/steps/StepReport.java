@@ -3,6 +3,7 @@ package glomers.workbench.learn.steps;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.report.ProgramSweep;
+import glomers.workbench.run.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -87,7 +88,12 @@ public record StepReport(Step step, StepResult result, long millis) {
 
   /** What the targets of its challenge are about, if it passed; a failure says it itself. */
   public Optional<String> figures() {
-    return result instanceof StepResult.Passed passed ? passed.figures() : Optional.empty();
+    return measured().flatMap(Figures::of);
+  }
+
+  /** The run that the {@link #figures} are about. */
+  public Optional<Outcome> measured() {
+    return result instanceof StepResult.Passed passed ? passed.measured() : Optional.empty();
   }
 
   /** The runs for the table of costs, if the step passed and made them. */
@@ -102,7 +108,7 @@ public record StepReport(Step step, StepResult result, long millis) {
         : new StepReport(
             step,
             new StepResult.Passed(
-                remarks().stream().filter(which.negate()).toList(), figures(), costs()),
+                remarks().stream().filter(which.negate()).toList(), measured(), costs()),
             millis);
   }
 }

@@ -2,6 +2,7 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.report.ProgramSweep;
+import glomers.workbench.run.Outcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -27,18 +28,19 @@ public sealed interface StepResult {
    * The program does what the step asks for.
    *
    * @param remarks habits that only cost messages
-   * @param figures what the targets of its challenge are about; empty if it has none
+   * @param measured a run that was held against the targets of its challenge; empty if it has none
    * @param costs the runs for the table of costs, if the step made them
    */
   public record Passed(
-      List<Finding> remarks, Optional<String> figures, Optional<ProgramSweep> costs)
+      List<Finding> remarks, Optional<Outcome> measured, Optional<ProgramSweep> costs)
       implements StepResult {
     public Passed {
       remarks = List.copyOf(remarks);
+      measured = measured.filter(run -> run.targets().isPresent());
     }
 
-    public Passed(List<Finding> remarks, Optional<String> figures) {
-      this(remarks, figures, Optional.empty());
+    public Passed(List<Finding> remarks, Optional<Outcome> measured) {
+      this(remarks, measured, Optional.empty());
     }
 
     public Passed() {
@@ -49,7 +51,7 @@ public sealed interface StepResult {
     public Passed and(Passed other) {
       return new Passed(
           Stream.concat(remarks.stream(), other.remarks.stream()).toList(),
-          figures.or(() -> other.figures),
+          measured.or(() -> other.measured),
           costs.or(() -> other.costs));
     }
   }

@@ -61,7 +61,7 @@ record TargetRuns(Challenge challenge) implements Check {
         return new StepResult.Failed(
             new Counterexamples(subject, files).ofSimulation(outcome, failure.get(), judge));
       }
-      all = all.and(new StepResult.Passed(judge.remarks(outcome), Figures.of(outcome)));
+      all = all.and(new StepResult.Passed(judge.remarks(outcome), Optional.of(outcome)));
     }
     return all;
   }

@@ -91,15 +91,21 @@ record Costs(List<Program> programs, Optional<String> problem, boolean showsMedi
    *
    * @param solution the fallback source of the workbook's solution, used if this challenge's module
    *     (such as {@code part-3b}) is not available in this JVM
+   * @param known a run of the learner's program, which is used if it has the same scenario
    */
-  static Optional<Costs> of(Subject subject, Challenge challenge, Optional<Solution> solution) {
+  static Optional<Costs> of(
+      Subject subject, Challenge challenge, Optional<Solution> solution, Optional<Outcome> known) {
     Scenario scenario =
         ScenarioBuilder.of(challenge).faults(List.of()).latency(LATENCY_MILLIS).build();
     if (subject.inProcess().isEmpty() || scenario.nodeCount() == 1) {
       return Optional.empty();
     }
-    List<String> subjectArgs = subject.program().args();
-    Outcome outcome = Simulation.run(scenario, subject.inProcess().get(), subjectArgs);
+    Outcome outcome =
+        known
+            .filter(run -> run.lenient().scenario().equals(scenario))
+            .orElseGet(
+                () ->
+                    Simulation.run(scenario, subject.inProcess().get(), subject.program().args()));
     Optional<String> problem = problem(outcome);
     if (problem.isPresent()) {
       return Optional.of(new Costs(List.of(), problem, false));

@@ -12,7 +12,6 @@ import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
-import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Results;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
@@ -46,7 +45,7 @@ public final class PrintedClimb implements Climb.Listener {
   private final Path directory;
   // The most recently tested program; empty unless it passed all steps.
   private Optional<Subject> passed = Optional.empty();
-  private Optional<ProgramSweep> costRuns = Optional.empty(); // of that program
+  private StepReport lastStep; // of that program
   private Map<String, Object> json = Map.of();
   private boolean hasNamedLimits; // whether the limitations of --real have been printed
   private long startMillis;
@@ -129,7 +128,7 @@ public final class PrintedClimb implements Climb.Listener {
       page.showSolved(reports, next);
       source.solved();
       passed = Optional.of(subject);
-      costRuns = reports.get(reports.size() - 1).costs();
+      lastStep = reports.get(reports.size() - 1);
     } else {
       if (passedSteps < best) {
         out.printf("An earlier attempt passed %s.%n", Phrases.count(best, "step"));
@@ -145,12 +144,13 @@ public final class PrintedClimb implements Climb.Listener {
     if (passed.isEmpty()) {
       return;
     }
-    if (costRuns.isPresent()) {
-      Costs.Table table = costsUnderFaults.beside(costRuns.get());
+    if (lastStep.costs().isPresent()) {
+      Costs.Table table = costsUnderFaults.beside(lastStep.costs().get());
       table.lines().forEach(out::println);
       page.showCosts(table);
     } else {
-      Optional<Costs> costs = Costs.of(passed.get(), ladder.challenge(), solution);
+      Optional<Costs> costs =
+          Costs.of(passed.get(), ladder.challenge(), solution, lastStep.measured());
       costs.ifPresent(table -> table.lines().forEach(out::println));
       if (costs.filter(Costs::isKnown).isPresent()) {
         page.showCosts(costs.get().table());
@@ -165,7 +165,7 @@ public final class PrintedClimb implements Climb.Listener {
   /** If the latest climb passed all steps, adds the costs of one run without faults to its JSON. */
   void addCostsToJson() {
     passed
-        .flatMap(subject -> Costs.of(subject, ladder.challenge(), Optional.empty()))
+        .flatMap(it -> Costs.of(it, ladder.challenge(), Optional.empty(), lastStep.measured()))
         .filter(Costs::isKnown)
         .ifPresent(costs -> json.put("costs", costs.json()));
   }
