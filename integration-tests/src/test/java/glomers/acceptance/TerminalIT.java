@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,7 @@ class TerminalIT {
           simulate 3c --seeds 10000000         | 0% .* left    | Stopped: no verdict.
           simulate 3c --exhaustive --values 8  | exhaustively  | glomers: stopped
           bench 3a                             | round         | glomers: stopped
+          simulate 3a --time-limit 86400 --rate 50 | simulating second | Stopped: no verdict.
           """)
   void ctrl_c_ends_a_command_with_a_bar_as_it_does_without_a_terminal(
       String command, String bar, String lastLine) throws Exception {
@@ -50,8 +52,26 @@ class TerminalIT {
 
     assertThat(terminal.await(PROMPT))
         .endsWith("\n" + lastLine + "\n130>")
-        .doesNotContain("^C", "% [", "exhaustively", "Verdict for");
+        .doesNotContain("^C", "% [", "exhaustively", "so far", "Verdict for");
     assertThat(temporary).isEmptyDirectory();
+  }
+
+  /** Without its compilers, a JVM needs seconds for each phase of a small run. */
+  @Test
+  void a_slow_explanation_is_shown_and_ctrl_c_keeps_the_records() throws Exception {
+    terminal.send("JDK_JAVA_OPTIONS=-Xint glomers simulate 3c --latency 100 --rate 100", "Enter");
+    terminal.await("explaining \\(\\d+ s so far\\)");
+
+    terminal.send("C-c");
+
+    assertThat(terminal.await(PROMPT).replace("\n", ""))
+        .contains("glomers: stopped. The history and the messages are in store/simulated-3c/")
+        .doesNotContain("so far");
+    try (Stream<Path> runs = Files.list(directory.resolve("store/simulated-3c"))) {
+      Path run = runs.findFirst().orElseThrow();
+      assertThat(run.resolve("history.jsonl")).content().endsWith("}\n");
+      assertThat(run.resolve("messages.jsonl")).content().endsWith("}\n");
+    }
   }
 
   @Test

@@ -24,6 +24,7 @@ import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Paint;
+import glomers.workbench.runner.ProgressLine;
 import glomers.workbench.runner.StoreDirectory;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.runner.UserException;
@@ -97,17 +98,21 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
       boolean writes = output.wantsPage() && storedPage.isEmpty() && !history.isEmpty();
       Optional<Store> directory =
           Optional.ofNullable(writes ? Store.create(output.store().path(), "analyzed") : null);
-      AnalyzedRun run =
-          analyzer.analyze(
-              strict,
-              () -> directory.map(Store::messages).orElseGet(StoreDirectory::temporaryFile));
-      Map<String, Object> results = results(run);
-      if (directory.isPresent()) {
-        write(directory.get(), run, results);
+      AnalyzedRun run;
+      try (ProgressLine line = new ProgressLine("analyze")) {
+        line.follow(() -> "explaining");
+        run =
+            analyzer.analyze(
+                strict,
+                () -> directory.map(Store::messages).orElseGet(StoreDirectory::temporaryFile));
+        if (directory.isPresent()) {
+          line.follow(() -> "writing the page");
+          write(directory.get(), run, results(run));
+        }
       }
       Optional<Path> page = directory.map(Store::report).or(() -> storedPage);
       if (output.json()) {
-        System.out.println(Results.json(results));
+        System.out.println(Results.json(results(run)));
       } else {
         print(run, page, test, strictly);
       }

@@ -17,6 +17,7 @@ import glomers.workbench.runner.NamedProgram.Use;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Paint;
 import glomers.workbench.runner.Programs;
+import glomers.workbench.runner.ProgressLine;
 import glomers.workbench.runner.ScenarioArguments;
 import glomers.workbench.runner.StopSignal;
 import glomers.workbench.runner.UserException;
@@ -103,12 +104,20 @@ public record Comparison(
   /** Compares the programs in each scenario, and returns the exit status. */
   private int compare(Lineup lineup, List<Entry> entries, Output output, StopSignal stop)
       throws IOException, UserException, InterruptedException {
-    Ran ran = runAll(lineup, entries, output, stop);
-    ExitStatus status = judge(lineup, ran);
-    Optional<Path> page =
-        output.wantsPage() && !ran.isStopped
-            ? Optional.of(writePage(lineup, ran, status, output, stop))
-            : Optional.empty();
+    Ran ran;
+    ExitStatus status;
+    Optional<Path> page = Optional.empty();
+    try (ProgressLine line = new ProgressLine("compare")) {
+      if (!isReal()) { // a test shows its own progress
+        line.follow(() -> "simulating");
+      }
+      ran = runAll(lineup, entries, output, stop);
+      status = judge(lineup, ran);
+      if (output.wantsPage() && !ran.isStopped) {
+        line.follow(() -> "writing the page");
+        page = Optional.of(writePage(lineup, ran, status, output, stop));
+      }
+    }
     if (output.json()) {
       printJson(lineup, ran);
     } else {

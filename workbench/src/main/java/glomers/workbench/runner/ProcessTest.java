@@ -87,6 +87,7 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
           Recording.of(
               store.messages(), journal -> runNodes(scenario, loop, store, journal, meter));
       discardIfNotStarted(scenario, recording.outcome(), store);
+      stop.keeps(store);
       Map<String, Object> measured = Map.of("speed", meter.speed().toMap());
       return StoredRun.write(
           system, recording, measured, command, store, output, PictureRequest.DEFAULT);

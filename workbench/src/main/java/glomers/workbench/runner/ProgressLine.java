@@ -1,7 +1,9 @@
 package glomers.workbench.runner;
 
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.text.Lines;
 import glomers.workbench.text.StatusLine;
+import java.util.function.Supplier;
 
 /**
  * Shows the progress of a long activity on STDERR, if that is a terminal. It uses no terminal
@@ -16,10 +18,29 @@ public final class ProgressLine implements AutoCloseable {
   private final String name;
   private final long startNanos = System.nanoTime();
   private long nextDrawMillis;
+  private Supplier<String> work; // null unless followed; guarded by this
+  private boolean isClosed; // guarded by this
 
   /** Creates a line that begins with {@code name}. It appears at the first update. */
   public ProgressLine(String name) {
     this.name = name;
+  }
+
+  /**
+   * Describes work that can't update the line itself. Once that work has taken a second, a thread
+   * shows its latest description and the time so far, until the line is closed.
+   */
+  public synchronized void follow(Supplier<String> description) {
+    if (work == null && Terminal.STDERR) {
+      Daemon.start("progress", this::showWork);
+    }
+    work = description;
+  }
+
+  private synchronized void showWork() throws InterruptedException {
+    for (wait(1000); !isClosed; wait(UPDATE_MILLIS)) {
+      show(work.get() + " (" + elapsedMillis() / 1000 + " s so far)");
+    }
   }
 
   /** Shows a message, unless the line has just been drawn. */
@@ -53,7 +74,8 @@ public final class ProgressLine implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    isClosed = true;
     erase();
   }
 

@@ -1,5 +1,6 @@
 package glomers.workbench.runner;
 
+import glomers.workbench.report.Store;
 import glomers.workbench.text.TemporaryFiles;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +22,7 @@ public final class StopSignal {
   private final CountDownLatch ended = new CountDownLatch(1);
   private Runnable stop = () -> {}; // guarded by this
   private boolean running; // guarded by this
+  private volatile String kept = ""; // a sentence for the message about a stop
 
   /** A signal that never comes. */
   public StopSignal() {}
@@ -53,6 +55,11 @@ public final class StopSignal {
         running = isRequested(); // after a signal, the results must still be printed
       }
     };
+  }
+
+  /** Makes a later stop tell the user where the records of a finished run are. */
+  public void keeps(Store store) {
+    kept = ". The history and the messages are in " + store.directory();
   }
 
   public boolean isRequested() {
@@ -96,9 +103,9 @@ public final class StopSignal {
     ProgressLine.disable();
     try {
       if (!request()) {
-        System.err.println("glomers: stopped");
+        System.err.println("glomers: stopped" + kept);
       } else if (!ended.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        System.err.println("glomers: stopped; some results may not have been stored");
+        System.err.println("glomers: stopped; some results may not have been stored" + kept);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

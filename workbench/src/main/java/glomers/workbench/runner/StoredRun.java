@@ -51,13 +51,17 @@ public record StoredRun(
       PictureRequest picture)
       throws IOException {
     Outcome outcome = recording.outcome();
-    List<Explanation> explanations = recording.explanations();
-    Map<String, Object> results = Results.of(outcome, explanations, command);
-    results.putAll(measured);
-    store.writeResults(results);
-    picture.draw(recording, store, title(system, outcome.scenario()));
+    Map<String, Object> results;
+    try (ProgressLine line = new ProgressLine(system.title())) {
+      line.follow(() -> "explaining");
+      results = Results.of(outcome, recording.explanations(), command);
+      results.putAll(measured);
+      store.writeResults(results);
+      picture.draw(recording, store, title(system, outcome.scenario()));
+    }
     Optional<Path> page = output.wantsPage() ? Optional.of(store.report()) : Optional.empty();
-    StoredRun stored = new StoredRun(system, recording, explanations, results, store, page);
+    StoredRun stored =
+        new StoredRun(system, recording, recording.explanations(), results, store, page);
     stored.writePage();
     if (!outcome.stopped()) {
       store.makeLatest();
@@ -69,7 +73,10 @@ public record StoredRun(
   public void writePage(RunPage.Link... links) throws IOException {
     if (page.isPresent()) {
       String title = title(system, recording.outcome().scenario());
-      RunPage.write(page.get(), RunPage.data(title, recording, results, List.of(links)));
+      try (ProgressLine line = new ProgressLine(system.title())) {
+        line.follow(() -> "writing the page");
+        RunPage.write(page.get(), RunPage.data(title, recording, results, List.of(links)));
+      }
     }
   }
 

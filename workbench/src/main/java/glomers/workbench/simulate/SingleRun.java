@@ -96,7 +96,9 @@ public record SingleRun(
     StopSignal.Running running = stop.running(loop::stop);
     Recording recording;
     try (HistoryWriter history = new HistoryWriter(store.history());
-        NodeLogFiles files = new NodeLogFiles(store.nodeLogs(), LogLevel.isDebug())) {
+        NodeLogFiles files = new NodeLogFiles(store.nodeLogs(), LogLevel.isDebug());
+        ProgressLine line = new ProgressLine(system.title())) {
+      line.follow(() -> "simulating second " + loop.now() / Scenario.seconds(1));
       CopiedLog copy = new CopiedLog(files);
       NodeLog log = options.showsLog ? copy : files;
       recording =
@@ -105,15 +107,20 @@ public record SingleRun(
               journal -> {
                 Outcome outcome =
                     Simulation.run(scenario, node, system.args(), history, journal, log, loop);
-                copy.print(System.err);
                 return !outcome.completed() && stop.isRequested()
                     ? outcome.asStopped(StopSignal.finding(loop.now(), "virtual time"))
                     : outcome;
               });
+      line.close(); // the logs need the terminal
+      copy.print(System.err);
     } finally {
       running.over();
     }
-    recording.findLateValues(system);
+    stop.keeps(store);
+    try (ProgressLine line = new ProgressLine(system.title())) {
+      line.follow(() -> "explaining");
+      recording.findLateValues(system);
+    }
     return StoredRun.write(system, recording, Map.of(), command, store, output, options.picture);
   }
 
