@@ -19,7 +19,7 @@ final class BodyFormat {
   /** The predefined types that key-value stores use, too, with the field that only they have. */
   static final Map<String, String> OF_STORES = Map.of("read", "key", "read_ok", "value");
 
-  /** The predefined types that have fields to read. */
+  /** The predefined types for which {@link #read} needs fields. Keep the two in step. */
   static final Set<String> WITH_FIELDS =
       Set.of("init", "topology", "broadcast", "read_ok", "error");
 

@@ -59,7 +59,7 @@ final class MessageWriter {
     }
   }
 
-  /** Appends the fields of a JSON object to the body that is being written. */
+  /** Appends the fields of a JSON object to the body being written. Other JSON has no fields. */
   private void appendFields(byte[] object) {
     if (object[0] == '{' && object[1] != '}') {
       json.writeRaw(',').flush();

@@ -36,9 +36,9 @@ final class ObjectReader {
 
   /**
    * The fields of a line's object, as Java values: maps, lists, strings, booleans, null and longs.
-   * Any other number stays {@link JsonText.Raw}. So do the lists and objects in the body of a
-   * program's own message, because only its record says what they should become. Of two fields with
-   * the same name, the last one counts.
+   * Any other number stays {@link JsonText.Raw}. So does a list or object that follows the type in
+   * a program's own message, because only the program's record says what it should become. Of two
+   * converted fields with the same name, the last one counts.
    *
    * @param bodyDepth 1 if the line is a body, 2 if it is a message, and 0 to convert everything
    */
@@ -116,7 +116,8 @@ final class ObjectReader {
   private JsonText.Raw raw() {
     long before = parser.currentLocation().getByteOffset() - 1;
     int length = (int) (parser.skipChildren().currentLocation().getByteOffset() - before);
-    int byteOrderMark = line[0] < 0 ? 3 : 0; // the parser does not count it
+    // A line that does not begin with ASCII has a byte order mark, which the parser does not count.
+    int byteOrderMark = line[0] < 0 ? 3 : 0;
     int begin = (int) (before - lineOffset) + byteOrderMark;
     return new JsonText.Raw(new String(line, begin, length, StandardCharsets.UTF_8));
   }

@@ -7,7 +7,8 @@ import java.util.function.Supplier;
 
 /**
  * Shows the progress of a long activity on STDERR, if that is a terminal. It uses no terminal
- * library, because JLine resets the signal handlers that {@link StopSignal} needs. Not thread-safe.
+ * library, because JLine resets the signal handlers that {@link StopSignal} needs. Only one thread
+ * may call its methods.
  */
 public final class ProgressLine implements AutoCloseable {
   static final int UPDATE_MILLIS = 250;
@@ -27,8 +28,8 @@ public final class ProgressLine implements AutoCloseable {
   }
 
   /**
-   * Describes work that can't update the line itself. Once that work has taken a second, a thread
-   * shows its latest description and the time so far, until the line is closed.
+   * Describes work that can't update the line itself. From a second after the first call until the
+   * line is closed, a thread shows the latest description and the age of the line.
    */
   public synchronized void follow(Supplier<String> description) {
     if (work == null && Terminal.STDERR) {
@@ -76,7 +77,9 @@ public final class ProgressLine implements AutoCloseable {
   @Override
   public synchronized void close() {
     isClosed = true;
-    erase();
+    if (nextDrawMillis > 0) { // otherwise the row has text of others, such as the shell's prompt
+      erase();
+    }
   }
 
   /** Erases the current line, to make room for other output. */

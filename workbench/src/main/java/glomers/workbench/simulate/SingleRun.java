@@ -95,11 +95,12 @@ public record SingleRun(
     EventLoop loop = EventLoop.virtual();
     StopSignal.Running running = stop.running(loop::stop);
     Recording recording;
+    CopiedLog copy;
     try (HistoryWriter history = new HistoryWriter(store.history());
         NodeLogFiles files = new NodeLogFiles(store.nodeLogs(), LogLevel.isDebug());
         ProgressLine line = new ProgressLine(system.title())) {
       line.follow(() -> "simulating second " + loop.now() / Scenario.seconds(1));
-      CopiedLog copy = new CopiedLog(files);
+      copy = new CopiedLog(files);
       NodeLog log = options.showsLog ? copy : files;
       recording =
           Recording.of(
@@ -111,14 +112,13 @@ public record SingleRun(
                     ? outcome.asStopped(StopSignal.finding(loop.now(), "virtual time"))
                     : outcome;
               });
-      line.close(); // the logs need the terminal
-      copy.print(System.err);
     } finally {
       running.over();
     }
+    copy.print(System.err);
     stop.keeps(store);
     try (ProgressLine line = new ProgressLine(system.title())) {
-      line.follow(() -> "explaining");
+      line.follow(() -> "looking for late values");
       recording.findLateValues(system);
     }
     return StoredRun.write(system, recording, Map.of(), command, store, output, options.picture);

@@ -49,7 +49,11 @@ public final class MessageColumns {
   private long bodyEnd;
   private final List<Run<NumberPath>> runs = new ArrayList<>();
 
-  /** Consecutive integers of a body that have the same path, such as the elements of a list. */
+  /**
+   * Consecutive integers of a body that have the same path, such as the elements of a list.
+   *
+   * @param <P> the path's text while the body is parsed, and its {@link NumberPath} afterwards
+   */
   record Run<P>(P path, long[] numbers) {}
 
   /** The time at which each node or client last sent a message to any destination. */
@@ -66,7 +70,7 @@ public final class MessageColumns {
    * @param nodes the names of the nodes; only messages between two different nodes are read
    * @param maxMessages the maximum number of messages to read
    * @param room how many bytes of memory the rows may take. If they need more, they go to a
-   *     temporary file
+   *     temporary file beside the journal
    */
   public MessageColumns(
       Path journal, Set<String> nodes, long maxMessages, BroadcastListener broadcasts, int room)
@@ -74,7 +78,8 @@ public final class MessageColumns {
     this.journal = journal;
     this.maxMessages = maxMessages;
     this.broadcasts = broadcasts;
-    rows = new PackedNumbers((int) Math.min(room, Files.size(journal))); // JSON is longer
+    int bytes = (int) Math.min(room, Files.size(journal)); // the JSON is longer than the rows
+    rows = new PackedNumbers(bytes, journal.toAbsolutePath().getParent());
     JournalReader.read(journal, nodes, this);
     rows.flush();
     rewind();

@@ -14,13 +14,15 @@ import java.nio.file.Path;
 final class PackedNumbers {
   private static final int MAX_VARINT_BYTES = 10;
 
+  private final Path directory; // for the file
   private final byte[] buffer;
   private final int lastStart; // the last position at which a number may begin
   private int position;
   // Null until needed. The file has no name, so it disappears when this object is collected.
   private RandomAccessFile file;
 
-  PackedNumbers(int bufferBytes) {
+  PackedNumbers(int bufferBytes, Path directory) {
+    this.directory = directory;
     buffer = new byte[bufferBytes + MAX_VARINT_BYTES];
     lastStart = bufferBytes;
   }
@@ -41,7 +43,7 @@ final class PackedNumbers {
   void write(long number) throws IOException {
     if (position > lastStart) {
       if (file == null) {
-        Path temporary = Files.createTempFile("glomers-messages", ".packed");
+        Path temporary = Files.createTempFile(directory, "glomers-messages", ".packed");
         file = new RandomAccessFile(temporary.toFile(), "rw");
         Files.delete(temporary);
       }

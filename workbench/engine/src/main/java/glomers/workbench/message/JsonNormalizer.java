@@ -58,7 +58,9 @@ final class JsonNormalizer {
     }
   }
 
-  /** Returns a copy of compact JSON without the whole numbers that stand between two commas. */
+  /**
+   * Returns a copy of compact JSON without the runs of digits between two commas, even in strings.
+   */
   static byte[] withShortLists(byte[] json) {
     byte[] kept = new byte[json.length];
     int length = 0;

@@ -31,8 +31,8 @@ public final class Packet {
 
   private static final int MAX_QUOTED_BODY = 240;
 
-  /** Parsing a shortened copy of a message has an overhead, so it must save at least this much. */
-  private static final int MIN_SAVED_BYTES = 200;
+  /** What a shortened copy costs, as the number of bytes that could be parsed in the same time. */
+  private static final int COPY_OVERHEAD = 200;
 
   private final Envelope.Header header;
   private final boolean madeHere;
@@ -79,9 +79,10 @@ public final class Packet {
     byte[] fields = RecordMapper.write(message.body());
     Message whole = withFields(message, fields);
     byte[] shortened = JsonNormalizer.withShortLists(fields);
-    if (fields.length > 2 * shortened.length + MIN_SAVED_BYTES) {
+    if (fields.length > 2 * shortened.length + COPY_OVERHEAD) {
       Message sample = withFields(message, shortened);
       Packet parsed = parseWritten(CODEC.encode(sample));
+      // If the network and the receiver's codec leave the copy as it is, they leave the whole, too.
       if (parsed.message().equals(sample) && Arrays.equals(parsed.json, CODEC.encodeBody(sample))) {
         return new Packet(parsed.header, CODEC.encodeBody(whole), whole);
       }

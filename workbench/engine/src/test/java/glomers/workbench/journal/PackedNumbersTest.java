@@ -2,7 +2,9 @@ package glomers.workbench.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -11,10 +13,11 @@ class PackedNumbersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 17, 100_000})
-  void numbers_of_every_size_are_read_as_they_were_written(int bufferBytes) throws Exception {
+  void numbers_of_every_size_are_read_as_they_were_written(int bufferBytes, @TempDir Path directory)
+      throws Exception {
     Random random = new Random(1);
     long[] mixed = random.longs(500).map(number -> number >> random.nextInt(64)).toArray();
-    PackedNumbers packed = new PackedNumbers(bufferBytes);
+    PackedNumbers packed = new PackedNumbers(bufferBytes, directory);
     packed.write(EXTREMES);
     packed.writeList(EXTREMES);
     packed.writeList(new long[0]);
@@ -30,5 +33,6 @@ class PackedNumbersTest {
       assertThat(packed.readList()).isEmpty();
       assertThat(packed.readList()).isEqualTo(mixed);
     }
+    assertThat(directory).isEmptyDirectory();
   }
 }

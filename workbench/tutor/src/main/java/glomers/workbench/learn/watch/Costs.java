@@ -100,6 +100,7 @@ record Costs(List<Program> programs, Optional<String> problem, boolean showsMedi
     if (subject.inProcess().isEmpty() || scenario.nodeCount() == 1) {
       return Optional.empty();
     }
+    // The steps run with --strict, which changes only the verdict of a run that completes.
     Outcome outcome =
         known
             .filter(run -> run.lenient().scenario().equals(scenario))
