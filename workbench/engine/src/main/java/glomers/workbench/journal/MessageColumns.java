@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,6 +55,7 @@ public final class MessageColumns {
    *
    * @param <P> the path's text while the body is parsed, and its {@link NumberPath} afterwards
    */
+  @SuppressWarnings("ArrayRecordComponent") // runs are never compared
   record Run<P>(P path, long[] numbers) {}
 
   /** The time at which each node or client last sent a message to any destination. */
@@ -97,7 +99,7 @@ public final class MessageColumns {
   void add(Transmission it, List<Run<String>> runs, long... body) throws IOException {
     size++;
     rows.write(it.id(), indexOf(it.src()), indexOf(it.dest()), indexOf(it.type()));
-    rows.write(it.sent(), it.arrived(), indexOf(it.lostBy()));
+    rows.write(it.sent(), it.arrived(), indexOf(it.lostBy().orElse(null)));
     rows.write(body);
     rows.write(runs.size());
     for (Run<String> run : runs) {
@@ -130,26 +132,25 @@ public final class MessageColumns {
     message =
         new Transmission(
             rows.read(),
-            nextShared(),
-            nextShared(),
-            nextShared(),
+            (String) nextShared(),
+            (String) nextShared(),
+            (String) nextShared(),
             rows.read(),
             rows.read(),
-            nextShared());
+            Optional.ofNullable((String) nextShared()));
     msgId = rows.read();
     inReplyTo = rows.read();
     bodyBegin = rows.read();
     bodyEnd = rows.read();
     runs.clear();
     for (long left = rows.read(); left > 0; left--) {
-      runs.add(new Run<>(nextShared(), rows.readList()));
+      runs.add(new Run<>((NumberPath) nextShared(), rows.readList()));
     }
     return true;
   }
 
-  @SuppressWarnings("unchecked") // next reads the types that add wrote
-  private <T> T nextShared() throws IOException {
-    return (T) shared.get((int) rows.read());
+  private Object nextShared() throws IOException {
+    return shared.get((int) rows.read());
   }
 
   public Transmission message() {
