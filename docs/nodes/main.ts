@@ -7,7 +7,7 @@ function reply(request: any, body: any) {
     return; // the sender expects no reply
   }
   body.in_reply_to = request.body.msg_id;
-  console.log(JSON.stringify({ src: nodeId, dest: request.src, body }));
+  console.log(JSON.stringify({ src: request.dest, dest: request.src, body }));
 }
 
 lines.on("line", (line: string) => {

@@ -21,7 +21,7 @@ func reply(request message, body object) {
 		return // the sender expects no reply
 	}
 	body["in_reply_to"] = request.Body["msg_id"]
-	json.NewEncoder(os.Stdout).Encode(message{nodeID, request.Src, body})
+	json.NewEncoder(os.Stdout).Encode(message{request.Dest, request.Src, body})
 }
 
 func main() {

@@ -48,14 +48,13 @@ def retry():
 threading.Thread(target=retry, daemon=True).start()
 for line in sys.stdin:
     request = json.loads(line)
-    src, body = request["src"], request["body"]
+    node_id, src, body = request["dest"], request["src"], request["body"]
     with lock:
         if "in_reply_to" in body:
             unacked.discard((src, body["in_reply_to"]))
             continue
         reply = {"type": body["type"] + "_ok", "in_reply_to": body.get("msg_id")}
         if body["type"] == "init":
-            node_id = body["node_id"]
             peers = [node for node in body["node_ids"] if node != node_id]
         elif body["type"] == "topology":
             for value in values:

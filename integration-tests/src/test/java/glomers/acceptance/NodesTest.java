@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodesTest {
   private static final List<String> CONVERSATION =
       List.of(
+          "{\"src\":\"n1\",\"dest\":\"n0\",\"body\":{\"type\":\"early\",\"msg_id\":9}}",
           "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}",
           "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"topology\",\"msg_id\":1,\"topology\":{\"n0\":[]}}}",
           "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"broadcast\",\"message\":8}}",
@@ -43,6 +44,7 @@ class NodesTest {
     assertThat(Files.readAllLines(node)).hasSize(25);
     assertThat(replies)
         .containsExactly(
+            "{\"src\":\"n0\",\"dest\":\"n1\",\"body\":{\"type\":\"error\",\"code\":10,\"text\":\"noearlyhere\",\"in_reply_to\":9}}",
             "{\"src\":\"n0\",\"dest\":\"c0\",\"body\":{\"type\":\"init_ok\",\"in_reply_to\":1}}",
             "{\"src\":\"n0\",\"dest\":\"c1\",\"body\":{\"type\":\"topology_ok\",\"in_reply_to\":1}}",
             "{\"src\":\"n0\",\"dest\":\"c1\",\"body\":{\"type\":\"error\",\"code\":10,\"text\":\"noreadhere\",\"in_reply_to\":3}}");
