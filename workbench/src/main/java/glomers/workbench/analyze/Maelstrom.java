@@ -85,7 +85,7 @@ public final class Maelstrom {
     Settings.ALL.forEach(setting -> words.addAll(setting.forMaelstrom(scenario)));
     if (scenario.hasCrashes()) {
       int faults = words.lastIndexOf(Settings.NEMESIS.flag()) + 1;
-      words.set(faults, words.get(faults).replace("crash", "kill"));
+      words.set(faults, words.get(faults).replaceFirst("crash(,blackout)?", "kill"));
     }
     words.addAll(moreFlags);
     if (node.size() > 1) {

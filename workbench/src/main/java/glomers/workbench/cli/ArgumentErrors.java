@@ -1,9 +1,12 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.runner.NearestWord;
 import glomers.workbench.runner.ProgramWord;
 import glomers.workbench.scenario.Format;
 import glomers.workbench.scenario.Setting;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,8 +121,25 @@ final class ArgumentErrors {
     }
     List<String> others = others(flag, all.get());
     return others.isEmpty()
-        ? message
+        ? message + forNodes(command, word)
         : message + ". Commands that accept it: " + String.join(", ", others);
+  }
+
+  /**
+   * Says how to pass an unknown flag to the nodes, if the command runs any. The next argument is
+   * taken for the flag's value, unless it is a flag, or the program has not been named yet.
+   */
+  private static String forNodes(CommandLine command, String flag) {
+    if (!command.getHelp().synopsis(0).contains("-- node args")) {
+      return "";
+    }
+    List<String> words = new ArrayList<>(command.getParent().getParseResult().originalArgs());
+    int at = words.indexOf(flag);
+    words.add("--");
+    words.addAll(command.getParent().<Glomers>getCommand().nodeArgs());
+    boolean hasValue = at > 1 && !flag.contains("=") && !words.get(at + 1).startsWith("-");
+    Collections.rotate(words.subList(at, words.size()), hasValue ? -2 : -1);
+    return ". A node's arguments follow a lone --, as in: " + RepeatCommand.of(words, List.of());
   }
 
   /** The commands that have a flag. */

@@ -18,7 +18,8 @@ final class CompletionCommand implements Runnable {
   @Override
   public void run() {
     String script = AutoComplete.bash(command.root().name(), command.root().commandLine());
-    // In zsh, an alias takes effect only after the eval. The script also works without compopt.
-    System.out.println(script.replace("  alias compopt=complete\n", ""));
+    // In zsh, an alias takes effect only after the eval, and the option for it would change how
+    // the user's own aliases complete. The script also works without compopt.
+    System.out.println(script.replaceFirst("(?s)  # Make alias.*?compopt=complete\n", ""));
   }
 }

@@ -77,6 +77,11 @@ final class MaelstromCommand implements Callable<Integer> {
     if (problem.isPresent()) {
       throw new UsageException(problem.get());
     }
+    if (scenario.hasCrashes() && flags.value(Settings.NEMESIS).isEmpty()) {
+      throw new UsageException(
+          "the real Maelstrom can't run challenge crash, because a restarted node has no disk there."
+              + " To test the program without crashes, use --challenge 3c");
+    }
     own.warnIfNoFaults(scenario, flags);
     SystemUnderTest system = named.load(args, Use.MAELSTROM);
     Optional<Path> maelstrom = Maelstrom.find(System.getenv());

@@ -42,13 +42,12 @@ final class RepeatedFlags {
 
   /**
    * Returns a flag's last value as typed, or all values joined by commas if it is multi-valued.
-   * Maelstrom's fault {@code kill} becomes {@code crash}, so that results have only one name for
-   * it.
+   * Maelstrom's fault {@code kill} hits some nodes or all, so it becomes {@code crash,blackout}.
    */
   static String value(OptionSpec option) {
     List<String> values = option.originalStringValues();
     if (option.userObject() == Settings.NEMESIS) {
-      return String.join(",", values).replaceAll("(?i)(?<![^, ])kill(?![^, ])", "crash");
+      return String.join(",", values).replaceAll("(?i)(?<![^, ])kill(?![^, ])", "crash,blackout");
     }
     return option.isMultiValue() || values.isEmpty()
         ? String.join(",", values)

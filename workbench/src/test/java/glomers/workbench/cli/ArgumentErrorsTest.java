@@ -55,7 +55,10 @@ class ArgumentErrorsTest {
           test 3b --time 5          | test has no flag --time. Did you mean --time-limit?
           simulate 3b -seed 5       | simulate has no flag -seed. Did you mean --seed?
           simulate 3b --bin x       | simulate has no flag --bin. Commands that accept it: test, compare, learn, bench, maelstrom
-          test 3b --frequency 5     | test has no flag --frequency
+          test 3b --frequency 5     | test has no flag --frequency. A node's arguments follow a lone --, as in: ./glomers test 3b -- --frequency 5
+          simulate 3c --relay origin --seed 1 -- x | simulate has no flag --relay. A node's arguments follow a lone --, as in: ./glomers simulate 3c --seed 1 -- x --relay origin
+          simulate --verbose 3c     | simulate has no flag --verbose. A node's arguments follow a lone --, as in: ./glomers simulate 3c -- --verbose
+          analyze a --frequency 5   | analyze has no flag --frequency
           test 3b --seed 1 --seed 1 | --seed can only be given once
           test 3b --json --json     | --json can only be given once
           test 3b --time-limit abc  | invalid value 'abc' for --time-limit: expected a number of seconds, such as 20 or 0.5

@@ -172,7 +172,7 @@ class HelpTest {
   /** zsh expands no alias that the same {@code eval} defines, although {@code type} finds it. */
   @Test
   void the_completion_needs_no_alias() {
-    assertThat(completion).contains("bashcompinit").doesNotContainPattern("(?m)^ *alias ");
+    assertThat(completion).contains("bashcompinit").doesNotContainPattern("(?m)^ *(alias|setopt) ");
   }
 
   private static String section(String help, String heading) {

@@ -231,8 +231,8 @@ class MaelstromCommandTest {
   @CsvSource({
     "--nemesis=one-way, 'supports only --nemesis partition'",
     "'--nemesis=pause,loss', 'after release 0.2.4, kill and pause. It lacks our other faults'",
-    "--nemesis=blackout, 'such as the blackout'",
-    "--challenge=crash, 'the blackout in challenge crash'",
+    "--nemesis=blackout, 'It lacks our other faults'",
+    "--challenge=crash, 'has no disk there. To test the program without crashes, use --challenge 3c'",
     "--repeat-values, no --repeat-values",
     "--strict, no --strict",
     "--latency-dist=exponential, needs a --latency of 1 or more",

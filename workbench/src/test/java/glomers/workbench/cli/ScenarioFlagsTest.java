@@ -46,10 +46,10 @@ class ScenarioFlagsTest {
   }
 
   @Test
-  void kill_is_another_name_for_crash_that_no_output_shows() {
+  void kill_means_a_crash_of_some_nodes_or_all() {
     ScenarioFlags killing = flags("--nemesis loss,kill");
-    assertThat(killing.over(DRAWN)).isEqualTo(flags("--nemesis loss,crash").over(DRAWN));
-    assertThat(killing.words()).containsExactly("--nemesis", "loss,crash");
+    assertThat(killing.over(DRAWN)).isEqualTo(flags("--nemesis loss,crash,blackout").over(DRAWN));
+    assertThat(killing.words()).containsExactly("--nemesis", "loss,crash,blackout");
   }
 
   @Test

@@ -149,7 +149,7 @@ public final class Settings {
           .help(
               "The faults to inject, separated by commas: "
                   + Fault.Kind.names()
-                  + ", or none (default: see below). kill is another name for crash.")
+                  + ", or none (default: see below). kill means crash,blackout.")
           .defaultIf(it -> it.faults().isEmpty() && it.schedule().faults().isEmpty())
           .explicit()
           .text(
@@ -159,11 +159,13 @@ public final class Settings {
                       .map(written -> count(written.size(), "scheduled fault"))
                       .orElseGet(() -> faults(it)))
           .maelstromLacks(
+              // Maelstrom's kill includes a blackout, but can't be limited to it.
               it ->
-                  !List.of(FaultKind.PARTITION, FaultKind.PAUSE, CrashKind.CRASH)
-                      .containsAll(it.faults()),
+                  it.faults().stream()
+                      .filter(kind -> !kind.crashes() || !it.faults().contains(CrashKind.CRASH))
+                      .anyMatch(kind -> kind != FaultKind.PARTITION && kind != FaultKind.PAUSE),
               " supports only --nemesis partition and, after release 0.2.4, kill and pause. It lacks"
-                  + " our other faults, such as the blackout in challenge crash");
+                  + " our other faults");
 
   public static final Setting<Long> NEMESIS_INTERVAL =
       setting("nemesis-interval", FAULTS, Format.SECONDS)
