@@ -31,19 +31,34 @@ class CompareGridTest {
   }
 
   @Test
-  void a_3c_that_fails_only_with_other_seeds_is_invalid_except_in_json() throws Exception {
+  void a_failure_is_named_by_the_seed_of_the_grid_if_that_fails_too() throws Exception {
+    CommandRun run = launch(classPathWith3cThatRetriesFor(0), "compare", "--no-report");
+
+    assertThat(run.output().replaceAll("\\s+", " "))
+        .contains("3c origin fails challenge 3c with seed 1.", "--seed 1 -- --relay origin")
+        .doesNotContain("chapter 1");
+  }
+
+  private String classPathWith3cThatRetriesFor(int seconds) throws Exception {
     Path source = BrokenPart.source(Path.of("part-3c.md"));
     String givesUp =
         Files.readString(source)
             .replace(
                 "unacked.add(pending);",
-                "unacked.add(pending); node.runLater(Duration.ofSeconds(8), () -> unacked.remove(pending));");
+                "unacked.add(pending); node.runLater(Duration.ofSeconds(%s), () -> unacked.remove(pending));"
+                    .formatted(seconds));
     Path copy = Files.writeString(directory.resolve(source.getFileName()), givesUp);
     String path = directory + File.pathSeparator + System.getProperty("java.class.path");
     assertThat(
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-cp", path, "-d", directory.toString(), copy.toString()))
         .isZero();
+    return path;
+  }
+
+  @Test
+  void a_3c_that_fails_only_with_other_seeds_is_invalid_except_in_json() throws Exception {
+    String path = classPathWith3cThatRetriesFor(8);
 
     CommandRun run = launch(path, "compare", "--seed", "1");
 

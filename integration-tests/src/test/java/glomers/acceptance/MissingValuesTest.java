@@ -58,11 +58,12 @@ class MissingValuesTest {
   }
 
   @Test
-  void nodes_that_still_send_may_have_needed_more_time() throws Exception {
+  void nodes_that_still_send_are_not_said_to_need_more_time() throws Exception {
     LearnerProgram.SKIPS_N1.writeTo(directory);
 
     assertThat(run("simulate mine --challenge 3b --seed 1 --no-report").output())
-        .contains("sending messages, so perhaps they needed more than ten seconds to recover");
+        .contains("nodes still exchange", "Maelstrom's checker would have passed")
+        .doesNotContain("perhaps");
   }
 
   @Test
@@ -115,7 +116,8 @@ class MissingValuesTest {
 
   @Test
   void a_run_and_its_analysis_begin_their_values_with_the_same_figure() throws Exception {
-    String row = "values        35 missing; Maelstrom counts 97 broadcast: 91 stable";
+    String row =
+        "values        35 missing\n                Maelstrom counts 97 broadcast: 91 stable";
     assertThat(run("simulate 3b --challenge 3c --seed 1 --no-report").output()).contains(row);
     assertThat(run("analyze store/latest --no-report").output()).contains(row);
   }

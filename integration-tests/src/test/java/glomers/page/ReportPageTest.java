@@ -91,7 +91,7 @@ class ReportPageTest {
       assertThat(page.texts(".lines dd").get(1))
           .matches(
               results.get("missing-count")
-                  + " missing; Maelstrom counts \\d+ broadcast: \\d+ stable"
+                  + " missing\nMaelstrom counts \\d+ broadcast: \\d+ stable"
                   + " \\(\\d+ of them stale\\), \\d+ lost, 0 never read");
       assertThat(page.texts("#diagram .panel h3")).containsExactly("Why was value 0 lost?");
       assertThat(page.texts("#timeline .hint").get(0))

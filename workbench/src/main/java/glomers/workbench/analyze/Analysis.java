@@ -198,9 +198,9 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
       System.out.println(Row.exact("", test));
     }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
-    luck(run).map(Lines::wrapped).ifPresent(System.out::println);
+    boolean missesTargets = withTargets(run).filter(Outcome::missesTargets).isPresent();
     System.out.println(
-        paint.lastLine(verdict, withTargets(run).filter(Outcome::missesTargets).isPresent()));
+        luck(run).map(Lines::wrapped).orElse(paint.lastLine(verdict, missesTargets)));
   }
 
   /**

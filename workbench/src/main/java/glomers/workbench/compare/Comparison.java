@@ -184,6 +184,12 @@ public record Comparison(
     List<ComparedRun> runs = new ArrayList<>();
     for (ComparedRun run : planned.run(output, stop)) {
       ComparedProgram program = entries.get(runs.size()).program();
+      if (sweeps.containsKey(program) && run.row().settings().equals(costed.get())) {
+        // A failure is best named by the seed that the grid shows.
+        sweeps
+            .get(program)
+            .prefer(CostTable.Run.of(program.system(), run.row().outcome()).result());
+      }
       runs.add(isOneScenario ? run : run.judgedBy(lineup.aimOf(program)));
     }
     return new Ran(planned, runs, counting, costed, sweeps, stop.isRequested());
@@ -286,7 +292,7 @@ public record Comparison(
       String name = failed.name() + ": ";
       failed.first(Verdict.INVALID).ifPresent(it -> System.out.print(SweepTable.failure(name, it)));
     }
-    printEnd(page, ran.sweeps.isEmpty());
+    printEnd(page, ran.sweeps.isEmpty(), status.verdict());
     System.out.println(
         paint.lastLine(status.verdict(), missesTargets(lineup, ran.lessons(lineup))));
   }
@@ -304,12 +310,12 @@ public record Comparison(
                     .isPresent());
   }
 
-  private void printEnd(Optional<Path> page, boolean isOneSeed) {
+  private void printEnd(Optional<Path> page, boolean isOneSeed, Verdict verdict) {
     if (isOneSeed && !isReal()) {
       System.out.println("Results can vary by seed. To compare over 100 seeds, add --seeds 100.");
     }
     page.ifPresent(file -> System.out.println("The report is in " + file));
-    if (given.isEmpty()) {
+    if (given.isEmpty() && verdict == Verdict.VALID) {
       String next = page.isPresent() ? "Next, open the report and read" : "Next, read";
       System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
     }

@@ -330,6 +330,7 @@ class LearnCommandTest {
     LearnCommand learn = glomers.getSubcommands().get("learn").getCommand();
     assertThat(learn.afterwards().next().commands())
         .startsWith(
+            "./glomers manual part-3c  # explains flooding and our solution",
             "./glomers compare %s/node --challenge 3c -- --fast".formatted(directory),
             "./glomers maelstrom %s/node --challenge 3c -- --fast".formatted(directory),
             "./glomers learn %s/node --challenge crash -- --fast  # survive crashes"
@@ -344,6 +345,7 @@ class LearnCommandTest {
                 .formatted(directory));
     assertThat(project.next().commands())
         .startsWith(
+            "./glomers manual part-3c  # explains flooding and our solution",
             "./glomers compare my-3c --challenge 3c --seeds 30",
             "./glomers maelstrom my-3c --challenge 3c",
             "./glomers new crash %1$s/my-crash --from %1$s/my-3c  # survive crashes"

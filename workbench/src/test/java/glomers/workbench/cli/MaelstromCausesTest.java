@@ -63,11 +63,10 @@ class MaelstromCausesTest {
   }
 
   @Test
-  void a_run_that_test_would_fail_says_so_above_the_last_line() throws Exception {
+  void a_run_that_test_would_fail_says_so_in_the_last_line() throws Exception {
     unpack("debug-print");
     assertThat(analyze().out())
-        .containsPattern(
-            "test would call it invalid \\(finding: malformed-line\\).\nEverything looks")
+        .endsWith("test would call it invalid (finding: malformed-line).\n")
         .doesNotContain(POINTER);
     assertThat(analyze("--strict").out()).doesNotContain("would").contains("Analysis invalid!");
     unpack("endless-retry");

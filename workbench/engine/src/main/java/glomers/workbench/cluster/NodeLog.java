@@ -4,6 +4,7 @@ import glomers.common.node.Environment;
 import glomers.common.protocol.Message;
 import glomers.workbench.message.Packet;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Receives the log entries of simulated nodes, and can follow what the nodes do. Confined to the
@@ -33,6 +34,13 @@ public interface NodeLog {
   /** Whether it also takes entries of level {@code debug}. */
   default boolean wantsDebug() {
     return false;
+  }
+
+  /** The library in a node has an entry of level {@code debug}. */
+  default void debug(String node, long now, Supplier<String> text) {
+    if (wantsDebug()) {
+      add(node, now, text.get());
+    }
   }
 
   /** A node is about to start, or to start again. Returns the environment that it gets. */

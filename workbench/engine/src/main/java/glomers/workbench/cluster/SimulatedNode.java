@@ -271,9 +271,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   /** Writes to the log file only, so that findings quote the same entries at every log level. */
   @Override
   public void debug(Supplier<String> text) {
-    if (logFile.wantsDebug()) {
-      logFile.add(id, loop.now(), text.get());
-    }
+    logFile.debug(id, loop.now(), text);
   }
 
   private void fire(Runnable task) {

@@ -146,6 +146,16 @@ public final class Packet {
     return header.msgId();
   }
 
+  /** A key for its {@code msg_id}, which between nodes need not be a number. */
+  public Object anyMsgId() {
+    return hasOddMsgId() ? tree().get("msg_id") : msgId();
+  }
+
+  /** Whether it has a {@code msg_id} of any form. */
+  public boolean hasMsgId() {
+    return msgId().isPresent() || hasOddMsgId();
+  }
+
   /** The {@code in_reply_to}, if it is a whole number. */
   public OptionalLong inReplyTo() {
     return header.inReplyTo();

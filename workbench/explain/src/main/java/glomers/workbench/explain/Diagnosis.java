@@ -159,13 +159,17 @@ final class Diagnosis {
     return facts;
   }
 
-  /** Reports the messages that were stopped at earlier hops of the value's path to the node. */
+  /**
+   * Reports the messages that were stopped on the value's path, at the hops that it took in time.
+   */
   private void reportEarlierDelays(String node) {
     dissemination.pathTo(node).stream()
-        .filter(hop -> !hop.dest().equals(node) && dissemination.had(hop.dest()))
+        .filter(hop -> dissemination.had(hop.dest()))
         .flatMap(hop -> dissemination.stoppedBefore(hop).stream())
         .limit(LINKS_REPORTED)
-        .forEach(first -> facts.add(Fact.sent(first)));
+        .map(
+            stopped -> stopped.facts("").stream().limit(stopped.last().dest().equals(node) ? 2 : 1))
+        .forEach(some -> some.forEach(facts::add));
   }
 
   /** Reports a node that got the value, but whose read did not contain it. */

@@ -143,14 +143,11 @@ final class Dissemination {
         : Optional.empty();
   }
 
-  /** The first message that was stopped on the link of a hop before its receiver had the value. */
-  Optional<Transmission> stoppedBefore(Transmission hop) {
+  /** The messages that were stopped on the link of a hop before its receiver had the value. */
+  Optional<Attempts> stoppedBefore(Transmission hop) {
+    // With the same id, a duplicate was stopped, and this one arrived.
     return Optional.ofNullable(stopped.getOrDefault(hop.dest(), Map.of()).get(hop.src()))
-        .map(attempts -> attempts.first().get(0))
-        .filter(
-            first ->
-                first.id()
-                    != hop.id()); // the same id: a duplicate was stopped, and this one arrived
+        .filter(attempts -> attempts.first().get(0).id() != hop.id());
   }
 
   /**

@@ -95,7 +95,7 @@ public final class FinalReads {
     return nodes(read -> read.shows(value));
   }
 
-  List<String> lacking(long value) {
+  public List<String> lacking(long value) {
     return nodes(read -> read.lacks(value));
   }
 

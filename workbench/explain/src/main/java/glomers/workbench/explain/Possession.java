@@ -30,6 +30,7 @@ public final class Possession {
   private final ValueIndex columns = new ValueIndex(); // a broadcast value's position is its column
   private final Map<String, List<Life>> lives = new LinkedHashMap<>(); // by node, in order
   private final Map<String, long[]> received = new LinkedHashMap<>(); // by node and column
+  private final boolean mayShare;
   private boolean invents; // whether a read showed a value that nobody broadcast
 
   /**
@@ -63,7 +64,12 @@ public final class Possession {
     }
   }
 
-  Possession(List<String> nodes, Calls calls, Crashes crashes, HandlingTimes handling) {
+  /**
+   * @param mayShare whether any node sent a message to another node or to a service
+   */
+  Possession(
+      List<String> nodes, Calls calls, Crashes crashes, HandlingTimes handling, boolean mayShare) {
+    this.mayShare = mayShare;
     this.handling = handling;
     this.calls = calls;
     calls.all().stream()
@@ -210,7 +216,8 @@ public final class Possession {
 
   /** Whether a node showed a value before any recorded message or broadcast brought it. */
   boolean cameUnseen(long value) {
-    return lives.keySet().stream().anyMatch(node -> had(node, value) < received(node, value));
+    return mayShare
+        && lives.keySet().stream().anyMatch(node -> had(node, value) < received(node, value));
   }
 
   /** Whether a message brought a value to a node that no client had asked to broadcast it. */

@@ -79,7 +79,8 @@ public record TracedRun(
     HandlingTimes handling = new HandlingTimes(calls, outcome.injectedFaults());
     MessageColumns messages =
         new MessageColumns(journal, new LinkedHashSet<>(nodes), most, handling, room);
-    Possession possession = new Possession(nodes, calls, crashes, handling);
+    boolean mayShare = messages.next() || !outcome.net().services().isEmpty();
+    Possession possession = new Possession(nodes, calls, crashes, handling, mayShare);
     Carriers.find(messages, possession);
     return Optional.of(
         new TracedRun(nodes, calls, messages, possession, crashes, FinalReads.of(outcome, calls)));

@@ -41,6 +41,11 @@ public final class ProgramSweep {
     }
   }
 
+  /** Makes a run stand for its verdict instead of the first such run, if there is one. */
+  public void prefer(SeedResult result) {
+    first.replace(result.verdict(), result);
+  }
+
   /** Records why the program gets no further seeds. Its medians would not be comparable then. */
   void cutShort(String why) {
     whyCutShort = Optional.of(why);
@@ -63,7 +68,7 @@ public final class ProgramSweep {
     return Collections.unmodifiableList(runs);
   }
 
-  /** Returns the first run with this verdict. */
+  /** Returns the first run with this verdict, unless another is {@linkplain #prefer preferred}. */
   public Optional<SeedResult> first(Verdict verdict) {
     return Optional.ofNullable(first.get(verdict));
   }

@@ -132,7 +132,7 @@ public final class ResultRows {
   }
 
   private static String damage(int missing) {
-    return missing == 0 ? "" : missing + " missing; Maelstrom counts ";
+    return missing == 0 ? "" : missing + " missing\nMaelstrom counts ";
   }
 
   private static String latencies(Map<String, Long> quantiles) {

@@ -36,9 +36,6 @@ public final class VerdictText {
       "Maelstrom's checker would have passed %s, because it looks for lost values only in the last"
           + " read.";
 
-  private static final String STILL_SENDING =
-      " Nodes %s sending messages, so perhaps they needed more than ten seconds to recover.";
-
   private VerdictText() {}
 
   /** The block of text, without the last line. */
@@ -53,17 +50,7 @@ public final class VerdictText {
    * @param run what to call the run, such as "this run"
    */
   public static Optional<String> checkersLuck(Outcome outcome, String run) {
-    String sending =
-        outcome
-            .quiescence()
-            .filter(end -> !end.quiet())
-            .map(
-                end ->
-                    STILL_SENDING.formatted(end.undecided() ? "may still have been" : "were still"))
-            .orElse("");
-    return outcome.failsOnlyByFinalReads()
-        ? Optional.of(LUCK.formatted(run) + sending)
-        : Optional.empty();
+    return outcome.failsOnlyByFinalReads() ? Optional.of(LUCK.formatted(run)) : Optional.empty();
   }
 
   /**

@@ -37,6 +37,18 @@ public record Failure(SortedSet<String> kinds) {
     return new Failure(kinds);
   }
 
+  /**
+   * How a test failed, whichever node was read last. If the final reads differ, only their order
+   * decides whether a value also counts as lost.
+   */
+  static Failure inAnyOrderOfReads(Outcome outcome) {
+    SortedSet<String> kinds = new TreeSet<>(of(outcome).kinds);
+    if (outcome.has(FindingKind.NOT_EVERYWHERE) && kinds.remove(FindingKind.LOST.toString())) {
+      kinds.add(FindingKind.NOT_EVERYWHERE.toString());
+    }
+    return new Failure(kinds);
+  }
+
   /** Whether the test failed. */
   public boolean isFailure() {
     return !kinds.isEmpty();

@@ -27,14 +27,16 @@ public final class Shrinker {
       List.of(new FewerEvents(), new FewerNodes(), Shrinker::simplerSettings, new ShorterTimes());
 
   private final Failure failure;
+  private final Failure inAnyOrder;
   private final Budget budget;
   private final Progress progress;
   private final Map<Scenario, Boolean> tried = new LinkedHashMap<>();
   private int runs;
   private Scenario best; // the smallest scenario so far that fails
 
-  private Shrinker(Failure failure, Budget budget, Progress progress) {
-    this.failure = failure;
+  private Shrinker(Outcome original, Budget budget, Progress progress) {
+    failure = Failure.of(original);
+    inAnyOrder = Failure.inAnyOrderOfReads(original);
     this.budget = budget;
     this.progress = progress;
   }
@@ -58,7 +60,8 @@ public final class Shrinker {
    * The result of a search.
    *
    * @param outcome the outcome of the smallest scenario that fails
-   * @param failure how it fails, which is how the original failed
+   * @param failure how it fails, which is how the original failed, up to the order of the final
+   *     reads
    * @param faults the kinds of faults that the original had; the smallest scenario may have simpler
    *     ones
    * @param runs number of scenarios that were tried
@@ -83,11 +86,10 @@ public final class Shrinker {
    * @throws IllegalArgumentException if the outcome is no failure
    */
   public static Optional<Shrunk> shrink(Outcome outcome, Budget budget, Progress progress) {
-    Failure failure = Failure.of(outcome);
-    if (!failure.isFailure()) {
+    if (!Failure.of(outcome).isFailure()) {
       throw new IllegalArgumentException("there is nothing to shrink: the test did not fail");
     }
-    return new Shrinker(failure, budget, progress).shrink(writtenOut(outcome));
+    return new Shrinker(outcome, budget, progress).shrink(writtenOut(outcome));
   }
 
   /** The scenario of a test, with its operations and faults given explicitly. */
@@ -109,8 +111,8 @@ public final class Shrinker {
       // The smallest scenario so far is the result.
     }
     Outcome plainer = budget.run(withPlainValues(best));
-    Outcome outcome = Failure.of(plainer).equals(failure) ? plainer : budget.run(best);
-    return Optional.of(new Shrunk(outcome, failure, begin.faults(), runs));
+    Outcome outcome = failsAlike(plainer) ? plainer : budget.run(best);
+    return Optional.of(new Shrunk(outcome, Failure.of(outcome), begin.faults(), runs));
   }
 
   /** Applies the reductions until none of them helps. */
@@ -168,11 +170,15 @@ public final class Shrinker {
         throw new BudgetSpent();
       }
       progress.tried(++runs, best);
-      tried.put(candidate, Failure.of(budget.run(candidate)).equals(failure));
+      tried.put(candidate, failsAlike(budget.run(candidate)));
     }
     boolean fails = tried.get(candidate);
     best = fails ? candidate : best;
     return fails;
+  }
+
+  private boolean failsAlike(Outcome run) {
+    return Failure.of(run).equals(failure) || Failure.inAnyOrderOfReads(run).equals(inAnyOrder);
   }
 
   /** Ends the current reduction, which could otherwise build thousands of unused candidates. */

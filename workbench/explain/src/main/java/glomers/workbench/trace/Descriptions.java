@@ -179,7 +179,13 @@ final class Descriptions {
     } else if (action instanceof Action.Alias alias) {
       return alias.first() + " and " + alias.second() + " are the same object";
     } else if (action instanceof Action.Condition condition) {
-      return of(condition).orElse("tests a condition");
+      String text = of(condition).orElse("tests a condition");
+      // A learner expects the RpcException itself, and the code does not show that it is wrapped.
+      boolean isNews =
+          run.executions().get(effect.event().id()).gotWrappedError
+              && text.contains("instanceof")
+              && !text.matches(".*(CompletionException|[cC]ause).*");
+      return text + (isNews ? " (the callback got a CompletionException)" : "");
     } else if (action instanceof Action.Lookup lookup) {
       return lookup.description();
     } else if (action instanceof Action.Send send) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
 /**
@@ -92,6 +93,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
     // If this event is an RPC timeout, the location of the RPC's unused reply callback.
     SourceLocation skippedCallback = SourceLocation.NONE;
     boolean endedByCrash;
+    boolean gotWrappedError; // whether a callback was passed a CompletionException
     Method method; // the method that handled the event; null if no method ran
     SourceLocation end = SourceLocation.NONE; // where the handling method returned
     Map<String, Snapshot> state = Map.of(); // the node's fields at the end of the event
@@ -243,6 +245,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
   @Override
   public void onParameter(Object value, int slot, Method method) {
     reads.notePeer(value);
+    running.gotWrappedError |= value instanceof CompletionException;
     boolean isCallbackInput =
         value instanceof Request
             || value instanceof Body

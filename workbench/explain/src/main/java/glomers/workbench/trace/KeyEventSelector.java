@@ -97,6 +97,7 @@ final class KeyEventSelector {
     retry.answer().ifPresent(answer -> add(answer, false));
     retry.resend().ifPresent(resend -> add(resend, true));
     add(retry.send(), false);
+    timeoutOf(retry.send()).filter(it -> it.method != null).ifPresent(it -> add(it, true, ""));
     // The learner may have added a log line elsewhere, to look at the sender's state.
     run.effects().stream()
         .filter(
@@ -158,17 +159,19 @@ final class KeyEventSelector {
 
   /** Selects the timeout of the given RPC, if it helps to show how the sender reacted. */
   private void addTimeout(Effect attempt) {
-    String node = attempt.node();
-    long request = ((Action.Send) attempt.action()).packet().msgId().orElse(-1);
-    first(
-            attempt.event().id(),
-            candidate ->
-                isOnNode(candidate, node, Kind.TIMEOUT) && candidate.event.cause() == request)
+    timeoutOf(attempt)
         .filter(
             candidate ->
                 candidate.method != null
-                    || (!isMarked && nextTimer(node, candidate.event.id()).isEmpty()))
+                    || (!isMarked && nextTimer(attempt.node(), candidate.event.id()).isEmpty()))
         .ifPresent(candidate -> add(candidate, true, ""));
+  }
+
+  private Optional<Execution> timeoutOf(Effect send) {
+    long request = ((Action.Send) send.action()).packet().msgId().orElse(-1);
+    return first(
+        send.event().id(),
+        it -> isOnNode(it, send.node(), Kind.TIMEOUT) && it.event.cause() == request);
   }
 
   /**

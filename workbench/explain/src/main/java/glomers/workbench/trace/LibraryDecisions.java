@@ -5,15 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Turns the debug lines of one node's runtime into rows of a trace. Not thread-safe. */
-final class LibraryDecisions {
+/** Turns the debug lines of one node's runtime into what it decided. Not thread-safe. */
+public final class LibraryDecisions {
   // The timeouts of the RPCs that have expired, in milliseconds, keyed by request id.
   private final Map<Long, Long> timeouts = new LinkedHashMap<>();
 
   /**
    * Returns the decision that a line reports; empty for a timeout, which is an event of its own.
    */
-  Optional<Action.Decision> read(String line) {
+  public Optional<String> read(String line) {
     LogEntry entry = LogEntry.parse(line).orElse(null);
     if (entry instanceof LogEntry.Expired rpc) {
       timeouts.put(rpc.request(), rpc.millis());
@@ -22,8 +22,8 @@ final class LibraryDecisions {
       Long millis = timeouts.get(reply.request());
       String reason =
           millis == null ? "no RPC is waiting for it" : "its RPC timed out after " + millis + " ms";
-      return Optional.of(new Action.Decision("the reply is ignored because " + reason));
+      return Optional.of("the reply is ignored because " + reason);
     }
-    return Optional.of(new Action.Decision(line));
+    return Optional.of(line);
   }
 }

@@ -290,7 +290,7 @@ final class Replay implements NodeLog {
     @Override
     public void debug(Supplier<String> text) {
       if (observer.wantsDecisions()) {
-        decisions.read(text.get()).ifPresent(observer::onAction);
+        decisions.read(text.get()).map(Action.Decision::new).ifPresent(observer::onAction);
       }
     }
   }

@@ -1,12 +1,14 @@
 package glomers.workbench.trace;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.message.Answer;
 import glomers.workbench.message.Packet;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.shrink.Failure;
 import glomers.workbench.trace.EffectRecorder.Execution;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -59,37 +61,25 @@ record RetryRound(
 
   private static RetryRound follow(
       EffectRecorder run, Effect send, Execution delivery, List<Effect> copies) {
-    Optional<Effect> answer = answerTo(run, packetOf(send), delivery.event);
-    Optional<Execution> arrival = answer.flatMap(sent -> arrivalOf(run, sent));
-    // A copy that is sent while the answer is in flight is not a mistake.
-    int answered = arrival.orElse(delivery).event.id();
-    Optional<Effect> resend = copies.stream().filter(it -> it.event().id() >= answered).findFirst();
-    return new RetryRound(send, delivery, answer, arrival, resend);
-  }
-
-  /**
-   * Finds the reply to a request. Failing that, finds what the peer sent back while it handled the
-   * request, or else a later message that may be a delayed acknowledgement.
-   */
-  private static Optional<Effect> answerTo(EffectRecorder run, Packet request, Event delivery) {
-    List<Effect> back =
+    Packet request = packetOf(send);
+    Function<Effect, Answer> rank =
+        it -> Answer.of(request, packetOf(it), it.event().id() == delivery.event.id());
+    Optional<Effect> answer =
         sends(run, /* src= */ request.dest(), /* dest= */ request.src())
-            .filter(send -> send.event().id() >= delivery.id())
-            .toList();
-    Stream<Predicate<Effect>> preferences =
-        Stream.of(
-            send -> packetOf(send).isReply() && packetOf(send).inReplyTo().equals(request.msgId()),
-            send -> send.event().id() == delivery.id(),
-            send -> mayAcknowledge(packetOf(send), request));
-    return preferences.flatMap(preference -> back.stream().filter(preference)).findFirst();
-  }
-
-  /** Whether a message of another type repeats a number of the request, unlike a heartbeat. */
-  private static boolean mayAcknowledge(Packet message, Packet request) {
-    List<String> numbers = List.of(Descriptions.fields(request).split("\\D+"));
-    return !message.type().equals(request.type())
-        && Stream.of(Descriptions.fields(message).split("\\D+"))
-            .anyMatch(number -> !number.isEmpty() && numbers.contains(number));
+            .filter(it -> it.event().id() >= delivery.event.id())
+            .reduce((best, next) -> rank.apply(next).isAbove(rank.apply(best)) ? next : best)
+            .filter(it -> rank.apply(it).isAbove(Answer.OTHER_REPLY));
+    Optional<Execution> arrival = answer.flatMap(sent -> arrivalOf(run, sent));
+    // A copy that a timer sends while the answer is in flight is not a mistake. A copy that follows
+    // a timeout belongs to the round of the RPC that timed out.
+    int answered = arrival.orElse(delivery).event.id();
+    Predicate<Event> isNext =
+        event ->
+            event.kind() == Event.Kind.TIMEOUT
+                ? event.cause() == request.msgId().orElse(-1)
+                : event.id() >= answered;
+    Optional<Effect> resend = copies.stream().filter(it -> isNext.test(it.event())).findFirst();
+    return new RetryRound(send, delivery, answer, arrival, resend);
   }
 
   private static Stream<Effect> sends(EffectRecorder run, String src, String dest) {

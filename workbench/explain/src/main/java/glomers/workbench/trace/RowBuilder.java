@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 final class RowBuilder {
   private static final int MAX_CHARS = 300;
+  private static final String NO_CHANGE = "returns without a change that the trace can see";
 
   private final Execution execution;
   private final Descriptions descriptions;
@@ -76,6 +77,9 @@ final class RowBuilder {
             ? execution.skippedCallback
             : execution.endedByCrash ? SourceLocation.NONE : execution.end;
     String ending = ending();
+    if (ending.isEmpty() && rows.isEmpty() && selector.round.isPresent()) {
+      ending = execution.method == null ? "none of the program's code runs" : NO_CHANGE;
+    }
     if (!ending.isEmpty()
         && rows.stream().noneMatch(row -> end.isKnown() && row.location().equals(end))) {
       rows.add(new Row(end, ending, List.of(), Rank.VALUE, false));
@@ -226,10 +230,15 @@ final class RowBuilder {
       return "";
     } else if (selector.round.isPresent()) {
       boolean isIdle =
-          Stream.of(Action.Change.class, Action.Cancel.class, Action.Lookup.class)
+          Stream.of(
+                  Action.Change.class,
+                  Action.Cancel.class,
+                  Action.Lookup.class,
+                  Action.SetTimer.class,
+                  Action.Send.class)
               .noneMatch(execution::has);
       boolean isAnswer = selector.round.get().arrival().equals(Optional.of(execution));
-      return isAnswer && isIdle ? "returns without a change that the trace can see" : "";
+      return isAnswer && isIdle ? NO_CHANGE : "";
     } else if (isTimed && !execution.has(Action.SetTimer.class)) {
       return !execution.has(Action.Send.class)
           ? "returns without sending a message or setting a timer"

@@ -40,6 +40,36 @@ class StuckValueTest {
     assertGolden("stuck-hops-away", test.sentences(7, directory));
   }
 
+  @Test
+  void the_stopped_messages_are_named_even_if_a_later_one_arrived_in_time() throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .broadcast(7, "n0", 1000, 1001)
+            .fault(FaultKind.PARTITION, "n0 | n1", 500, 3500)
+            .lost("n0", "n1", 1001, "partition 1", PASS)
+            .lost("n0", "n1", 2001, "partition 1", PASS)
+            .lost("n0", "n1", 3001, "partition 1", PASS)
+            .delivered("n0", "n1", 4001, 4001, PASS)
+            .read("n1", 5000)
+            .end()
+            .read("n1", 9000, 7L);
+    assertThat(String.join(" ", test.why(7, directory)))
+        .containsSubsequence("at 1.001 s", "another 2 times", "stopped them all", "at 4.001 s");
+  }
+
+  /** The reads of n1 begin with a zero that it made up. */
+  @Test
+  void if_no_node_sent_another_anything_nobody_sent_the_value() throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .broadcast(0, "n0", 1000, 1001)
+            .broadcast(7, "n0", 2000, 2001)
+            .end()
+            .read("n0", 9000, 0L, 7L)
+            .read("n1", 9000, 0L);
+    assertThat(test.why(7, directory).get(0)).startsWith("Nobody sent it to n1");
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {4, 48})
   void nobody_sent_it_again_however_many_messages_were_lost(int messages) throws Exception {

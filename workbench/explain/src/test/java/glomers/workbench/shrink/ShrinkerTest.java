@@ -55,8 +55,8 @@ class ShrinkerTest {
     Scenario scenario = shrunk.scenario();
     assertThat(scenario.nodeCount()).isEqualTo(2);
     assertThat(scenario.concurrency()).isEqualTo(2);
-    assertThat(
-            scenario.schedule().invocations().stream().filter(ask -> ask.broadcast().isPresent()))
+    assertThat(scenario.schedule().invocations())
+        .as("no read is kept only to make the value count as lost")
         .singleElement()
         .matches(ask -> ask.broadcast().equals(Optional.of(100L)) && ask.atNanos() == 0);
     assertThat(scenario.schedule().scheduledFaults()).hasSize(1);
@@ -179,9 +179,10 @@ class ShrinkerTest {
   }
 
   @Test
-  void a_failure_that_counts_by_its_findings_keeps_them() {
+  void a_strict_failure_is_named_by_what_its_smallest_case_shows() {
+    assertThat(Failure.of(run(partitioned(2).strict().build())).kinds()).contains("lost");
     Shrunk shrunk = shrink(partitioned(2).strict()).orElseThrow();
-    assertThat(shrunk.failure().kinds()).containsExactly("lost", "not-everywhere");
+    assertThat(shrunk.failure().kinds()).containsExactly("not-everywhere");
     assertThat(shrunk.outcome().findings()).hasSize(1);
   }
 

@@ -71,6 +71,7 @@ class RetryRoundTest {
           switch (mistake) {
             case "other type" -> node.reply(request, new BroadcastOk());
             case "sends" -> node.send("n0", told);
+            case "echoes" -> { if (isNew && node.id().equals("n1")) { node.send("n0", request.body()); node.send("n0", told); } }
             case "sends later" -> node.runLater(Duration.ofMillis(700), () -> node.send("n0", told));
             case "only pings" -> node.runLater(Duration.ofMillis(100), () -> node.send("n0", new Topology(Map.of())));
             case "only new" -> { if (isNew) node.reply(request, told); }
@@ -82,16 +83,24 @@ class RetryRoundTest {
           if (!mistake.equals("never checks") && !owed.contains(next)) {
             return;
           }
-          node.runLater(Duration.ofMillis(500), () -> retry(next));
+          if (!mistake.startsWith("again")) node.runLater(Duration.ofMillis(500), () -> retry(next));
           if (mistake.equals("handler without id") || mistake.equals("loses")) {
             node.send("n1", new Tell(next.value));
             return;
           }
-          Duration timeout = Duration.ofMillis(mistake.equals("impatient") ? 300 : 10_000);
+          Duration timeout = Duration.ofMillis(mistake.matches("impatient|again after timeout|again if unwrapped") ? 300 : 10_000);
           var reply = node.rpc("n1", new Tell(next.value), Told.class, timeout);
           switch (mistake) {
             case "handler", "handler and log" -> {}
             case "handler and callback" -> reply.exceptionally(error -> null);
+            case "again if unwrapped" -> reply.whenComplete((told, error) -> {
+              if (error instanceof RpcException) {
+                retry(next);
+              }
+            });
+            case "errors only" -> reply.exceptionally(error -> null);
+            case "again after reply" -> reply.thenRun(() -> { node.runLater(Duration.ofMillis(500), () -> retry(next)); });
+            case "again after timeout" -> reply.whenComplete((told, error) -> { if (error != null) retry(next); });
             case "empty callback" -> reply.thenAccept(told -> {});
             case "other key" -> reply.thenAccept(told -> owed.remove(new Owed("n0", told.value)));
             default -> reply.thenAccept(told -> owed.remove(next));
@@ -133,10 +142,11 @@ class RetryRoundTest {
           handler without id   | node.reply sends nothing because the request has no msg_id
           sends                | no handler for told
           sends later          | no handler for told
+          errors only          | none of the program's code runs
           """)
   void the_round_shows_the_mistake_once_and_marks_no_line(String mistake, String row)
       throws Exception {
-    assertThat(text(mistake, STRICT)).containsOnlyOnce(row).doesNotContain("(lost)");
+    assertThat(text(mistake, STRICT)).containsOnlyOnce(row).doesNotContain("(lost)", " times)");
     assertThat(text(mistake, REPLIES_LOST)).containsOnlyOnce(row).doesNotContain("(lost)");
     assertThat(trace(mistake, STRICT).orElseThrow().mark()).isEmpty();
   }
@@ -156,6 +166,33 @@ class RetryRoundTest {
             "1.200 s  n0: told 100",
             "the reply is ignored because its RPC timed out after 300 ms",
             "1.500 s  n0: timer retry");
+  }
+
+  @Test
+  void the_timeout_is_that_of_the_rounds_own_rpc() throws Exception {
+    assertThat(text("again after timeout", SLOW))
+        .containsSubsequence("0.300 s  n0: no reply from n1", "sends tell 100", "1.200 s  n0: told")
+        .containsOnlyOnce("no reply");
+  }
+
+  @Test
+  void an_acknowledgement_is_followed_instead_of_an_earlier_echo() throws Exception {
+    assertThat(text("echoes", STRICT)).contains("n0: told 100 from n1", "no handler for told");
+  }
+
+  @Test
+  void a_callback_that_sets_a_timer_is_not_said_to_change_nothing() throws Exception {
+    assertThat(text("again after reply", STRICT))
+        .containsPattern("n0: told 100 from n1\n.* sets timer")
+        .doesNotContain("without a change");
+  }
+
+  @Test
+  void a_condition_on_the_class_of_an_error_says_that_it_is_wrapped() throws Exception {
+    String cut =
+        "'faults': [{'fault': 'partition', 'from': '0 s', 'to': '1 s', 'cut': ['n0 -> n1']}]";
+    assertThat(text("again if unwrapped", cut))
+        .contains("error instanceof RpcException (the callback got a CompletionException)");
   }
 
   @Test

@@ -56,7 +56,28 @@ class EndlessValuesTest {
   void the_remark_has_the_rate_and_both_meanings() throws Exception {
     assertThat(remarks(Subjects.simulated("mine", () -> new Ticker("all"))).get(0).message())
         .containsPattern("They sent 2[34]\\.\\d such messages per second")
-        .contains("on purpose", "they should stop once acknowledged");
+        .contains(
+            "]}\nThat is fine if your nodes gossip on purpose",
+            "they should stop once acknowledged");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          is silent    | n\\d did not reply to it\\.
+          replies      | n\\d replied with \\{"type":"got","in_reply_to":\\1}\\.
+          replies late | n\\d replied with .*\\. The library in n\\d reports: the reply is ignored because its RPC timed out after 1000 ms\\.
+          other type   | n\\d replied with .*\\. The library in n\\d reports: an RPC fails because it expects got, but .*
+          sends        | n\\d did not reply to it, but sent back \\{"type":"got"}\\. The library .*: no handler for got\\.
+          """)
+  void the_remark_says_what_came_back_for_a_request(String receiver, String facts)
+      throws Exception {
+    Subject subject = Subjects.simulated("mine", () -> new Ticker("all", receiver));
+    assertThat(remarks(subject).get(0).message())
+        .containsPattern("\"msg_id\":(\\d+)}\n" + facts + "\nThat is fine");
   }
 
   @Test
@@ -107,13 +128,22 @@ class EndlessValuesTest {
 
   private record Numbers(List<Long> numbers) implements Body {}
 
+  private record Got() implements Body {}
+
   /** Passes a client's value on once, and sends its peers some numbers four times a second. */
   private static final class Ticker implements NodeProgram {
     private final String sends;
+    private final String receiver;
     private final List<Long> values = new ArrayList<>();
     private Node node;
 
     Ticker(String sends) {
+      this(sends, "");
+    }
+
+    /** The numbers are an RPC, and {@code receiver} says what their receiver does. */
+    Ticker(String sends, String receiver) {
+      this.receiver = receiver;
       this.sends = sends;
     }
 
@@ -126,7 +156,18 @@ class EndlessValuesTest {
     public void start(Node started, List<String> args) {
       node = started;
       node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-      node.on(Numbers.class, request -> {});
+      node.on(
+          Numbers.class,
+          request -> {
+            switch (receiver) {
+              case "replies" -> node.reply(request, new Got());
+              case "replies late" ->
+                  node.runLater(Duration.ofSeconds(2), () -> node.reply(request, new Got()));
+              case "other type" -> node.reply(request, new Body.BroadcastOk());
+              case "sends" -> node.send(request.src(), new Got());
+              default -> {}
+            }
+          });
       node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(values)));
       node.on(
           Body.Broadcast.class,
@@ -160,7 +201,13 @@ class EndlessValuesTest {
     }
 
     private void tell(Body body) {
-      node.peers().forEach(peer -> node.send(peer, body));
+      for (String peer : node.peers()) {
+        if (body instanceof Numbers && !receiver.isEmpty()) {
+          node.rpc(peer, body, Got.class, Duration.ofSeconds(1)).handle((got, error) -> got);
+        } else {
+          node.send(peer, body);
+        }
+      }
     }
   }
 }

@@ -63,7 +63,7 @@ public final class Retransmissions {
       return;
     }
     SentMessage sent = messages.sent(packet, now);
-    Id id = new Id(sent.link(), Attempt.idOf(packet));
+    Id id = new Id(sent.link(), packet.anyMsgId());
     if (bodies.size() < MAX_KEPT || bodies.containsKey(id)) {
       bodies.merge(id, sent.body(), (old, body) -> old.equals(body) ? old : SEVERAL_BODIES);
     }
@@ -111,7 +111,7 @@ public final class Retransmissions {
   }
 
   private Pair pair(Attempt first, Attempt second) {
-    Id id = new Id(first.message.link(), Attempt.idOf(first.packet));
+    Id id = new Id(first.message.link(), first.packet.anyMsgId());
     boolean hasOwnId = bodies.getOrDefault(id, SEVERAL_BODIES) == first.message.body();
     return new Pair(List.of(first.packet, second.packet), first.describe(hasOwnId));
   }

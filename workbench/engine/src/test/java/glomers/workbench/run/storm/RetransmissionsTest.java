@@ -77,10 +77,11 @@ class RetransmissionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.07, false, true", "0.07, true, false", "1.20, true, true"})
-  void a_reply_is_late_if_it_follows_a_retry_rather_than_a_relay(
-      String delay, boolean getsCopy, boolean isLate) throws Exception {
+  @CsvSource({"0.07, false", "0.07, true", "1.20, true"})
+  void a_late_reply_is_a_possible_cause_beside_a_relay(String delay, boolean getsCopy)
+      throws Exception {
     repeatUntilFollowed();
+    arrive("n0", "n1", "{'type':'tell','msg_id':300,'value':1}");
     if (getsCopy) {
       deliver("n2", "n0", "{'type':'tell','msg_id':7,'value':1}");
     }
@@ -90,8 +91,31 @@ class RetransmissionsTest {
     assertThat(response()).as("the reply may have ended the retries").doesNotContain("late");
     resendAfter(0.5);
     String advice = " after " + delay + " s. Check whether your code ignores replies";
-    assertThat(response().contains(advice)).isEqualTo(isLate);
+    assertThat(response()).contains(advice);
     assertThat(response().contains("passes on a value")).isEqualTo(getsCopy);
+  }
+
+  /** The copies share an id, so the records don't show whether the reply is late. */
+  @Test
+  void a_sender_that_also_got_its_own_message_hears_of_both_causes() throws Exception {
+    for (int round = 0; round < 16; round++, seconds += 0.5) {
+      for (int value = 1; value <= 2; value++) {
+        deliver("n0", "n1", "{'type':'tell','msg_id':%s,'value':%1$s}".formatted(value));
+        deliver("n1", "n0", "{'type':'ok','in_reply_to':" + value + "}");
+      }
+      deliver("n2", "n0", "{'type':'tell','msg_id':7,'value':1}");
+    }
+    assertThat(response()).contains("your code ignores this reply", "passes on a value");
+  }
+
+  @Test
+  void a_delayed_acknowledgement_is_quoted_instead_of_an_earlier_heartbeat() throws Exception {
+    repeatUntilFollowed();
+    arrive("n0", "n1", "{'type':'tell','msg_id':300,'value':1}");
+    seconds += 0.1;
+    deliver("n1", "n0", "{'type':'alive','node':'n1'}");
+    deliver("n1", "n0", "{'type':'ack','values':[1,2]}");
+    assertThat(response()).contains("ack").doesNotContain("alive");
   }
 
   /** The acknowledgements, which have no in_reply_to, are seen first. */

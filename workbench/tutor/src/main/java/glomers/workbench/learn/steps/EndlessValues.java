@@ -2,15 +2,20 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.message.Answer;
 import glomers.workbench.message.Packet;
 import glomers.workbench.run.watch.Coverage;
 import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.trace.LibraryDecisions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +39,13 @@ final class EndlessValues implements HabitCheck.Detector {
   private long completeAt; // the time at which all nodes first had all values
   private int count; // the number of messages that resent values after delivery was complete
   private Entry last;
+  // A late message that expects a reply, and what came back for it. Each is null until it exists.
+  private Entry request;
+  private Packet back;
+  private Answer rank = Answer.OTHER_REPLY; // less does not count
+  private String decision = ""; // what the library did with that message
+  private String latestDecision = ""; // the same for the message that was handled last
+  private final Map<String, LibraryDecisions> libraries = new TreeMap<>(); // by node
 
   EndlessValues(List<String> nodes) {
     this.nodes = nodes;
@@ -52,8 +64,54 @@ final class EndlessValues implements HabitCheck.Detector {
         && MIDDLE_VALUES.matcher(new String(packet.json(), StandardCharsets.UTF_8)).find()) {
       count++;
       last = entry;
+      // This leaves the receiver at least five seconds to reply.
+      boolean isLate = entry.sent() - completeAt >= Scenario.seconds(5);
+      if (request == null && isLate && packet.hasMsgId() && !packet.isReply()) {
+        request = entry;
+      }
+    }
+    if (request != null && packet.isOn(request.packet().dest(), request.packet().src())) {
+      Answer next = Answer.of(request.packet(), packet, entry.sent() == request.arrived());
+      if (next.isAbove(rank)) {
+        rank = next;
+        back = packet;
+        decision = latestDecision;
+      }
     }
     coverage.delivering(packet, entry.arrived());
+  }
+
+  /** A simulated node handles a message right before the message enters the journal. */
+  @Override
+  public void handles(String node, Packet packet, Runnable code) {
+    latestDecision = "";
+    code.run();
+  }
+
+  @Override
+  public void debug(String node, long now, Supplier<String> text) {
+    libraries
+        .computeIfAbsent(node, any -> new LibraryDecisions())
+        .read(text.get())
+        .ifPresent(line -> latestDecision = " The library in " + node + " reports: " + line + ".");
+  }
+
+  /** The library logs a refusal at the usual level, among the program's own entries. */
+  @Override
+  public void add(String node, long now, String text) {
+    if (text.startsWith("refused a request from ")) {
+      debug(node, now, () -> text);
+    }
+  }
+
+  /** Quotes the request, followed by a line about what came back. */
+  private String exchange() {
+    Packet asked = request.packet();
+    String what =
+        rank == Answer.REPLY
+            ? "replied with " + back.bodyText()
+            : "did not reply to it" + (back == null ? "" : ", but sent back " + back.bodyText());
+    return asked.text() + "\n" + asked.dest() + " " + what + "." + decision;
   }
 
   @Override
@@ -71,7 +129,7 @@ final class EndlessValues implements HabitCheck.Detector {
                 + " they should stop once acknowledged.",
             seconds,
             count / seconds,
-            last.packet().text());
+            request == null ? last.packet().text() : exchange());
     return Optional.of(new Finding(FindingKind.ENDLESS_VALUES, text));
   }
 }

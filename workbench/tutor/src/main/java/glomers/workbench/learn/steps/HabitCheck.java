@@ -1,17 +1,24 @@
 package glomers.workbench.learn.steps;
 
+import glomers.common.node.NodeProgram;
+import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.journal.Journal;
+import glomers.workbench.run.Simulation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Checks one run for a <em>habit</em>: a wasteful messaging pattern, which produces a remark but
  * does not fail the step. Immutable.
  */
 record HabitCheck(RealRun watched) implements Check {
-  /** Detects a wasteful pattern in a run's messages. */
-  interface Detector extends Journal {
+  /** Detects a wasteful pattern in a run's messages. Only a simulation also gives it the log. */
+  interface Detector extends Journal, NodeLog {
+    @Override
+    default void add(String node, long now, String text) {}
+
     default Optional<Finding> finding() {
       return Optional.empty();
     }
@@ -23,10 +30,11 @@ record HabitCheck(RealRun watched) implements Check {
   }
 
   @Override
-  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
-      throws InterruptedException {
+  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files) {
     Detector detector = watched.detector();
-    subject.run(watched.scenario(), detector);
+    Supplier<NodeProgram> nodes = subject.inProcess().orElseThrow();
+    List<String> args = subject.program().args();
+    Simulation.run(watched.scenario(), nodes, args, call -> {}, detector, detector, subject.loop());
     return new StepResult.Passed(detector.finding().stream().toList(), Optional.empty());
   }
 }

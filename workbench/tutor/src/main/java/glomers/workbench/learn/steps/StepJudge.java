@@ -1,12 +1,14 @@
 package glomers.workbench.learn.steps;
 
-import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.explain.FinalReads;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Operation;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.TargetsResult.Status;
 import glomers.workbench.run.Timeouts;
@@ -80,7 +82,7 @@ public record StepJudge(
         .map(finding -> finding.is(FindingKind.NO_ANSWER) ? reason(outcome, finding) : finding)
         .or(() -> outcome.abortedBy().filter(finding -> fatal.contains(finding.what())))
         .or(() -> refused(outcome))
-        .or(() -> lost(outcome))
+        .or(() -> missing(outcome))
         .or(() -> first(outcome, finding -> true))
         .or(() -> missed(outcome))
         .or(() -> isChallenge ? whyInvalid(outcome.lenient()) : Optional.empty());
@@ -171,20 +173,28 @@ public record StepJudge(
         && Refusals.FATAL.contains(String.valueOf(error.iterator().next()));
   }
 
-  private static Optional<Finding> lost(Outcome outcome) {
-    SetFull.Result values = outcome.workload();
-    if (!outcome.completed() || values.verdict() != Verdict.INVALID) {
+  /** Names the first missing value, if it is lost or if no other finding comes before it. */
+  private Optional<Finding> missing(Outcome outcome) {
+    boolean isLost = outcome.workload().verdict() == Verdict.INVALID;
+    boolean counts =
+        isLost
+            || first(outcome, any -> true)
+                .filter(it -> it.is(FindingKind.NOT_EVERYWHERE))
+                .isPresent();
+    List<Long> all = outcome.completed() && counts ? MissingValues.of(outcome) : List.of();
+    if (all.isEmpty()) {
       return Optional.empty();
     }
-    List<Long> lost = values.lost();
-    String more =
-        lost.size() == 1
-            ? ""
-            : " (" + lost.size() + " of " + values.attempts() + " values are lost)";
-    return Optional.of(
-        new Finding(
-            isAcknowledged(lost.get(0), outcome) ? FindingKind.LOST : FindingKind.LOST_AFTER_READ,
-            "value " + lost.get(0) + " is lost: the last read does not show it" + more));
+    long value = all.get(0);
+    List<String> nodes = FinalReads.of(outcome).lacking(value);
+    String reads = nodes.size() == 1 ? "the final read of " : "the final reads of ";
+    String where = nodes.isEmpty() ? "the last successful read" : reads + Phrases.some(nodes, 5);
+    String share =
+        " (" + all.size() + " of " + outcome.workload().attempts() + " values are missing)";
+    FindingKind lost =
+        isAcknowledged(value, outcome) ? FindingKind.LOST : FindingKind.LOST_AFTER_READ;
+    String text = "value " + value + " is missing from " + where + (all.size() == 1 ? "" : share);
+    return Optional.of(new Finding(isLost ? lost : FindingKind.NOT_EVERYWHERE, text));
   }
 
   private static boolean isAcknowledged(long value, Outcome outcome) {

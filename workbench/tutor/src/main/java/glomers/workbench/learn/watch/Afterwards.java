@@ -74,13 +74,14 @@ public record Afterwards(
     List<NextAction> actions = nextChallenges().map(this::actionFor).toList();
     List<String> commands = new ArrayList<>();
     actions.forEach(action -> commands.addAll(action.commands()));
+    String chapter = Chapter.command(solved) + "  # explains ";
     if (solved == Challenge.C3C) {
-      // The course ends with these two commands, and the further challenges are optional.
-      commands.addAll(0, List.of(compareCommand(), maelstromCommand()));
+      // The course ends with these commands, and the further challenges are optional.
+      commands.addAll(
+          0, List.of(chapter + "flooding and our solution", compareCommand(), maelstromCommand()));
     } else {
-      commands.add(compareCommand());
+      commands.addAll(List.of(compareCommand(), chapter + "our solution"));
     }
-    commands.add(Chapter.command(solved) + "  # explains our solution");
     return new NextAction(actions.isEmpty() ? "" : actions.get(0).words(), commands);
   }
 

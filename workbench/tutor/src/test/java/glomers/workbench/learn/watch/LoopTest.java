@@ -67,7 +67,7 @@ class LoopTest {
             "  passes  acknowledges topology ", "  fails   stores values and reads them back ")
         .contains(
             "expected ",
-            "got       value 100 is lost",
+            "got       value 100 is missing from the final read of n0",
             "[############",
             "Edit and save your program ")
         .contains("2 of 5 steps, ")
