@@ -6,7 +6,6 @@ import glomers.workbench.runner.ProgramWord;
 import glomers.workbench.scenario.Format;
 import glomers.workbench.scenario.Setting;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,9 +49,11 @@ final class ArgumentErrors {
    * One line that names the error, and a suggestion. {@code all} builds a parser with every
    * command.
    */
-  static String message(ParameterException e, Supplier<CommandLine> all) {
+  static String message(ParameterException e, Supplier<CommandLine> all, List<String> nodeArgs) {
     if (e instanceof UnmatchedArgumentException unmatched) {
-      return unmatched(unmatched, all);
+      return unmatched.isUnknownOption()
+          ? unknownFlag(e.getCommandLine(), unmatched.getUnmatched().get(0), all, nodeArgs)
+          : unmatched(unmatched);
     }
     if (e instanceof MissingParameterException missing && !missing.getMissing().isEmpty()) {
       ArgSpec arg = missing.getMissing().get(0);
@@ -90,12 +91,9 @@ final class ArgumentErrors {
         .contains(arg.auxiliaryTypes()[0]);
   }
 
-  private static String unmatched(UnmatchedArgumentException e, Supplier<CommandLine> all) {
+  private static String unmatched(UnmatchedArgumentException e) {
     CommandLine command = e.getCommandLine();
     String word = e.getUnmatched().get(0);
-    if (e.isUnknownOption()) {
-      return unknownFlag(command, word, all);
-    }
     if (command.getSubcommands().isEmpty()) {
       return "unexpected argument: '" + word + "'";
     }
@@ -112,7 +110,8 @@ final class ArgumentErrors {
     return "there is no command '" + word + "'" + advice;
   }
 
-  private static String unknownFlag(CommandLine command, String word, Supplier<CommandLine> all) {
+  private static String unknownFlag(
+      CommandLine command, String word, Supplier<CommandLine> all, List<String> nodeArgs) {
     String flag = word.contains("=") ? word.substring(0, word.indexOf('=')) : word;
     String message = command.getCommandName() + " has no flag " + flag;
     Optional<String> meant = NearestWord.of(flag, shown(command));
@@ -121,25 +120,31 @@ final class ArgumentErrors {
     }
     List<String> others = others(flag, all.get());
     return others.isEmpty()
-        ? message + forNodes(command, word)
+        ? message + forNodes(command, word, nodeArgs)
         : message + ". Commands that accept it: " + String.join(", ", others);
   }
 
   /**
-   * Says how to pass an unknown flag to the nodes, if the command runs any. The next argument is
-   * taken for the flag's value, unless it is a flag, or the program has not been named yet.
+   * Says how to pass an unknown flag to the nodes, if the command runs any. The corrected command
+   * moves everything up to the command's next own flag, so the program must have been named.
    */
-  private static String forNodes(CommandLine command, String flag) {
+  private static String forNodes(CommandLine command, String flag, List<String> nodeArgs) {
     if (!command.getHelp().synopsis(0).contains("-- node args")) {
       return "";
     }
     List<String> words = new ArrayList<>(command.getParent().getParseResult().originalArgs());
     int at = words.indexOf(flag);
-    words.add("--");
-    words.addAll(command.getParent().<Glomers>getCommand().nodeArgs());
-    boolean hasValue = at > 1 && !flag.contains("=") && !words.get(at + 1).startsWith("-");
-    Collections.rotate(words.subList(at, words.size()), hasValue ? -2 : -1);
-    return ". A node's arguments follow a lone --, as in: " + RepeatCommand.of(words, List.of());
+    String hint = ". A node's arguments follow a lone --";
+    if (at < 2
+        || (words.get(1).startsWith("-")
+            && !List.of("--bin", "--program").contains(words.get(1)))) {
+      return hint;
+    }
+    List<String> moved = new ArrayList<>(nodeArgs);
+    while (at < words.size() && !shown(command).contains(words.get(at).split("=", -1)[0])) {
+      moved.add(words.remove(at));
+    }
+    return hint + ", as in: " + RepeatCommand.of(words, moved);
   }
 
   /** The commands that have a flag. */

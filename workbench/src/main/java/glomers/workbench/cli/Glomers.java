@@ -214,7 +214,7 @@ public final class Glomers implements Runnable {
     }
     Supplier<CommandLine> all = () -> commandLine(Path.of(""), List.of(), new StopSignal());
     commandLine.setParameterExceptionHandler(
-        (e, words) -> refuse(ArgumentErrors.message(e, all), e.getCommandLine()));
+        (e, words) -> refuse(ArgumentErrors.message(e, all, glomers.nodeArgs), e.getCommandLine()));
     commandLine.setExecutionExceptionHandler(
         (e, command, result) ->
             e instanceof UsageException

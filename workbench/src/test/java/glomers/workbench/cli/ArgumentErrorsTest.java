@@ -57,7 +57,9 @@ class ArgumentErrorsTest {
           simulate 3b --bin x       | simulate has no flag --bin. Commands that accept it: test, compare, learn, bench, maelstrom
           test 3b --frequency 5     | test has no flag --frequency. A node's arguments follow a lone --, as in: ./glomers test 3b -- --frequency 5
           simulate 3c --relay origin --seed 1 -- x | simulate has no flag --relay. A node's arguments follow a lone --, as in: ./glomers simulate 3c --seed 1 -- x --relay origin
-          simulate --verbose 3c     | simulate has no flag --verbose. A node's arguments follow a lone --, as in: ./glomers simulate 3c -- --verbose
+          simulate --verbose 3c     | simulate has no flag --verbose. A node's arguments follow a lone --
+          learn --once --verbose 3c | learn has no flag --verbose. A node's arguments follow a lone --
+          test --bin x --offset -3  | test has no flag --offset. A node's arguments follow a lone --, as in: ./glomers test --bin x -- --offset -3
           analyze a --frequency 5   | analyze has no flag --frequency
           test 3b --seed 1 --seed 1 | --seed can only be given once
           test 3b --json --json     | --json can only be given once
