@@ -184,7 +184,7 @@ final class Descriptions {
       boolean isNews =
           run.executions().get(effect.event().id()).gotWrappedError
               && text.contains("instanceof")
-              && !text.matches(".*(CompletionException|[cC]ause).*");
+              && !text.matches("true: \\w.*|.*(CompletionException|[cC]ause).*");
       return text + (isNews ? " (the callback got a CompletionException)" : "");
     } else if (action instanceof Action.Lookup lookup) {
       return lookup.description();

@@ -71,14 +71,18 @@ record RetryRound(
             .filter(it -> rank.apply(it).isAbove(Answer.OTHER_REPLY));
     Optional<Execution> arrival = answer.flatMap(sent -> arrivalOf(run, sent));
     // A copy that a timer sends while the answer is in flight is not a mistake. A copy that follows
-    // a timeout belongs to the round of the RPC that timed out.
+    // another RPC's timeout belongs to that RPC's round, so it is the last choice.
     int answered = arrival.orElse(delivery).event.id();
     Predicate<Event> isNext =
         event ->
             event.kind() == Event.Kind.TIMEOUT
                 ? event.cause() == request.msgId().orElse(-1)
                 : event.id() >= answered;
-    Optional<Effect> resend = copies.stream().filter(it -> isNext.test(it.event())).findFirst();
+    Optional<Effect> resend =
+        copies.stream()
+            .filter(it -> isNext.test(it.event()))
+            .findFirst()
+            .or(() -> copies.stream().filter(it -> it.event().id() >= answered).findFirst());
     return new RetryRound(send, delivery, answer, arrival, resend);
   }
 

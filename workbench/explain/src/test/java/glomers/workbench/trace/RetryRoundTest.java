@@ -35,7 +35,7 @@ class RetryRoundTest {
       public class Mine implements NodeProgram {
         record Tell(long value) implements Body {}
         record Told(long value) implements Body {}
-        record Owed(String peer, long value) {}
+        record Owed(String peer, long value) {} record Probe() implements Body {}
 
         private final Set<Long> values = new LinkedHashSet<>();
         private final Set<Owed> owed = new LinkedHashSet<>();
@@ -50,7 +50,7 @@ class RetryRoundTest {
           node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
           node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
           node.on(Broadcast.class, this::broadcast);
-          node.on(Tell.class, this::tell);
+          node.on(Tell.class, this::tell); node.on(Probe.class, request -> {});
           if (mistake.equals("handler and log")) node.every(Duration.ofMillis(700), () -> node.log("owes " + owed.size()));
           if (mistake.startsWith("handler")) {
             node.on(Told.class, told -> owed.remove(new Owed(told.src(), told.body().value())));
@@ -88,7 +88,7 @@ class RetryRoundTest {
             node.send("n1", new Tell(next.value));
             return;
           }
-          Duration timeout = Duration.ofMillis(mistake.matches("impatient|again after timeout|again if unwrapped") ? 300 : 10_000);
+          Duration timeout = Duration.ofMillis(mistake.matches("impatient|again after timeout|again if unwrapped|again unless unwrapped") ? 300 : 10_000);
           var reply = node.rpc("n1", new Tell(next.value), Told.class, timeout);
           switch (mistake) {
             case "handler", "handler and log" -> {}
@@ -98,6 +98,16 @@ class RetryRoundTest {
                 retry(next);
               }
             });
+            case "again unless unwrapped" -> reply.whenComplete((told, error) -> {
+              Throwable inner = error == null ? null : error.getCause();
+              if (inner instanceof RpcException) {
+                return;
+              }
+              retry(next);
+            });
+            case "again after probe" ->
+                node.rpc("n1", new Probe(), Told.class, Duration.ofMillis(300))
+                    .whenComplete((none, error) -> retry(next));
             case "errors only" -> reply.exceptionally(error -> null);
             case "again after reply" -> reply.thenRun(() -> { node.runLater(Duration.ofMillis(500), () -> retry(next)); });
             case "again after timeout" -> reply.whenComplete((told, error) -> { if (error != null) retry(next); });
@@ -176,6 +186,12 @@ class RetryRoundTest {
   }
 
   @Test
+  void a_copy_that_only_another_rpcs_timeout_prompts_still_ends_the_round() throws Exception {
+    assertThat(text("again after probe", STRICT))
+        .containsSubsequence("sends tell 100", "no reply from n1", "sends tell 100");
+  }
+
+  @Test
   void an_acknowledgement_is_followed_instead_of_an_earlier_echo() throws Exception {
     assertThat(text("echoes", STRICT)).contains("n0: told 100 from n1", "no handler for told");
   }
@@ -193,6 +209,9 @@ class RetryRoundTest {
         "'faults': [{'fault': 'partition', 'from': '0 s', 'to': '1 s', 'cut': ['n0 -> n1']}]";
     assertThat(text("again if unwrapped", cut))
         .contains("error instanceof RpcException (the callback got a CompletionException)");
+    assertThat(text("again unless unwrapped", cut))
+        .contains("true: inner instanceof RpcException")
+        .doesNotContain("CompletionException");
   }
 
   @Test

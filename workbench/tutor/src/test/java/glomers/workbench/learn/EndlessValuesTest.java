@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,12 @@ class EndlessValuesTest {
   }
 
   @Test
+  void a_message_that_crossed_the_request_did_not_come_back_for_it() throws Exception {
+    Subject subject = Subjects.simulated("mine", () -> new Ticker("all and the time", "is silent"));
+    assertThat(remarks(subject).get(0).message()).contains(" did not reply to it.\n");
+  }
+
+  @Test
   void a_run_of_processes_has_the_remark_too() throws Exception {
     Subject subject = new InVirtualTime(Subjects.simulated("mine", () -> new Ticker("all")));
     assertThat(QUIET.check().real().get(0).start(subject, directory).remarks(LADDER.judge(QUIET)))
@@ -130,8 +137,12 @@ class EndlessValuesTest {
 
   private record Got() implements Body {}
 
+  private record Clock(long time) implements Body {}
+
   /** Passes a client's value on once, and sends its peers some numbers four times a second. */
   private static final class Ticker implements NodeProgram {
+    private static final long CLOCK = 9_000_000;
+
     private final String sends;
     private final String receiver;
     private final List<Long> values = new ArrayList<>();
@@ -168,6 +179,7 @@ class EndlessValuesTest {
               default -> {}
             }
           });
+      node.on(Clock.class, request -> {});
       node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(values)));
       node.on(
           Body.Broadcast.class,
@@ -184,6 +196,9 @@ class EndlessValuesTest {
     private void tick(int number) {
       if (!values.isEmpty()) {
         tell(new Numbers(numbers(number)));
+        if (sends.equals("all and the time")) {
+          tell(new Clock(CLOCK + number));
+        }
       }
       node.runLater(Duration.ofMillis(250), () -> tick(number + 1));
     }
@@ -191,6 +206,7 @@ class EndlessValuesTest {
     private List<Long> numbers(int tick) {
       return switch (sends) {
         case "all" -> values;
+        case "all and the time" -> Stream.concat(values.stream(), Stream.of(CLOCK + tick)).toList();
         case "first" -> values.subList(0, 1);
         case "last" -> values.subList(values.size() - 1, values.size());
         case "all for five seconds" -> tick < 20 ? values : List.of();

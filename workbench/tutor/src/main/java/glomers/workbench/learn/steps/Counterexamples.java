@@ -48,7 +48,11 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     Optional<SmallestFailure> shrunk = shrink(outcome, failure);
     Example example = shrunk.isPresent() ? smallest(shrunk.get()) : whole(outcome, failure);
     Finding found = judge.against(example.ran.outcome()).orElse(failure);
-    return describe(example, found, outcome.scenario().seed());
+    // Scripts read the kind, so it must not depend on the order of the smallest case's final reads.
+    boolean readsDiffer =
+        found.is(FindingKind.NOT_EVERYWHERE) || failure.is(FindingKind.NOT_EVERYWHERE);
+    return describe(
+        example, found, (readsDiffer ? failure : found).what(), outcome.scenario().seed());
   }
 
   /**
@@ -114,7 +118,8 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
   }
 
   /** Writes an example's scenario and page, and describes its failure. */
-  private StepFailure describe(Example example, Finding found, long seed) throws IOException {
+  private StepFailure describe(Example example, Finding found, FindingKind kind, long seed)
+      throws IOException {
     Outcome run = example.ran.outcome();
     String command = subject.command(files.write(example.scenario));
     String expected = StepFailure.expected(found.what(), subject);
@@ -122,7 +127,7 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     Optional<Path> page = page(example.ran, example.trace, command, expected, got);
     List<Finding> others = example.findings.stream().filter(it -> !it.equals(found)).toList();
     StepFailure described =
-        new StepFailure(found.what(), run, expected, got, example.lines, seed, command, page)
+        new StepFailure(kind, run, expected, got, example.lines, seed, command, page)
             .in(example.scenario, example.trace, others, subject);
     return example.ran.recording().isOnlyLate() ? described.withLateValues() : described;
   }

@@ -70,7 +70,9 @@ final class EndlessValues implements HabitCheck.Detector {
         request = entry;
       }
     }
-    if (request != null && packet.isOn(request.packet().dest(), request.packet().src())) {
+    if (request != null
+        && entry.sent() >= request.arrived()
+        && packet.isOn(request.packet().dest(), request.packet().src())) {
       Answer next = Answer.of(request.packet(), packet, entry.sent() == request.arrived());
       if (next.isAbove(rank)) {
         rank = next;
