@@ -58,11 +58,11 @@ class MissingValuesTest {
   }
 
   @Test
-  void nodes_that_still_send_are_not_said_to_need_more_time() throws Exception {
+  void nodes_that_may_still_send_are_not_said_to_need_more_time() throws Exception {
     LearnerProgram.SKIPS_N1.writeTo(directory);
 
     assertThat(run("simulate mine --challenge 3b --seed 1 --no-report").output())
-        .contains("nodes still exchange", "Maelstrom's checker would have passed")
+        .contains("nodes quiet   unknown", "Maelstrom's checker would have passed")
         .doesNotContain("perhaps");
   }
 
@@ -99,10 +99,10 @@ class MissingValuesTest {
   }
 
   @Test
-  void a_lost_value_stays_the_only_failure_to_shrink() throws Exception {
+  void a_missing_value_stays_the_only_failure_to_shrink() throws Exception {
     assertThat(
             run("simulate 3a --node-count 2 --time-limit 2 --seed 1 --shrink --no-report").output())
-        .contains("with the same failure (lost)")
+        .contains("with the same failure (not-everywhere), after")
         .doesNotContainPattern("Maelstrom(?! counts)");
   }
 

@@ -106,7 +106,7 @@ class ProgramWordsIT {
     assertThat(run("simulate mine --seed 1 --no-report").output())
         .startsWith("mine: 5 nodes, 20 s, rate 10, partition ");
     assertThat(succeeds("maelstrom --program mine --dry-run")).contains("--time-limit 10 ");
-    assertThat(run("maelstrom crash-disk --dry-run").output()).contains("blackout");
+    assertThat(run("maelstrom crash-disk --dry-run").output()).contains("no disk there");
     project("odd", "3x");
     assertThat(run("simulate odd").output()).contains("odd/pom.xml: there is no challenge '3x'");
     assertThat(succeeds("maelstrom odd --challenge 3a --dry-run")).contains("--node-count 1 ");

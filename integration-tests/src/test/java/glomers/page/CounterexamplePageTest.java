@@ -70,13 +70,14 @@ class CounterexamplePageTest {
     try (Browser page = Browser.open(shrunk)) {
       assertThat(page.run("return document.querySelector('#page > section').id"))
           .isEqualTo("diagram");
-      assertThat(page.texts("#diagram .panel h3")).containsExactly("Why was value 100 lost?");
+      assertThat(page.texts("#diagram .panel h3")).containsExactly("Why was value 100 missing?");
       assertThat(page.count("#why, #timeline")).as("the diagram says it all").isZero();
       assertThat(page.count("#diagram .message")).isEqualTo(messages.size());
       assertThat(page.count("#diagram .cross"))
           .isEqualTo((int) messages.stream().filter(message -> message.has("lost")).count());
       assertThat(page.texts(".repeat code").get(0)).endsWith("shrunk.json");
-      assertThat(page.texts(".lines div")).contains("lostvalue 100");
+      assertThat(page.texts(".lines div"))
+          .contains("everywhere0 of 1 values are on every node at the end");
       page.one("#verdict .links a").click();
       assertThat(page.run("return location.pathname")).asString().endsWith("/report.html");
       assertThat(page.texts("#verdict .links a")).hasSize(1);

@@ -76,7 +76,7 @@ class GradingTest {
       delimiter = '|',
       textBlock =
           """
-          values.add(value);                       | values.clear();            | failed           | value 100 is lost
+          values.add(value);                       | values.clear();            | failed           | value 100 is missing
           values.add(value);                       | values.put(value);         | does-not-compile | Mine.java:23: error: cannot find symbol
           values.add(value);                       | System.exit(0);            | refused          | exits the process
           public class Mine implements NodeProgram | public class Mine          | refused          | NodeProgram

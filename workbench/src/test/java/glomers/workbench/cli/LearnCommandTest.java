@@ -137,7 +137,7 @@ class LearnCommandTest {
     CommandLineRun run = learn(SOLUTION, "--once", "--challenge", "3b");
     assertThat(run.out())
         .contains("  fails   sends values to its peers ")
-        .contains("          got       value 100 is lost")
+        .contains("          got       value 100 is missing from the final read of n1")
         .contains("n0 did not send it to any other node.")
         .contains("\n  later   shows each value once\n")
         .contains("5 of 9 steps");
@@ -147,7 +147,7 @@ class LearnCommandTest {
         .contains("./glomers simulate --program 'my 3a' --scenario '" + file + "'");
     CommandLineRun again =
         CommandLineRun.of(directory, "simulate", "--program", "my 3a", "--scenario", file);
-    assertThat(again.out()).contains("lost          value 100\n");
+    assertThat(again.out()).contains("at the end    n0 shows [100], n1 shows []\n");
   }
 
   /** A program that shows a value twice if it gets it twice. */

@@ -76,7 +76,9 @@ class NodeFlagsTest {
             "--rate=30",
             "--seed=1",
             "--shrink");
-    assertThat(run.out()).contains("Smallest case with the same failure (lost").contains("2 nodes");
+    assertThat(run.out())
+        .contains("Smallest case with the same failure (not-everywhere")
+        .contains("2 nodes");
     assertThat(directory.resolve("store/latest/shrunk.json"))
         .content(UTF_8)
         .containsPattern("\"nodes\": \\[\"[uvw]\", \"[uvw]\"]")

@@ -74,7 +74,8 @@ class OwnProgramTest {
     CommandLineRun run = glomers("simulate", "3b", "--program", "mine", "--seed", "7", "--shrink");
     assertThat(run.out())
         .contains(
-            "Smallest case with the same failure (lost), after ", ": 2 nodes, 1 broadcast, 1 read")
+            "Smallest case with the same failure (not-everywhere), after ",
+            ": 2 nodes, 1 broadcast, 0 faults")
         .contains("to run it: ./glomers simulate --program mine --scenario store/");
     assertThat(run.status()).isEqualTo(1);
   }

@@ -19,15 +19,15 @@ class SimulateCommandTest {
     assertThat(run.err()).isEmpty();
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.out())
-        .contains("Smallest case with the same failure (lost)")
-        .contains("2 nodes, 1 broadcast, 1 read, 1 fault")
+        .contains("Smallest case with the same failure (not-everywhere)")
+        .contains("2 nodes, 1 broadcast, 1 fault")
         .containsPattern("to run it: \\./glomers simulate relay --scenario store/\\S+/shrunk.json");
     Path shrunk = directory.resolve("store/latest/shrunk.json").toRealPath();
     CommandLineRun again = simulate("--scenario", shrunk.toString());
     assertThat(again.status()).isEqualTo(1);
     assertThat(again.out())
-        .startsWith("relay: 2 nodes, 0.1 s, 2 scheduled operations, 1 scheduled fault, seed 0\n")
-        .contains("lost          value 100\n")
+        .startsWith("relay: 2 nodes, 0.1 s, 1 scheduled operation, 1 scheduled fault, seed 0\n")
+        .contains("at the end    n0 shows [100], n1 shows []\n")
         .contains(
             "to repeat it  ./glomers simulate relay --scenario "
                 + directory.toRealPath().relativize(shrunk)

@@ -59,7 +59,7 @@ class TrueWordsTest {
         """;
     assertThat(run(SHARE + positions, "simulate", "--scenario", scenario, "--program"))
         .containsOnlyOnce("why was")
-        .contains("n1 sent it to n0", "values        1 missing;")
+        .contains("n1 sent it to n0", "values        1 missing\n")
         .doesNotContain("Nobody sent it");
   }
 

@@ -22,12 +22,12 @@ public final class Gallery {
         Exhibit.of(NoRetry::new, "partition", "Nobody sent it to n1 again")
             .fails(
                 partitioned(2),
-                "2 nodes: 0 s n1 100, 0 s n0 read; partition n1 -> n0 0 s to 0.1 s",
+                "2 nodes: 0 s n0 100; partition n0 -> n1 0 s to 0.1 s",
                 "lost",
                 "not-everywhere"),
         Exhibit.of(RetryWithoutAcknowledgement::new, "quiet", "kept repeating the same messages")
             .fails(slow(3), "2 nodes: 0 s n0 100, 0 s n0 101", "not-quiet"),
-        Exhibit.of(AcknowledgesBeforeStoring::new, "stores", "is lost")
+        Exhibit.of(AcknowledgesBeforeStoring::new, "stores", "is missing")
             .fails(lenient(4).faults(FaultKind.PARTITION), "1 node: 0 s n0 100", "lost"),
         Exhibit.of(EchoesToSender::new, "storm", "the same message again and again. The link n")
             .fails(slow(5), "2 nodes: 0 s n0 100, 0 s n1 101; latency 50 ms", "not-quiet")
@@ -44,52 +44,49 @@ public final class Gallery {
                 "1 node: 0 s n0 100, 0 s n0 read, 0 s n0 100",
                 "lost",
                 "forgotten-value"),
-        Exhibit.of(FirstPeerOnly::new, "peers", "is lost")
-            .fails(healthy(8), "3 nodes: 0 s n2 100, 0 s n1 read", "lost", "not-everywhere"),
-        Exhibit.of(NeighboursOnly::new, "peers", "is lost")
-            .fails(healthy(9), "3 nodes: 0 s n1 100, 0 s n2 read", "lost", "not-everywhere"),
-        Exhibit.of(RetriesOnce::new, "partition", "is lost")
+        Exhibit.of(FirstPeerOnly::new, "peers", "is missing")
+            .fails(healthy(8), "3 nodes: 0 s n0 100", "lost", "not-everywhere"),
+        Exhibit.of(NeighboursOnly::new, "peers", "is missing")
+            .fails(healthy(9), "3 nodes: 0 s n2 100", "lost", "not-everywhere"),
+        Exhibit.of(RetriesOnce::new, "partition", "is missing")
             .fails(
                 partitioned(10),
-                "2 nodes: 0 s n1 100, 0 s n0 read; partition n1 -> n0 0 s to 0.6 s",
+                "2 nodes: 0 s n0 100; partition n0 -> n1 0 s to 0.6 s",
                 "lost",
                 "not-everywhere"),
-        Exhibit.of(GivesUpAtTimeout::new, "partition", "is lost")
+        Exhibit.of(GivesUpAtTimeout::new, "partition", "is missing")
             .fails(
                 partitioned(21),
-                "2 nodes: 0 s n1 100, 0 s n0 read; partition n1 -> n0 0 s to 0.1 s",
+                "2 nodes: 0 s n0 100; partition n0 -> n1 0 s to 0.1 s",
                 "lost",
                 "not-everywhere"),
         Exhibit.of(StoresFromClientsOnly::new, "peers", "No read from n1 ever showed it")
-            .fails(healthy(12), "2 nodes: 0 s n0 100, 0 s n1 read", "lost", "not-everywhere"),
-        Exhibit.of(StaleReads::new, "stores", "is lost")
+            .fails(healthy(12), "2 nodes: 0 s n0 100", "lost", "not-everywhere"),
+        Exhibit.of(StaleReads::new, "stores", "is missing")
             .fails(healthy(13), "1 node: 0 s n0 100", "lost"),
         Exhibit.of(StartsOverWithTopology::new, "stores", "but not in the read")
             .fails(healthy(14), "1 node: 0 s n0 100, 0 s n0 read", "lost", "forgotten-value"),
-        Exhibit.of(OneAcknowledgementForAll::new, "partition", "is lost")
+        Exhibit.of(OneAcknowledgementForAll::new, "partition", "is missing")
             .fails(
                 partitioned(15),
-                "3 nodes: 0 s n2 100, 0 s n0 read; partition n2 -> n0 0 s to 0.1 s",
+                "3 nodes: 0 s n0 100; partition n0 -> n2 0 s to 0.1 s",
                 "lost",
                 "not-everywhere"),
-        Exhibit.of(
-                TakesAnyAcknowledgement::new,
-                "faults",
-                "lacked values that other nodes had at the end")
+        Exhibit.of(TakesAnyAcknowledgement::new, "faults", "is missing from the final read of n0")
             .fails(
                 partitioned(10).latency(100),
-                "2 nodes: 0 s n0 100, 0 s n0 101, 0 s n0 102, 0.4 s n1 read;"
-                    + " partition n0 -> n1 0.4 s to 0.5 s; latency 100 ms",
+                "2 nodes: 0 s n1 100, 0 s n1 101, 0 s n1 102;"
+                    + " partition n1 -> n0 0.4 s to 0.5 s; latency 100 ms",
                 "lost",
                 "not-everywhere"),
-        Exhibit.of(PassesOnLater::new, "peers", "is lost")
-            .fails(healthy(17), "2 nodes: 0 s n1 100, 0 s n0 read", "lost", "not-everywhere"),
+        Exhibit.of(PassesOnLater::new, "peers", "is missing")
+            .fails(healthy(17), "2 nodes: 0 s n0 100", "lost", "not-everywhere"),
         Exhibit.of(WaitsForPeers::new, "partition", "n0 did not reply in time")
             .fails(
                 lenient(18).faults(FaultKind.PARTITION),
                 "2 nodes: 0 s n0 100, 0 s n0 101; partition n0 -> n1 0 s to 6.0 s",
                 "silenced"),
-        Exhibit.of(AnswersUnasked::new, "partition", "is lost")
+        Exhibit.of(AnswersUnasked::new, "partition", "is missing")
             .fails(healthy(16), "1 node: 0 s n0 100", "reply-without-in-reply-to"));
   }
 

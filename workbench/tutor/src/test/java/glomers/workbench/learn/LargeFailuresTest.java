@@ -88,14 +88,14 @@ class LargeFailuresTest {
 
   @Tag("slow")
   @Test
-  void a_failure_that_needs_the_full_load_explains_two_values() throws Exception {
+  void a_failure_that_needs_the_full_load_explains_its_missing_value() throws Exception {
     StepFailure failure = failure(run("targets-3e", "due.stream()", "due.stream().limit(6)"));
 
     assertThat(text(failure))
         .contains("too many events to show")
         .doesNotContain("Smallest")
         .hasSizeLessThan(3000);
-    assertThat(text(failure).lines()).filteredOn(it -> it.startsWith("why was")).hasSize(2);
+    assertThat(text(failure).lines()).filteredOn(it -> it.startsWith("why was")).hasSize(1);
     assertThat(failure.got().text()).doesNotContain("The run had");
   }
 

@@ -68,7 +68,7 @@ class MistakesTest {
           registers a handler twice               | init         | Read already has a handler
           has no handler for topology             | topology     | no handler for topology
           answers topology with broadcast_ok      | topology     | a message of type "broadcast_ok" (expected "topology_ok")
-          never stores                            | stores       | value 100 is lost
+          never stores                            | stores       | value 100 is missing
           keeps only the last value               | stores       | but not in the read
           crashes on the second value             | stores       | Index 1 out of bounds
           makes a list with zeros                 | stores       | n0 showed 1 zero followed by 1 value. Perhaps
@@ -85,16 +85,16 @@ class MistakesTest {
           sends every two milliseconds until it is acknowledged | storm | Wait between retries
           sends each value five hundred times     | storm        | sent n1 the same message at least
           sends values as 64 bits                 | peers        | which nobody had broadcast
-          tells of fifteen values                 | challenge-3b | is lost
+          tells of fifteen values                 | challenge-3b | is missing
           sends every two seconds until the end of time  | quiet | kept repeating the same messages
           sends every four seconds until the end of time | quiet | kept repeating the same messages
           acknowledges only what is new           | quiet        | The test ended without a reply to the first message's msg_id
           waits too little for an acknowledgement | quiet        | kept repeating the same messages
           waits a second for an acknowledgement   | quiet        | after 1.20 s. Check whether your code ignores replies that arrive this late
-          counts acknowledgements                 | faults       | lacked values that other nodes had at the end
-          takes a sign of life for an acknowledgement | faults       | is lost
+          counts acknowledgements                 | faults       | is missing from the final read of n0
+          takes a sign of life for an acknowledgement | faults       | is missing
           gives up after ten attempts             | partition    | a partition of 15 s
-          waits longer each time                  | challenge-3c | is lost
+          waits longer each time                  | challenge-3c | is missing
           """)
   void a_mistake_stops_the_ladder_at_its_step(String mistake, String step, String words)
       throws Exception {
