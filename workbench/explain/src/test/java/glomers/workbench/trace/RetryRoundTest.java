@@ -109,7 +109,9 @@ class RetryRoundTest {
                 node.rpc("n1", new Probe(), Told.class, Duration.ofMillis(300))
                     .whenComplete((none, error) -> retry(next));
             case "errors only" -> reply.exceptionally(error -> null);
-            case "again after reply" -> reply.thenRun(() -> { node.runLater(Duration.ofMillis(500), () -> retry(next)); });
+            case "again after reply" -> reply.thenRun(() -> {
+              node.runLater(Duration.ofMillis(500), () -> retry(next));
+            });
             case "again after timeout" -> reply.whenComplete((told, error) -> { if (error != null) retry(next); });
             case "empty callback" -> reply.thenAccept(told -> {});
             case "other key" -> reply.thenAccept(told -> owed.remove(new Owed("n0", told.value)));
