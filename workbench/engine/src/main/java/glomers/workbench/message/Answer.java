@@ -46,6 +46,11 @@ public enum Answer {
     return back.isReply() ? OTHER_REPLY : isSameType ? SAME_TYPE : UNRELATED;
   }
 
+  /** Whether a message can rank above this. Ranking every message of a storm would be slow. */
+  public boolean mayYieldTo(Packet back) {
+    return (back.isReply() ? REPLY : ACKNOWLEDGEMENT).isAbove(this);
+  }
+
   public boolean isAbove(Answer other) {
     return compareTo(other) > 0;
   }

@@ -40,7 +40,7 @@ final class Attempt {
     if (isCopy(other) && now > sent) {
       resent = Math.min(resent, now);
       isIdResent |= id.equals(other.anyMsgId());
-    } else if (isFromPeer(other) && delivered != NEVER && rank != Answer.REPLY) {
+    } else if (isFromPeer(other) && delivered != NEVER && rank.mayYieldTo(other)) {
       Answer next = Answer.of(packet, other, now == delivered);
       if (back == null || next.isAbove(rank)) {
         back = other;
