@@ -24,7 +24,6 @@ public enum Answer {
   /** Its {@code in_reply_to} is the request's {@code msg_id}. */
   REPLY;
 
-  private static final List<String> PROTOCOL_FIELDS = List.of("type", "msg_id", "in_reply_to");
   private static final Pattern NUMBER = Pattern.compile("\\b\\d+");
 
   /**
@@ -33,9 +32,8 @@ public enum Answer {
    * @param isPrompted whether the receiver sent it while it handled the request
    */
   public static Answer of(Packet request, Packet back, boolean isPrompted) {
-    Object id = back.oddInReplyTo().isPresent() ? back.tree().get("in_reply_to") : back.inReplyTo();
     boolean isSameType = back.type().equals(request.type());
-    if (back.isReply() && id.equals(request.anyMsgId())) {
+    if (back.isReplyTo(request)) {
       return REPLY;
     } else if (isPrompted) {
       return isSameType ? ECHO : ACKNOWLEDGEMENT;
@@ -56,7 +54,7 @@ public enum Answer {
   }
 
   private static List<String> numbers(Packet packet) {
-    String fields = packet.tree().asObject().without(PROTOCOL_FIELDS).toString();
+    String fields = packet.payload().toString();
     return NUMBER.matcher(fields).results().map(number -> number.group()).toList();
   }
 }

@@ -156,6 +156,12 @@ public final class Packet {
     return msgId().isPresent() || hasOddMsgId();
   }
 
+  /** Whether its {@code in_reply_to} is the request's {@code msg_id}, in whatever form. */
+  public boolean isReplyTo(Packet request) {
+    Object id = oddInReplyTo().isPresent() ? tree().get("in_reply_to") : inReplyTo();
+    return isReply() && id.equals(request.anyMsgId());
+  }
+
   /** The {@code in_reply_to}, if it is a whole number. */
   public OptionalLong inReplyTo() {
     return header.inReplyTo();
@@ -244,6 +250,11 @@ public final class Packet {
   /** The body as a tree. It is parsed for each call: for bodies that can't be decoded otherwise. */
   public JsonNode tree() {
     return AnyValues.tree(json());
+  }
+
+  /** The {@link #tree} without the fields of the protocol. */
+  public JsonNode payload() {
+    return tree().asObject().without(List.of("type", "msg_id", "in_reply_to"));
   }
 
   /**

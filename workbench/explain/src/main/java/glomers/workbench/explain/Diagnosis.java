@@ -160,16 +160,19 @@ final class Diagnosis {
   }
 
   /**
-   * Reports the messages that were stopped on the value's path, at the hops that it took in time.
+   * Reports the messages that were stopped on the value's path to the node: the first at each hop,
+   * and at the last hop the others, too.
    */
   private void reportEarlierDelays(String node) {
     dissemination.pathTo(node).stream()
         .filter(hop -> dissemination.had(hop.dest()))
         .flatMap(hop -> dissemination.stoppedBefore(hop).stream())
         .limit(LINKS_REPORTED)
-        .map(
-            stopped -> stopped.facts("").stream().limit(stopped.last().dest().equals(node) ? 2 : 1))
-        .forEach(some -> some.forEach(facts::add));
+        .forEach(
+            stopped -> {
+              List<Fact> all = stopped.facts("");
+              facts.addAll(stopped.last().dest().equals(node) ? all : all.subList(0, 1));
+            });
   }
 
   /** Reports a node that got the value, but whose read did not contain it. */

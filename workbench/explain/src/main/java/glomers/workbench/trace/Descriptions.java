@@ -16,12 +16,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Describes the events and actions of a recorded run for the user. */
 final class Descriptions {
-  private static final Set<String> HIDDEN_FIELDS = Set.of("type", "msg_id", "in_reply_to");
   private static final int MAX_FIELD_CHARS_IN_TITLE = 24;
   private static final int MAX_FIELD_CHARS_IN_ROW = 48;
 
@@ -58,8 +56,7 @@ final class Descriptions {
 
   /** Formats the values in a message's body, each with a leading space. Omits the type and ids. */
   static String fields(Packet packet) {
-    return packet.tree().properties().stream()
-        .filter(field -> !HIDDEN_FIELDS.contains(field.getKey()))
+    return packet.payload().properties().stream()
         .map(field -> " " + field.getValue().toString().replace("\"", "").replace(",", ", "))
         .collect(Collectors.joining());
   }

@@ -46,12 +46,9 @@ class GalleryTest {
                 Shrinker.Progress.NONE)
             .orElseThrow();
     // If the final reads differ, only their order decides whether a value counts as lost.
+    boolean readsDiffer = expected.kinds().equals(Set.of("lost", "not-everywhere"));
     assertThat(shrunk.failure().kinds())
-        .isIn(
-            expected.kinds(),
-            expected.kinds().equals(Set.of("lost", "not-everywhere"))
-                ? Set.of("not-everywhere")
-                : expected.kinds());
+        .isEqualTo(readsDiffer ? Set.of("not-everywhere") : expected.kinds());
     assertThat(inWords(shrunk.scenario())).isEqualTo(expected.smallest());
   }
 

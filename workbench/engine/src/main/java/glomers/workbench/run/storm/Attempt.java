@@ -55,7 +55,7 @@ final class Attempt {
       delivered = Math.min(delivered, now);
     }
     mayBeRelayed |= other.dest().equals(packet.src()) && hasSameBody(other);
-    if (isFromPeer(other) && Answer.of(packet, other, true) == Answer.REPLY) {
+    if (isFromPeer(other) && other.isReplyTo(packet)) {
       replyArrived = Math.min(replyArrived, now);
     }
   }

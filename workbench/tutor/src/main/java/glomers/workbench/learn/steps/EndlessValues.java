@@ -42,7 +42,7 @@ final class EndlessValues implements HabitCheck.Detector {
   // A late message that expects a reply, and what came back for it. Each is null until it exists.
   private Entry request;
   private Packet back;
-  private Answer rank = Answer.OTHER_REPLY; // less does not count
+  private Answer rank = Answer.OTHER_REPLY; // only a higher rank counts as an answer
   private String decision = ""; // what the library did with that message
   private String latestDecision = ""; // the same for the message that was handled last
   private final Map<String, LibraryDecisions> libraries = new TreeMap<>(); // by node
@@ -72,7 +72,8 @@ final class EndlessValues implements HabitCheck.Detector {
     }
     if (request != null
         && entry.sent() >= request.arrived()
-        && packet.isOn(request.packet().dest(), request.packet().src())) {
+        && packet.isOn(request.packet().dest(), request.packet().src())
+        && rank.mayYieldTo(packet)) {
       Answer next = Answer.of(request.packet(), packet, entry.sent() == request.arrived());
       if (next.isAbove(rank)) {
         rank = next;
