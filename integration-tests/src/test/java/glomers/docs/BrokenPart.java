@@ -11,12 +11,10 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
- * A part that is broken as a section of its page describes: the blocks of the kind {@code diff} in
- * a section whose heading begins with "Break it" remove lines, and add others.
+ * A part that is broken as a section of its page describes: the section's blocks of the kind {@code
+ * diff} remove lines, and add others.
  */
 public final class BrokenPart {
-  private static final String SECTION = "Break it";
-
   private BrokenPart() {}
 
   /**
@@ -35,9 +33,7 @@ public final class BrokenPart {
 
   /** The blocks of a page that break its part. */
   static List<Fence> diffs(Page page) {
-    return Fence.of(page).stream()
-        .filter(fence -> fence.info().equals("diff") && fence.section().startsWith(SECTION))
-        .toList();
+    return Fence.of(page).stream().filter(fence -> fence.info().equals("diff")).toList();
   }
 
   /**

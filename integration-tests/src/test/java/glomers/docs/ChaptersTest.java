@@ -23,6 +23,8 @@ class ChaptersTest {
 
   private static final Pattern MESSAGE = Pattern.compile("`glomers: ([^`]+)`");
 
+  private static final Pattern INSTALL = Pattern.compile("(sudo apt|brew) [^`\n]+");
+
   private record Chapter(int number, String title, String file) {
     String link() {
       return "[" + number + ". " + title + "](" + file + ")";
@@ -90,6 +92,18 @@ class ChaptersTest {
     assertThat(messages)
         .hasSize(3)
         .allSatisfy(message -> assertThat(launcher).contains("die \"" + message));
+  }
+
+  @Test
+  void the_readme_and_the_first_chapter_install_the_tools_with_the_same_commands()
+      throws IOException {
+    List<String> commands = installCommands(pages().get(0));
+    assertThat(commands).hasSize(2);
+    assertThat(installCommands(Page.of(PagesTest.HOME.resolve("README.md")))).isEqualTo(commands);
+  }
+
+  private static List<String> installCommands(Page page) {
+    return INSTALL.matcher(page.text()).results().map(command -> command.group()).toList();
   }
 
   /** The chapters in the order in which they are read. */

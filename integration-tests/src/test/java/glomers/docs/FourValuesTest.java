@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Chapter 4's example shows a real run, and its answers are the checker's. */
+/** Chapter 7's example shows a real run, and its answers are the checker's. */
 class FourValuesTest {
   private static final Pattern ANSWER = Pattern.compile("\\*\\*(Value \\d is [^*]+)\\.\\*\\*");
 
@@ -28,7 +28,7 @@ class FourValuesTest {
     ScenarioFile file =
         ScenarioFile.read(PagesTest.HOME.resolve("docs/experiments/four-values.json"));
     run = Simulation.run(file.scenario(), MultiNodeBroadcast::new);
-    page = Page.named("part-3b").text();
+    page = Page.named("maelstrom").text();
   }
 
   @Test

@@ -27,6 +27,7 @@ final class Listings {
       List.of(
           "common/src",
           "docs/experiments/waiting/src",
+          "docs/mistakes",
           "docs/nodes",
           "docs/practice",
           "docs/exercises/python",

@@ -16,7 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The messages and the error codes on the page about the protocol are those of the protocol. */
+/** The messages and the error codes on the pages about the protocol are those of the protocol. */
 class ProtocolPageTest {
   private static final Pattern BODY = Pattern.compile("`(\\{\"type\":[^`]*})`");
   private static final Pattern CODE =
@@ -42,8 +42,8 @@ class ProtocolPageTest {
   }
 
   @Test
-  void every_error_code_on_it_is_as_the_protocol_has_it() throws Exception {
-    Page page = page();
+  void every_error_code_among_the_duties_is_as_the_protocol_has_it() throws Exception {
+    Page page = Page.named("duties");
     List<MatchResult> rows = CODE.matcher(page.text()).results().toList();
     assertThat(rows).hasSize(5);
     for (MatchResult row : rows) {

@@ -45,8 +45,8 @@ class AnswersTest {
   private Path copy;
 
   @ParameterizedTest
-  @CsvSource({"GRID, 25, 56", "TOTAL, 25, 576", "TOTAL, 5, 16", "LINE, 25, 24"})
-  void relaying_to_all_neighbours_but_the_sender_costs_what_chapter_4_counts(
+  @CsvSource({"GRID, 25, 56", "TOTAL, 25, 576", "TOTAL, 5, 16", "LINE, 25, 24", "TREE4, 25, 24"})
+  void relaying_to_all_neighbours_but_the_sender_costs_what_the_chapters_count(
       Topology topology, int nodes, long perValue) {
     Scenario scenario =
         ScenarioBuilder.of(Challenge.C3B)

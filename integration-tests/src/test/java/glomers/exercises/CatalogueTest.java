@@ -28,7 +28,9 @@ class CatalogueTest {
 
   @ParameterizedTest
   @CsvSource({
+    "3a-check-then-act, concurrent, 0",
     "3a-endless-loop, concurrent, 0",
+    "3a-no-lock, concurrent, 0",
     "3a-no-peers-yet, init, 27",
     "3a-unlocked-log-line, concurrent, 0",
     "3b-echo, storm, 0",

@@ -61,7 +61,7 @@ public final class AntiEntropyBroadcast implements NodeProgram {
     synchronized (lock) {
       values.add(value);
     }
-    // A node that sends us a value sends it to all others, too.
+    // Pass on only a client's value. If a peer sent it, that peer has told everyone.
     if (!node.peers().contains(request.src())) {
       node.peers().forEach(peer -> node.send(peer, new Broadcast(value)));
     }

@@ -1,0 +1,52 @@
+import glomers.common.io.StdioNode;
+import glomers.common.node.Node;
+import glomers.common.node.NodeProgram;
+import glomers.common.node.Request;
+import glomers.common.protocol.Body.Broadcast;
+import glomers.common.protocol.Body.BroadcastOk;
+import glomers.common.protocol.Body.Read;
+import glomers.common.protocol.Body.ReadOk;
+import glomers.common.protocol.Body.Topology;
+import glomers.common.protocol.Body.TopologyOk;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Wrong: it checks for a queue and adds one in separate calls. It is a chapter 3 exercise. */
+public final class BroadcastNode implements NodeProgram {
+  private final Map<Long, Queue<Long>> values = new ConcurrentHashMap<>(); // by their last digit
+  private Node node;
+
+  public static void main(String[] args) {
+    StdioNode.main(BroadcastNode::new, args);
+  }
+
+  @Override
+  public String name() {
+    return "broadcast";
+  }
+
+  @Override
+  public void start(Node node, List<String> args) {
+    this.node = node;
+    node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
+    node.on(Broadcast.class, this::broadcast);
+    node.on(Read.class, this::read);
+  }
+
+  private void broadcast(Request<Broadcast> request) {
+    long value = request.body().message();
+    long digit = value % 10;
+    if (!values.containsKey(digit)) {
+      values.put(digit, new ConcurrentLinkedQueue<>());
+    }
+    values.get(digit).add(value);
+    node.reply(request, new BroadcastOk());
+  }
+
+  private void read(Request<Read> request) {
+    node.reply(request, new ReadOk(values.values().stream().flatMap(Queue::stream).toList()));
+  }
+}
