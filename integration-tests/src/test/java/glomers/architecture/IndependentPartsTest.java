@@ -51,7 +51,7 @@ class IndependentPartsTest {
   }
 
   @Test
-  void each_part_has_the_test_that_chapter_6_shows() throws IOException {
+  void each_part_has_the_test_that_the_design_page_shows() throws IOException {
     String file = "../part-%1$s/src/test/java/glomers/part%1$s/IndependenceTest.java";
     String shown = Files.readString(Path.of(file.formatted("3c")));
     for (OurProgram part : OurProgram.PARTS) {
