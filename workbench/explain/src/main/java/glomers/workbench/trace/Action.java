@@ -52,6 +52,9 @@ sealed interface Action {
     static final Lookup NO_PEERS = new Lookup("node.peers() is still empty", true);
   }
 
+  /** A lookup that misses a key with equal fields, because of the key's class. */
+  record MissedKey(String description) implements Action {}
+
   /**
    * The program sent a message.
    *

@@ -181,6 +181,8 @@ final class Descriptions {
       return of(condition).orElse("tests a condition");
     } else if (action instanceof Action.Lookup lookup) {
       return lookup.description();
+    } else if (action instanceof Action.MissedKey missed) {
+      return missed.description();
     } else if (action instanceof Action.Send send) {
       return (send.packet().isReply() ? "replies " : "sends ")
           + message(send.packet(), MAX_FIELD_CHARS_IN_ROW);

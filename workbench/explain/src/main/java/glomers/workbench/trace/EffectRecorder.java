@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -79,7 +80,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
   enum Focus {
     /** Adds the library's decisions, and the content of a key that a collection lacks. */
     RETRY,
-    /** Adds each {@code add} that finds nothing new, and the content of keys. */
+    /** Adds each {@code add} that finds nothing new, the content of keys, and why an RPC fails. */
     STORM,
     OTHER
   }
@@ -136,7 +137,8 @@ final class EffectRecorder implements ReplayObserver, Journal {
 
   @Override
   public boolean wantsDecisions() {
-    return focus == Focus.RETRY;
+    return focus == Focus.RETRY
+        || (focus == Focus.STORM && running.event.kind() != Event.Kind.MESSAGE);
   }
 
   @Override
@@ -422,7 +424,10 @@ final class EffectRecorder implements ReplayObserver, Journal {
       recordChangesIfAffordable(null);
     }
     activeCalls.push(nextOccurrence(site));
-    reads.beforeCall(sites.get(site).call().name(), arguments);
+    String call = sites.get(site).call().name();
+    reads.beforeCall(call, arguments);
+    withoutProgramCode(() -> MissedKeys.find(call, arguments))
+        .ifPresent(missed -> record(sites.get(site).location(), missed, null, captureStack()));
     return false;
   }
 
@@ -457,9 +462,16 @@ final class EffectRecorder implements ReplayObserver, Journal {
 
   /** Describes a key that is not a simple value, such as {@code Debt(n1, 100)}. */
   private String describeKey(Object key) {
+    return focus == Focus.OTHER
+        ? "…"
+        : withoutProgramCode(() -> new SnapshotCopier(this).copy(key, "key").text());
+  }
+
+  /** Takes snapshots, during which none of the program's methods may run. */
+  private <T> T withoutProgramCode(Supplier<T> copying) {
     isCopying = true;
     try {
-      return focus == Focus.OTHER ? "…" : new SnapshotCopier(this).copy(key, "key").text();
+      return copying.get();
     } finally {
       isCopying = false;
     }
@@ -499,13 +511,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
    */
   private void recordChanges(Occurrence cause) {
     long before = state.copied();
-    isCopying = true;
-    List<Action> changes;
-    try {
-      changes = state.detectChanges();
-    } finally {
-      isCopying = false;
-    }
+    List<Action> changes = withoutProgramCode(state::detectChanges);
     budget.spend(state.copied() - before);
     SourceLocation location = cause == null ? SourceLocation.NONE : siteOf(cause).location();
     for (Action change : changes) {

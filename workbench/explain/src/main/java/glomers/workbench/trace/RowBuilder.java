@@ -187,8 +187,9 @@ final class RowBuilder {
     } else if (selector.isKey(effect)
         || action instanceof Action.Throw
         || action instanceof Action.Block
+        || action instanceof Action.MissedKey
         || (key.isEmpty() && isSameEffect(decidingCondition, effect))
-        || (selector.lap.isPresent() && (action instanceof Action.SetTimer || effect.isNoOp()))) {
+        || (selector.lap.isPresent() && explainsLap(effect))) {
       return Rank.KEY;
     } else if (action instanceof Action.Log) {
       return Rank.LOG;
@@ -209,6 +210,10 @@ final class RowBuilder {
         Stream.of(Action.Condition.class, Action.Change.class, Action.SetTimer.class)
             .anyMatch(effect::is);
     return isContext || !mayBeDecisive ? Rank.CONTEXT : Rank.VALUE;
+  }
+
+  private static boolean explainsLap(Effect effect) {
+    return effect.is(Action.SetTimer.class) || effect.is(Action.Decision.class) || effect.isNoOp();
   }
 
   /** Whether {@code lookup} directly precedes an effect that may explain the failure. */

@@ -39,7 +39,7 @@ class RetryRoundTest {
 
         private final Set<Long> values = new LinkedHashSet<>();
         private final Set<Owed> owed = new LinkedHashSet<>();
-        private String mistake;
+        private String mistake; private final List<long[]> acked = new ArrayList<>();
         private Node node;
 
         public String name() { return "mine"; }
@@ -80,7 +80,7 @@ class RetryRoundTest {
         }
 
         private void retry(Owed next) {
-          if (!mistake.equals("never checks") && !owed.contains(next)) {
+          if (mistake.equals("array key") ? acked.contains(new long[] {next.value}) : !mistake.equals("never checks") && !owed.contains(next)) {
             return;
           }
           if (!mistake.startsWith("again")) node.runLater(Duration.ofMillis(500), () -> retry(next));
@@ -113,7 +113,7 @@ class RetryRoundTest {
               node.runLater(Duration.ofMillis(500), () -> retry(next));
             });
             case "again after timeout" -> reply.whenComplete((told, error) -> { if (error != null) retry(next); });
-            case "empty callback" -> reply.thenAccept(told -> {});
+            case "empty callback" -> reply.thenAccept(told -> {}); case "array key" -> reply.thenAccept(told -> acked.add(new long[] {told.value}));
             case "other key" -> reply.thenAccept(told -> owed.remove(new Owed("n0", told.value)));
             default -> reply.thenAccept(told -> owed.remove(next));
           }
@@ -147,6 +147,7 @@ class RetryRoundTest {
       textBlock =
           """
           other key            | owed.remove(Owed(n0, 100)) removes nothing
+          array key            | long[] uses Object's equals, so contains misses a key with equal fields
           empty callback       | returns without a change that the trace can see
           other type           | an RPC fails because it expects told, but n1 replied with
           handler              | completes an RPC that has no callback, and handlers don't get replies

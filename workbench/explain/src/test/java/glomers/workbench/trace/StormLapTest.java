@@ -51,7 +51,7 @@ class StormLapTest {
           node.on(Tell.class, this::tell);
           node.on(Ask.class, request -> node.send(request.src(), new Tell(100)));
           node.on(Beat.class, request -> {});
-          if (mistake.endsWith("heartbeat")) node.every(Duration.ofMillis(10), this::beat);
+          if (mistake.endsWith("heartbeat")) node.every(Duration.ofMillis(10), this::beat); else if (mistake.equals("refills")) node.every(Duration.ofMillis(5), this::flush);
         }
 
         private void beat() {
@@ -69,7 +69,7 @@ class StormLapTest {
             case "every" -> every(tell);
             case "cancels" -> cancels(tell);
             case "burst" -> { for (int i = 0; i < 3000; i++) node.send(next(), tell); node.log("sent"); }
-            case "timeout" -> impatient(tell);
+            case "timeout" -> impatient(tell); case "wrong reply" -> insist(tell);
             default -> node.send(next(), tell);
           }
         }
@@ -80,9 +80,9 @@ class StormLapTest {
             case "echo" -> relay(request);
             case "reference" -> { if (request.src() != new String(next())) node.send(next(), request.body()); }
             case "more timers" -> node.every(Duration.ofMillis(200), () -> node.send(request.src(), request.body()));
-            case "ring" -> node.send(next(), request.body());
+            case "ring" -> node.send(next(), request.body()); case "wrong reply" -> node.reply(request, new Ask());
             case "ping-pong" -> node.send(request.src(), new Ask());
-            default -> {}
+            case "refills" -> pending.add(request.body()); default -> {}
           }
         }
 
@@ -114,6 +114,14 @@ class StormLapTest {
           node.rpc(next(), tell, Beat.class, Duration.ofMillis(1)).whenComplete((none, error) -> impatient(tell));
         }
 
+        private void insist(Tell tell) {
+          node.rpc(next(), tell, Beat.class, Duration.ofSeconds(5)).whenComplete((none, error) -> insist(tell));
+        }
+        private final Set<Tell> pending = new LinkedHashSet<>();
+        private void flush() {
+          pending.forEach(tell -> node.peers().forEach(peer -> node.send(peer, tell)));
+          pending.clear();
+        }
         private String next() {
           List<String> all = node.nodeIds();
           return all.get((all.indexOf(node.id()) + 1) % all.size());
@@ -162,7 +170,21 @@ class StormLapTest {
     assertThat(fast.text())
         .contains(lineOf("ofMillis(1), () -> fast") + "  sets timer")
         .endsWith("A timer triggers the next message.");
-    assertThat(fast.reworded()).contains(WAIT);
+    assertThat(fast.reworded()).contains(WAIT).doesNotContain("already had");
+  }
+
+  @Test
+  void a_lap_of_timers_leaves_the_guess_standing_if_the_sender_keeps_receiving_the_value()
+      throws Exception {
+    Traced refills = Traced.of("refills", 3);
+    assertThat(refills.text()).endsWith("A timer triggers the next message.");
+    assertThat(refills.reworded()).endsWith("a node passes on a value that it already had");
+  }
+
+  @Test
+  void the_lap_says_why_an_rpc_failed_although_the_library_logs_that_only_once() throws Exception {
+    assertThat(Traced.of("wrong reply", 2).text())
+        .contains("an RPC fails because it expects beat, but n1 replied with");
   }
 
   @Test

@@ -190,13 +190,14 @@ public final class MessageStormDetector implements Watcher {
       sample = new BurstSample();
     }
     sample.sent(packet, now);
-    boolean isTooMuch =
-        atOneMoment > LEAST_AT_ONE_MOMENT + links * PER_LINK_AND_VALUE * values
-            || (sample.isComplete() && sample.isStorm(growth));
-    if (isTooMuch) {
-      report(node, StormText.atOneMoment(atOneMoment - 1, MOMENT_NANOS, packet));
+    long catchUpLimit = LEAST_AT_ONE_MOMENT + links * PER_LINK_AND_VALUE * values;
+    boolean mayCatchUp = atOneMoment <= catchUpLimit;
+    if (mayCatchUp && !(sample.isComplete() && sample.isStorm(growth))) {
+      return false;
     }
-    return isTooMuch;
+    long limit = mayCatchUp ? usualLimit : Math.max(usualLimit, catchUpLimit);
+    report(node, StormText.atOneMoment(limit, MOMENT_NANOS, packet));
+    return true;
   }
 
   private void report(String node, Storm found) {

@@ -77,7 +77,8 @@ record StormText(boolean realTime) {
       guess = body.isOfOneValue ? REPEATED_VALUE_CAUSE : body.isOfList ? REPEATED_LIST_CAUSES : "";
     }
     String facts = text.formatted(busiest, often(busiest.sent, seconds), body.text);
-    return busiest.storm(facts, "", guess);
+    // A lap of timers does not show who refills what they send, so it can't replace this guess.
+    return busiest.storm(facts, guess, "");
   }
 
   /** Describes a storm in which a message is resent even though it has been acknowledged. */
@@ -106,7 +107,7 @@ record StormText(boolean realTime) {
   /** Describes a storm in which more than {@code limit} messages were sent within {@code nanos}. */
   static Storm atOneMoment(long limit, long nanos, Packet last) {
     String facts =
-        "nodes sent more than %s messages within %s ms, with no sign of stopping. The last one was %s"
+        "nodes exceeded the workbench's limit of %s messages within %s ms. The last one was %s"
             .formatted(limit, TimeUnit.NANOSECONDS.toMillis(nanos), last.text());
     return Storm.of(last.route(), facts);
   }

@@ -346,7 +346,9 @@ class MessageStormDetectorTest {
     for (int i = 0; i < 200_000 && storm.isEmpty(); i++) {
       send("n0", "n1", i);
     }
-    assertThat(storm.orElseThrow()).contains("within 1 ms");
+    assertThat(storm.orElseThrow())
+        .startsWith(
+            "nodes exceeded the workbench's limit of 102500 messages within 1 ms. The last");
   }
 
   @Test
@@ -402,7 +404,7 @@ class MessageStormDetectorTest {
     for (int i = 0; i <= limit; i++) {
       send("n0", "n1", i);
     }
-    assertThat(storm.orElseThrow()).startsWith("nodes sent more than " + limit + " messages");
+    assertThat(storm.orElseThrow()).contains("limit of " + limit + " messages");
   }
 
   /** In each round, every message causes as many new ones as that round's fan-out. */
