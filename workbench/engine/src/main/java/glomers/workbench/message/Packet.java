@@ -132,6 +132,11 @@ public final class Packet {
     return header.dest();
   }
 
+  /** Returns the same message with {@code sender} as its {@code src}. */
+  public Packet from(String sender) {
+    return src().equals(sender) ? this : of(sender, dest(), tree());
+  }
+
   public Route route() {
     return new Route(src(), dest(), type());
   }

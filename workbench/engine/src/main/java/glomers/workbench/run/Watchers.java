@@ -62,6 +62,8 @@ final class Watchers implements Cluster.Listener {
   private final List<Watcher> added = new ArrayList<>();
   private Watcher phase = Watcher.NONE;
   private final boolean strict;
+  // What nodes sent to a client, or in its name. The clients' other messages are their requests.
+  private long countedAsClients;
   private boolean endsWhenFailed;
   private boolean isExamining;
   private Consumer<List<Operation>> silenceReport = history -> {};
@@ -102,7 +104,7 @@ final class Watchers implements Cluster.Listener {
             strict && scenario.faults().isEmpty(),
             loop.isRealTime(),
             messages,
-            network.stats().clients()::sent,
+            () -> 2 * (network.stats().clients().sent() - countedAsClients),
             this::onStorm);
     if (!scenario.faults().isEmpty()) {
       storms.allowCatchingUp(network::inFlight);
@@ -276,7 +278,9 @@ final class Watchers implements Cluster.Listener {
       network.ignore(packet, time);
     } else if (abortedBy.isEmpty()) {
       notifySent(node, packet);
+      long ofClients = network.stats().clients().sent();
       network.send(packet, time);
+      countedAsClients += network.stats().clients().sent() - ofClients;
       Optional<String> overload = network.overload();
       if (overload.isPresent()) {
         String text = overload.get() + ". The last one was " + packet.text();
@@ -299,18 +303,23 @@ final class Watchers implements Cluster.Listener {
     waiting.sent(node, packet);
     phase.sent(node, packet);
     if (nodes.contains(packet.dest())) {
-      long now = loop.now();
-      SentMessage sent = messages.sent(packet, now);
-      for (int i = 0; i < added.size(); i++) {
-        added.get(i).sentToNode(node, packet, sent, now);
-      }
-      storms.sentToNode(node, packet, sent, now);
-      endless.sentToNode(node, packet, sent, now);
-      intervals.sentToNode(node, packet, sent, now);
-      phase.sentToNode(node, packet, sent, now);
+      notifySentToNode(node, packet.from(node));
     } else if (NodeNames.isService(packet.dest())) {
       storms.sentToService(node, packet, loop.now());
     }
+  }
+
+  /** Counts a message on the link that it really takes, whichever {@code src} the node wrote. */
+  private void notifySentToNode(String node, Packet packet) {
+    long now = loop.now();
+    SentMessage sent = messages.sent(packet, now);
+    for (int i = 0; i < added.size(); i++) {
+      added.get(i).sentToNode(node, packet, sent, now);
+    }
+    storms.sentToNode(node, packet, sent, now);
+    endless.sentToNode(node, packet, sent, now);
+    intervals.sentToNode(node, packet, sent, now);
+    phase.sentToNode(node, packet, sent, now);
   }
 
   /** Records a finding about a node or one of its messages, and aborts the run if it is fatal. */

@@ -19,7 +19,17 @@ public final class ForwardsAsItCame implements LineProgram {
   private static final JsonMapper JSON = new JsonMapper();
 
   private final Set<JsonNode> values = new LinkedHashSet<>();
+  private final boolean forwardsKnownValues;
   private List<String> peers = List.of();
+
+  public ForwardsAsItCame() {
+    this(false);
+  }
+
+  /** A node that also forwards the values that it already has is wrong: it causes a storm. */
+  ForwardsAsItCame(boolean forwardsKnownValues) {
+    this.forwardsKnownValues = forwardsKnownValues;
+  }
 
   @Override
   public void receive(String line, Environment environment) {
@@ -37,7 +47,7 @@ public final class ForwardsAsItCame implements LineProgram {
     environment.write(
         JSON.writeValueAsString(Map.of("src", self, "dest", message.get("src"), "body", reply))
             + "\n");
-    if (type.equals("broadcast") && values.add(body.get("message"))) {
+    if (type.equals("broadcast") && (values.add(body.get("message")) || forwardsKnownValues)) {
       for (String peer : peers) {
         if (!peer.equals(self.asString())) {
           environment.write(message.put("dest", peer) + "\n");

@@ -55,6 +55,14 @@ class UsualLibrariesTest {
                         "it bypasses latency and partitions"));
   }
 
+  @Test
+  void a_storm_in_the_name_of_a_client_is_counted_on_the_links_between_nodes() throws Exception {
+    Outcome outcome =
+        run(ScenarioBuilder.of(Challenge.C3B).strict(), () -> new ForwardsAsItCame(true));
+    assertThat(outcome.abortedBy().orElseThrow().message())
+        .containsPattern("The link n\\d -> n\\d carried it at least 2\\d\\d times");
+  }
+
   private static Outcome run(ScenarioBuilder scenario, Supplier<LineProgram> program)
       throws InterruptedException {
     return LineCluster.test(program, scenario.build(), Timeouts.MAELSTROM);
