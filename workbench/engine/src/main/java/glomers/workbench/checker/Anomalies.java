@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -207,7 +208,12 @@ public final class Anomalies {
 
   private void add(String node, FindingKind kind, String text, List<Read> reads) {
     List<Long> times = reads.stream().map(read -> read.invocation().time()).toList();
-    listener.accept(new Finding(kind, Optional.of(node), text).about(new Finding.Reads(times)));
+    OptionalLong repeated =
+        kind == FindingKind.DUPLICATE_IN_READ
+            ? reads.get(0).completion().reading().repeated()
+            : OptionalLong.empty();
+    Finding finding = new Finding(kind, Optional.of(node), text);
+    listener.accept(finding.about(new Finding.Reads(times, repeated)));
   }
 
   private static String at(Read read) {

@@ -3,6 +3,7 @@ package glomers.workbench.finding;
 import glomers.workbench.text.Printable;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * An observation in a test that the verdict alone does not show. Immutable.
@@ -28,8 +29,9 @@ public record Finding(
    * Reads on the finding's node; none if the finding does not identify its messages.
    *
    * @param times when each read was invoked, in nanoseconds since the operations began
+   * @param repeated the value that a read lists twice, if the finding is about that
    */
-  public record Reads(List<Long> times) implements Subject {}
+  public record Reads(List<Long> times, OptionalLong repeated) implements Subject {}
 
   /**
    * The maximum length of a message, in characters. It is limited because a message may quote a
@@ -43,7 +45,7 @@ public record Finding(
 
   /** A finding that names no error of the program. */
   public Finding(FindingKind what, Optional<String> node, String message, Excuse excuse) {
-    this(what, node, message, excuse, "", new Reads(List.of()));
+    this(what, node, message, excuse, "", new Reads(List.of(), OptionalLong.empty()));
   }
 
   /** A finding with the excuse that its kind has. */

@@ -262,7 +262,9 @@ final class Diagnosis {
     List<String> holders =
         outcome.scenario().nodeIds().stream().filter(dissemination::had).toList();
     suspects.addAll(holders);
-    if (mayGuess && facts.addAll(dissemination.omittedZero().facts(untried))) {
+    Optional<Transmission> withoutZero = dissemination.omittedZero().lastTo(untried);
+    if (mayGuess && withoutZero.isPresent()) {
+      reportOmittedZero(withoutZero.get());
       return;
     }
     List<String> reached =
@@ -317,6 +319,16 @@ final class Diagnosis {
             .map(link -> link.last().src())
             .collect(Collectors.toCollection(LinkedHashSet::new));
     holders.stream().filter(node -> !senders.contains(node)).forEach(this::reportPauses);
+  }
+
+  /** Reports the last message that may have stood for the value 0, like any other last attempt. */
+  private void reportOmittedZero(Transmission last) {
+    say(OmittedZero.SENTENCE);
+    facts.add(Fact.sent(last));
+    if (last.lostBy().isPresent() && isHeard(last.src())) {
+      facts.add(Fact.notSentAgain(List.of(last.dest()), question));
+      crashLosses.since(last.src(), last.sent()).ifPresent(facts::add);
+    }
   }
 
   /** Whether the workbench read what a node wrote until the end. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 
@@ -14,7 +15,8 @@ import java.util.stream.LongStream;
  * whose value is 0, and a Go receiver reads the missing field as 0. Not thread-safe.
  */
 final class OmittedZero {
-  private static final String SENTENCE =
+  /** Introduces the message that {@link #lastTo} returns. */
+  static final String SENTENCE =
       "The value 0 had not appeared in any message between nodes. Perhaps the program omits fields that are 0,"
           + " as Go does with omitempty. If so, the following message was an attempt to send the value:";
 
@@ -43,17 +45,12 @@ final class OmittedZero {
     }
   }
 
-  /**
-   * Describes the last message that may have omitted a 0, or returns an empty list if there is
-   * none. Only messages to the given nodes are considered.
-   */
-  List<Fact> facts(List<String> nodes) {
+  /** Returns the last message to any of the given nodes that may have omitted a 0. */
+  Optional<Transmission> lastTo(List<String> nodes) {
     return lastWithoutValues.values().stream()
         .filter(message -> !sawExplicitZero && nodes.contains(message.dest()))
         .filter(message -> typesWithValues.isEmpty() || typesWithValues.contains(message.type()))
         .filter(message -> !unrelatedTypes.contains(message.type()))
-        .max(Comparator.comparingLong(Transmission::id))
-        .map(message -> List.of(Fact.of(SENTENCE), Fact.sent(message)))
-        .orElse(List.of());
+        .max(Comparator.comparingLong(Transmission::id));
   }
 }

@@ -156,6 +156,20 @@ class StuckValueTest {
   }
 
   @Test
+  void a_lost_message_that_may_stand_for_0_was_not_sent_again() throws Exception {
+    HandMade test =
+        HandMade.nodes(2)
+            .broadcast(0, "n0", 1000, 1001)
+            .fault(FaultKind.PARTITION, "one: n0 | n1", 500, 5000)
+            .lost("n0", "n1", 1001, "partition 1", "{\"type\":\"copy\"}")
+            .end()
+            .read("n0", 9000, 0L)
+            .read("n1", 9000);
+    assertThat(String.join(" ", test.why(0, directory)))
+        .contains("omitempty", "Nobody sent it to n1 again.");
+  }
+
+  @Test
   void a_heartbeat_does_not_stand_for_0_because_nodes_without_the_value_send_it_too()
       throws Exception {
     HandMade test =

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An excerpt of a run's messages, as lines for people. It can stop the run at a message of some
@@ -24,12 +26,22 @@ final class Transcript implements Journal {
   private static final int MOST_LAST = 5;
   private static final int MOST_CHARS = 160;
 
+  /** How many messages with a value are shown from clients, and how many from nodes. */
+  private static final int MAX_CARRIERS = 3;
+
+  /** Limits the messages that are searched for a value, in number and in total size. */
+  private static final int MAX_SEARCHED = 10_000;
+
+  private static final long MAX_SEARCHED_BYTES = 2 << 20;
+
   private final Map<Integer, Entry> ends = new TreeMap<>(); // the first and the last, by position
   private final Map<List<Object>, Exchange> exchanges = new LinkedHashMap<>(); // by client and id
+  private final List<Entry> searched = new ArrayList<>(); // the first messages, by position
   private final Optional<String> last;
   private final EventLoop loop;
   private long began = -1; // when the operations began
   private int count;
+  private long bytes;
 
   private Transcript(EventLoop loop, Optional<String> last) {
     this.loop = loop;
@@ -71,6 +83,10 @@ final class Transcript implements Journal {
       if (count - MOST_LAST >= MOST_FIRST) {
         ends.remove(count - MOST_LAST);
       }
+      bytes += packet.heldBytes();
+      if (count < MAX_SEARCHED && bytes < MAX_SEARCHED_BYTES) {
+        searched.add(entry);
+      }
       boolean isRequest = NodeNames.isClient(packet.src());
       if (isRequest || NodeNames.isClient(packet.dest())) {
         String client = isRequest ? packet.src() : packet.dest();
@@ -87,9 +103,16 @@ final class Transcript implements Journal {
   List<String> lines(Finding finding) {
     Map<Integer, Item> shown = new TreeMap<>();
     ends.forEach((position, entry) -> shown.put(position, item(position, entry)));
-    Exchange.of(finding, exchanges.values(), began)
-        .flatMap(it -> it.items.stream().limit(MOST_LAST))
-        .forEach(item -> shown.put(item.position, item));
+    List<Item> named =
+        Exchange.of(finding, exchanges.values(), began)
+            .flatMap(it -> it.items.stream().limit(MOST_LAST))
+            .toList();
+    named.forEach(item -> shown.put(item.position, item));
+    if (finding.subject() instanceof Finding.Reads reads && reads.repeated().isPresent()) {
+      int end = named.stream().mapToInt(Item::position).max().orElse(count);
+      carriers(reads.repeated().getAsLong(), finding.node().orElseThrow(), end)
+          .forEach(item -> shown.put(item.position, item));
+    }
     Set<Long> ids = new HashSet<>();
     List<String> lines = new ArrayList<>();
     int next = 0;
@@ -101,6 +124,24 @@ final class Transcript implements Journal {
       next = item.position + 1;
     }
     return lines;
+  }
+
+  /** Returns the first messages that brought a value to a node, before the position {@code end}. */
+  private List<Item> carriers(long value, String node, int end) {
+    Pattern number = Pattern.compile("(?<![\\w.-])" + value + "(?![\\w.])");
+    List<Item> ofClients = new ArrayList<>();
+    List<Item> ofNodes = new ArrayList<>();
+    for (int i = 0; i < Math.min(end, searched.size()); i++) {
+      Entry entry = searched.get(i);
+      List<Item> found = NodeNames.isClient(entry.packet().src()) ? ofClients : ofNodes;
+      if (found.size() < MAX_CARRIERS
+          && entry.packet().dest().equals(node)
+          && entry.lostBy().isEmpty()
+          && number.matcher(entry.packet().payload().toString()).find()) {
+        found.add(item(i, entry));
+      }
+    }
+    return Stream.concat(ofClients.stream(), ofNodes.stream()).toList();
   }
 
   private static Item item(int position, Entry entry) {

@@ -11,6 +11,7 @@ import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class TranscriptTest {
@@ -35,7 +36,9 @@ class TranscriptTest {
     for (int id = 0; id < 20; id++) {
       exchange(id, new Body.Read(), new Body.ReadOk(List.of((long) id)));
     }
-    assertThat(transcript.lines(finding("").about(new Finding.Reads(List.of(10L)))))
+    assertThat(
+            transcript.lines(
+                finding("").about(new Finding.Reads(List.of(10L), OptionalLong.empty()))))
         .containsSubsequence(
             "… 13 messages omitted …",
             "c1 -> n0  {\"type\":\"read\",\"msg_id\":10}",
@@ -54,6 +57,28 @@ class TranscriptTest {
     assertThat(transcript.lines(finding("n0 answered " + wrong)))
         .filteredOn(line -> line.contains("topology_ok"))
         .containsExactly("n0 -> c1  " + wrong);
+  }
+
+  @Test
+  void it_has_the_messages_that_brought_a_repeated_value_to_the_node_before_the_read() {
+    transcript.begin(1000);
+    for (int id = 0; id < 30; id++) {
+      if (id == 20) {
+        exchange(id, new Body.Read(), new Body.ReadOk(List.of(1L, 1L)));
+      } else if (id == 10 || id == 11) {
+        Packet copy = Packet.of(Message.send("n2", id == 10 ? "n0" : "n1", new Body.Broadcast(1)));
+        transcript.add(new Journal.Entry(100 + id, copy, 0, 0, Optional.empty()));
+      } else {
+        exchange(
+            id, new Body.Broadcast(id == 15 || id == 23 ? 1 : 100 + id), new Body.BroadcastOk());
+      }
+    }
+    Finding.Reads read = new Finding.Reads(List.of(20L), OptionalLong.of(1));
+    assertThat(transcript.lines(finding("").about(read)))
+        .filteredOn(line -> line.matches(".*\"message\":1[,}].*"))
+        .containsExactly(
+            "n2 -> n0  {\"type\":\"broadcast\",\"message\":1}",
+            "c1 -> n0  {\"type\":\"broadcast\",\"message\":1,\"msg_id\":15}");
   }
 
   private static Finding finding(String text) {
