@@ -30,6 +30,8 @@ class PageDetailsTest {
       page.select("pick-value", 14);
 
       assertThat(page.one(".panel").getText()).contains("but n4 was down");
+      page.select("pick-value", 13);
+      assertThat(page.texts(".panel").get(0)).contains("n3 got the value from a client at 3.245 s");
     }
   }
 

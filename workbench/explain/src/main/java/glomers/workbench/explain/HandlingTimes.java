@@ -34,6 +34,11 @@ final class HandlingTimes implements MessageColumns.BroadcastListener {
     }
   }
 
+  /** Whether the journal shows that a broadcast reached its node. */
+  boolean hasArrived(ClientCall call) {
+    return arrivals.containsKey(call.begin().index());
+  }
+
   /** Whether a broadcast reached its node at the instant of its invocation. */
   boolean arrivedAtOnce(ClientCall call) {
     return arrivals.getOrDefault(call.begin().index(), Possession.NEVER) == call.begin().time();

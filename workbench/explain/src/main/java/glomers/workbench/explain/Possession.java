@@ -103,10 +103,10 @@ public final class Possession {
         int column = columns.positionOf(call.begin().broadcastValue());
         long time = call.begin().time();
         lower(received.get(call.node()), time, column);
-        // A node that is starting again may miss a request, and then does not acknowledge it.
-        // Under Maelstrom, a request may also wait for the restart.
-        lifeAt(call.node(), call.worked() ? handling.arrival(call) : time)
-            .filter(life -> call.worked() || !life.isRestart())
+        // A request may be lost in a crash. Under Maelstrom, it may also wait for the restart.
+        boolean neverCrashes = lives.get(call.node()).size() == 1;
+        lifeAt(call.node(), handling.arrival(call))
+            .filter(life -> neverCrashes || call.worked() || handling.hasArrived(call))
             .ifPresent(life -> lower(life.since, Math.max(time, life.begin), column));
       }
     }
@@ -129,10 +129,13 @@ public final class Possession {
     }
   }
 
-  /** When a node had a value, in order; empty if it never had it for any length of time. */
+  /**
+   * When a node had a value, in order. An interval has no length if the node crashed at the instant
+   * at which it got the value.
+   */
   public List<Holding> of(String node, long value) {
     return lives.get(node).stream()
-        .filter(life -> life.since(value) < life.end)
+        .filter(life -> life.since(value) != NEVER)
         .map(life -> new Holding(life.since(value), life.end))
         .toList();
   }
@@ -140,9 +143,9 @@ public final class Possession {
   /** Like {@link #of}, for drawings: an interval begins when the node could handle the value. */
   List<Holding> shown(String node, long value) {
     return lives.get(node).stream()
-        .filter(life -> life.since(value) < life.end)
+        .filter(life -> life.since(value) != NEVER)
         .map(life -> new Holding(Math.max(life.since(value), handled(life, node, value)), life.end))
-        .filter(held -> held.from < held.until)
+        .filter(held -> held.from != NEVER && held.from <= held.until)
         .toList();
   }
 
