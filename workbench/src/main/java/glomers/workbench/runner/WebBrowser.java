@@ -1,36 +1,66 @@
 package glomers.workbench.runner;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
 /** Opens a file in the user's browser, with the command that the system has for it. */
 public final class WebBrowser {
   /** The name of an environment variable with another command. */
   public static final String VARIABLE = "BROWSER";
 
+  /** How long to wait for a failure. A browser that works may run for hours. */
+  private static final long WAIT_MILLIS = 500;
+
+  /** The shell's exit status for a command that it can't find. */
+  private static final int NOT_FOUND = 127;
+
   private WebBrowser() {}
 
-  /** Opens a file, or says on STDERR why it can't. Does not wait for the browser. */
+  /** Opens a file, or says on STDERR why it can't. */
   public static void open(Path file) {
     String command = command();
-    try {
-      new ProcessBuilder(List.of(command, file.toAbsolutePath().toString()))
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-          .redirectError(ProcessBuilder.Redirect.DISCARD)
-          .start();
-    } catch (IOException e) {
+    int status = run(command, file.toAbsolutePath().toString());
+    if (status != 0) {
+      String problem =
+          status == NOT_FOUND
+              ? "can't run '%s' to open the page".formatted(command)
+              : "'%s' exited with status %s".formatted(command, status);
       System.err.println(
-          "glomers: can't run '%s' to open the page. Open %s yourself, or set $%s to a browser."
-              .formatted(command, file, VARIABLE));
+          "glomers: %s. Open %s yourself, or set $%s to a browser."
+              .formatted(problem, file, VARIABLE));
+    }
+  }
+
+  /** Returns the command's exit status, or 0 if it is still running. */
+  private static int run(String command, String page) {
+    // The shell splits a command into arguments, which would break a path with spaces.
+    List<String> arguments =
+        new File(command).isFile()
+            ? List.of(command, page)
+            : List.of("/bin/sh", "-c", command + " \"$1\"", "sh", page);
+    try {
+      Process browser =
+          new ProcessBuilder(arguments)
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      return browser.waitFor(WAIT_MILLIS, TimeUnit.MILLISECONDS) ? browser.exitValue() : 0;
+    } catch (IOException e) {
+      return NOT_FOUND;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return 0;
     }
   }
 
   private static String command() {
     String named = System.getenv(VARIABLE);
     if (named != null && !named.isBlank()) {
-      return named;
+      return named.strip();
     }
     boolean mac = System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("mac");
     return mac ? "open" : "xdg-open";

@@ -74,6 +74,25 @@ class ReportFlagsTest {
     assertThat(run.err()).contains("can't run 'no-such'").contains(pages().get(0));
   }
 
+  @Tag("slow")
+  @Test
+  void a_browser_that_fails_at_once_is_named() throws Exception {
+    assertThat(open("false").err()).contains("'false' exited with status 1", pages().get(0));
+  }
+
+  @Tag("slow")
+  @Test
+  void the_browser_may_have_arguments_and_its_path_may_have_spaces() throws Exception {
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    Path browser =
+        CommandLineRun.script(directory.resolve("my browser"), "echo $# > '" + pipe + "'\n");
+    assertThat(open(browser.toString()).err()).isEmpty();
+    assertThat(Files.readString(pipe)).isEqualTo("1\n");
+    assertThat(open("'" + browser + "' --new-window").err()).isEmpty();
+    assertThat(Files.readString(pipe)).isEqualTo("2\n");
+  }
+
   private CommandLineRun simulate(String... more) throws Exception {
     return CommandLineRun.of(directory, arguments(more));
   }
