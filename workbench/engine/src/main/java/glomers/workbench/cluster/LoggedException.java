@@ -6,6 +6,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,12 +74,13 @@ public record LoggedException(
    * twice at one line, then that code did run again.
    */
   public static List<LoggedException> reconciled(List<LoggedException> all) {
-    return all.stream().map(it -> it.ended ? it.among(all) : it).toList();
+    Map<List<?>, Integer> counts = new LinkedHashMap<>();
+    all.forEach(it -> counts.merge(List.of(it.source, it.place), 1, Integer::sum));
+    return all.stream().map(it -> it.ended ? it.among(counts) : it).toList();
   }
 
-  private LoggedException among(List<LoggedException> all) {
-    boolean isAlone =
-        all.stream().filter(it -> it.source == source && it.place.equals(place)).count() == 1;
+  private LoggedException among(Map<List<?>, Integer> counts) {
+    boolean isAlone = counts.get(List.of(source, place)) == 1;
     return new LoggedException(node, time, source, message, exception, place, cause, isAlone);
   }
 
