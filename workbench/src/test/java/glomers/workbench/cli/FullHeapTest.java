@@ -61,7 +61,9 @@ class FullHeapTest {
   @Test
   void in_learn_only_the_step_fails() throws Exception {
     CommandLineRun run = run(97, "learn mine --challenge 3a --once --skip concurrent");
-    assertThat(run.out()).contains("fails   solves challenge 3a", "GLOMERS_HEAP");
+    assertThat(run.out())
+        .contains("fails   solves challenge 3a", "GLOMERS_HEAP")
+        .doesNotContain("to repeat it");
     assertThat(run.status()).isEqualTo(1);
   }
 

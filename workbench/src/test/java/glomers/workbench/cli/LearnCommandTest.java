@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -392,6 +394,52 @@ class LearnCommandTest {
     String[] words = command.substring(command.indexOf("./glomers ") + 10).split(" ");
     CommandLineRun again = CommandLineRun.of(directory, words);
     assertThat(again.out()).contains("7 scheduled operations", died);
+  }
+
+  @Test
+  void a_directory_without_java_source_gets_the_flags_for_other_languages() throws Exception {
+    Files.writeString(Files.createDirectory(directory.resolve("go")).resolve("main.go"), "");
+    CommandLineRun run = CommandLineRun.of(directory, "learn", "go", "--once");
+    assertThat(run.err()).contains("there is no Java source", "--bin FILE", "--build COMMAND");
+  }
+
+  @Tag("slow")
+  @Test
+  void a_step_says_that_it_left_out_seeds_of_a_wasteful_program() throws Exception {
+    String source =
+        """
+        import glomers.common.node.*;
+        import glomers.common.protocol.Body;
+        import glomers.common.protocol.Body.*;
+        import java.util.*;
+        public final class Mine implements NodeProgram {
+          record Hop(long value, int left) implements Body {}
+          private final Set<Long> values = java.util.concurrent.ConcurrentHashMap.newKeySet();
+          public String name() { return "mine"; }
+          public void start(Node node, List<String> args) {
+            node.on(Topology.class, it -> node.reply(it, new TopologyOk()));
+            node.on(Read.class, it -> node.reply(it, new ReadOk(List.copyOf(values))));
+            node.on(Hop.class, it -> hop(node, it.body()));
+            node.on(Broadcast.class, it -> {
+              hop(node, new Hop(it.body().message(), 4));
+              node.reply(it, new BroadcastOk());
+            });
+          }
+          private void hop(Node node, Hop hop) {
+            values.add(hop.value);
+            if (hop.left > 0) node.peers().forEach(peer -> node.send(peer, new Hop(hop.value, hop.left - 1)));
+          }
+        }
+        """;
+    Files.writeString(
+        Files.createDirectory(directory.resolve("hops")).resolve("Mine.java"), source);
+    CommandLineRun run =
+        CommandLineRun.of(directory, "learn", "hops", "--challenge", "3b", "--once", "--json");
+    Matcher ran = Pattern.compile("ran only (\\d+) of its (\\d+) seeds").matcher(run.out());
+    assertThat(ran.find()).as(run.out()).isTrue();
+    int omitted = Integer.parseInt(ran.group(2)) - Integer.parseInt(ran.group(1));
+    assertThat(run.out()).containsPattern("\"seeds\" ?: ?" + (200 - omitted) + ",");
+    assertThat(run.status()).isZero();
   }
 
   @Test

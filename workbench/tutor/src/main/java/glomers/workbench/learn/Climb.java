@@ -15,8 +15,6 @@ import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.program.LoadedProgram;
-import glomers.workbench.scenario.Scenario;
-import glomers.workbench.scenario.ScenarioBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -148,19 +146,15 @@ public final class Climb {
         throw e;
       }
       return new StepReport(
-          step,
-          outOfMemory(step, subject),
-          TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+          step, outOfMemory(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
     }
   }
 
   /** A program can fill the heap with its messages, so that the workbench's own code fails. */
-  private static StepResult outOfMemory(Step step, Subject subject) {
+  private static StepResult outOfMemory() {
     String got =
         "the test needed more memory than the workbench has (%s MB). %s"
             .formatted(Runtime.getRuntime().maxMemory() >> 20, HeapWatch.advice());
-    Scenario scenario = ScenarioBuilder.of(step.challenge()).build();
-    return new StepResult.Failed(
-        StepFailure.withoutPage(FindingKind.OUT_OF_MEMORY, got, subject, scenario, List.of()));
+    return new StepResult.Failed(StepFailure.withoutRun(FindingKind.OUT_OF_MEMORY, got));
   }
 }

@@ -132,7 +132,7 @@ public final class LadderText {
   public List<String> explanation(StepReport report) {
     List<String> lines = new ArrayList<>();
     report.figures().ifPresent(figures -> named(lines, "measured", figures));
-    report.remarks().forEach(remark -> named(lines, "remark", remark.message()));
+    report.remarkTexts().forEach(remark -> named(lines, "remark", remark));
     if (report.result() instanceof StepResult.Undecided undecided) {
       named(lines, "undecided", undecided.why());
     } else if (report.result() instanceof StepResult.Failed failed) {
@@ -163,7 +163,9 @@ public final class LadderText {
                   .lines(Lines.width() - indent.length())
                   .forEach(line -> lines.add(indent + line));
             });
-    lines.addAll(List.of("", indent + "to repeat it:", indent + failure.command()));
+    if (!failure.command().isEmpty()) {
+      lines.addAll(List.of("", indent + "to repeat it:", indent + failure.command()));
+    }
     failure.page().ifPresent(page -> lines.add(indent + LABEL.formatted("page") + page));
   }
 

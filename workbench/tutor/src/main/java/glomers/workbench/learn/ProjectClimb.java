@@ -125,8 +125,8 @@ public final class ProjectClimb {
         new Climb(ladder, files()).run(((Attempt.Ready) attempt).subject(), Climb.Listener.NONE);
     if (reports.stream().noneMatch(StepReport::stops)) {
       reports.stream()
-          .flatMap(report -> report.remarks().stream())
-          .forEach(remark -> System.out.println("remark: " + remark.message()));
+          .flatMap(report -> report.remarkTexts().stream())
+          .forEach(remark -> System.out.println("remark: " + remark));
     }
     List<TestedStep> steps = new ArrayList<>();
     for (Step step : ladder.steps()) {

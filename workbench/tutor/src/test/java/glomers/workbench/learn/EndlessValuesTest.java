@@ -68,17 +68,18 @@ class EndlessValuesTest {
       quoteCharacter = '`',
       textBlock =
           """
-          is silent    | n\\d did not reply to it\\.
-          replies      | n\\d replied with \\{"type":"got","in_reply_to":\\1}\\.
-          replies late | n\\d replied with .*\\. The library in n\\d reports: the reply is ignored because its RPC timed out after 1000 ms\\.
-          other type   | n\\d replied with .*\\. The library in n\\d reports: an RPC fails because it expects got, but .*
-          sends        | n\\d did not reply to it, but sent back \\{"type":"got"}\\. The library .*: no handler for got\\.
+          is silent    | false | n\\d did not reply to it\\.
+          replies      | false | n\\d replied with \\{"type":"got","in_reply_to":\\1}\\.
+          replies late | true  | n\\d replied with .*\\. The library in n\\d reports: the reply is ignored because its RPC timed out after 1000 ms\\.
+          other type   | true  | n\\d replied with .*\\. The library in n\\d reports: an RPC fails because it expects got, but .*
+          sends        | true  | n\\d did not reply to it, but sent back \\{"type":"got"}\\. The library .*: no handler for got\\.
           """)
-  void the_remark_says_what_came_back_for_a_request(String receiver, String facts)
-      throws Exception {
+  void the_remark_says_what_came_back_for_a_request(
+      String receiver, boolean hasFailed, String facts) throws Exception {
     Subject subject = Subjects.simulated("mine", () -> new Ticker("all", receiver));
     assertThat(remarks(subject).get(0).message())
-        .containsPattern("\"msg_id\":(\\d+)}\n" + facts + "\nThat is fine");
+        .containsPattern(
+            "\"msg_id\":(\\d+)}\n" + facts + (hasFailed ? "\nIf these" : "\nThat is fine"));
   }
 
   @Test

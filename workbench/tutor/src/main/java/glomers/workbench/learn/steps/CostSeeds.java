@@ -39,12 +39,15 @@ public record CostSeeds(Challenge challenge, ScenarioCheck seeded, Check edges) 
 
   @Override
   public int seeds() {
-    long shared =
-        LongStream.range(0, seeded.runs())
-            .mapToObj(seeded.simulated())
-            .filter(this::isInTable)
+    return (int) CostTable.SEEDS.size() + countOutsideTable(seeded.runs());
+  }
+
+  /** Counts those of the step's last seeds that the table does not run. */
+  private int countOutsideTable(int last) {
+    return (int)
+        LongStream.range(seeded.runs() - last, seeded.runs())
+            .filter(seed -> !isInTable(seeded.simulated().apply(seed)))
             .count();
-    return (int) (seeded.runs() + CostTable.SEEDS.size() - shared);
   }
 
   @Override
@@ -58,9 +61,11 @@ public record CostSeeds(Challenge challenge, ScenarioCheck seeded, Check edges) 
                 outcome.scenario().seed(), CostTable.Run.of(subject.program(), outcome.lenient()));
           }
         };
-    return seeded
-        .run(subject, judge, files, keep)
-        .then(() -> edges.run(subject, judge, files))
+    StepResult own = seeded.run(subject, judge, files, keep, ScenarioCheck.MAX_MESSAGES);
+    if (own instanceof StepResult.Passed passed) {
+      own = passed.withOmittedSeeds(countOutsideTable(passed.omittedSeeds()));
+    }
+    return own.then(() -> edges.run(subject, judge, files))
         .then(() -> completeTable(known, subject, files));
   }
 
@@ -87,7 +92,7 @@ public record CostSeeds(Challenge challenge, ScenarioCheck seeded, Check edges) 
             seed -> known.containsKey(seed) ? known.get(seed) : measure.apply(seed),
             run -> run.result().verdict() == Verdict.INVALID);
     if (costs.first(Verdict.INVALID).isEmpty()) {
-      return new StepResult.Passed(List.of(), Optional.empty(), Optional.of(costs));
+      return new StepResult.Passed(List.of(), Optional.empty(), Optional.of(costs), 0);
     }
     Outcome outcome = invalid.get(costs.first(Verdict.INVALID).get().seed());
     StepJudge judge = StepJudge.ofVerdict(outcome);

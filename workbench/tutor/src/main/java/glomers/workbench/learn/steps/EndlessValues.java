@@ -123,6 +123,12 @@ final class EndlessValues implements HabitCheck.Detector {
     return asked.text() + "\n" + asked.dest() + " " + what + "." + decision;
   }
 
+  /** Whether the quoted request failed: it got an error, or the library rejected its reply. */
+  private boolean hasFailed() {
+    return (back != null && back.type().equals("error"))
+        || (!decision.isEmpty() && !decision.contains("the reply completes"));
+  }
+
   @Override
   public Optional<Finding> finding() {
     if (count == 0 || last.sent() - completeAt < Scenario.seconds(10)) {
@@ -134,11 +140,11 @@ final class EndlessValues implements HabitCheck.Detector {
             Locale.ROOT,
             "nodes were still exchanging values %.0f s after all values had reached all nodes. They sent"
                 + " %.1f such messages per second, for example: %s\n"
-                + "That is fine if your nodes gossip on purpose. If these messages are retries,"
-                + " they should stop once acknowledged.",
+                + "%sIf these messages are retries, they should stop once acknowledged.",
             seconds,
             count / seconds,
-            request == null ? last.packet().text() : exchange());
+            request == null ? last.packet().text() : exchange(),
+            hasFailed() ? "" : "That is fine if your nodes gossip on purpose. ");
     return Optional.of(new Finding(FindingKind.ENDLESS_VALUES, text));
   }
 }

@@ -9,6 +9,8 @@ import glomers.workbench.scenario.SeedRange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -25,6 +27,12 @@ import java.util.stream.Stream;
  */
 public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<RealRun> real)
     implements Check {
+  /**
+   * The number of messages between nodes after which no further seed is run. They are counted in
+   * the order of the seeds, so every machine runs the same seeds.
+   */
+  static final long MAX_MESSAGES = 1_000_000;
+
   public ScenarioCheck {
     real = List.copyOf(real);
   }
@@ -48,14 +56,24 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
   @Override
   public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
       throws IOException, InterruptedException {
-    return run(subject, judge, files, outcome -> {});
+    return run(subject, judge, files, outcome -> {}, MAX_MESSAGES);
   }
 
-  /** Runs the check, and passes each outcome to an observer, from several threads. */
+  /**
+   * Runs the check, and passes each outcome to an observer, from several threads.
+   *
+   * @param maxMessages ends the check once its runs have sent more messages between nodes
+   */
   StepResult run(
-      Subject subject, StepJudge judge, CounterexampleFiles files, Consumer<Outcome> observer)
+      Subject subject,
+      StepJudge judge,
+      CounterexampleFiles files,
+      Consumer<Outcome> observer,
+      long maxMessages)
       throws IOException, InterruptedException {
     AtomicReference<StepResult.Passed> passed = new AtomicReference<>(new StepResult.Passed());
+    AtomicInteger omitted = new AtomicInteger(runs);
+    AtomicLong messages = new AtomicLong();
     AtomicReference<Optional<Suspect>> first = new AtomicReference<>(Optional.empty());
     if (runs > 0) {
       Sweep.runWhile(
@@ -65,12 +83,13 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
           run -> {
             passed.set(passed.get().and(run.shows));
             first.set(run.suspect);
-            return run.suspect.isEmpty();
+            omitted.decrementAndGet();
+            return run.suspect.isEmpty() && messages.addAndGet(run.messages) <= maxMessages;
           });
     }
     Optional<Suspect> suspect = first.get();
     return suspect.isEmpty()
-        ? passed.get()
+        ? passed.get().withOmittedSeeds(omitted.get())
         : new StepResult.Failed(
             new Counterexamples(subject, files)
                 .ofSimulation(suspect.get().outcome, suspect.get().against, judge));
@@ -83,15 +102,16 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
       observer.accept(outcome);
       return new Judged(
           judge.against(outcome).map(against -> new Suspect(outcome, against)),
-          new StepResult.Passed(judge.remarks(outcome), Optional.of(outcome)));
+          new StepResult.Passed(judge.remarks(outcome), Optional.of(outcome)),
+          outcome.net().servers().sent());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Judged(Optional.empty(), new StepResult.Passed()); // the sweep was abandoned
+      return new Judged(Optional.empty(), new StepResult.Passed(), 0); // the sweep was abandoned
     }
   }
 
   /** What is kept of a run: its outcome only if it fails. */
-  private record Judged(Optional<Suspect> suspect, StepResult.Passed shows) {}
+  private record Judged(Optional<Suspect> suspect, StepResult.Passed shows, long messages) {}
 
   /** A run that fails. */
   private record Suspect(Outcome outcome, Finding against) {}

@@ -21,7 +21,7 @@ import java.util.Set;
  * @param got what happened instead
  * @param lines the smallest failing run that was found, in a few lines
  * @param seed the seed of the run that failed
- * @param command the command that repeats it
+ * @param command the command that repeats it; empty if none is known
  * @param page a page that shows the counterexample, if there is one
  * @param simulated its run, if the program was simulated
  */
@@ -227,18 +227,17 @@ public record StepFailure(
         Optional.empty());
   }
 
-  /** A failure that needs no page, and whose kind explains it. */
-  public static StepFailure withoutPage(
-      FindingKind kind, String got, Subject subject, Scenario scenario, List<String> lines) {
+  /** A failure in an unknown one of a step's runs. Its command is empty. */
+  public static StepFailure withoutRun(FindingKind kind, String got) {
     return new StepFailure(
         kind,
         kind,
         Context.NONE,
-        expected(kind, subject),
+        kind.due(),
         new Got(got),
-        Line.exact(lines),
-        scenario.seed(),
-        subject.command(scenario),
+        List.of(),
+        0,
+        "",
         Optional.empty(),
         Optional.empty());
   }

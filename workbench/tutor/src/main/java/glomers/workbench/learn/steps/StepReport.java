@@ -7,6 +7,7 @@ import glomers.workbench.run.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A step and its result. Immutable.
@@ -101,6 +102,23 @@ public record StepReport(Step step, StepResult result, long millis) {
     return result instanceof StepResult.Passed passed ? passed.costs() : Optional.empty();
   }
 
+  /** How many of the step's seeds were not run, because the program sends so many messages. */
+  public int omittedSeeds() {
+    return result instanceof StepResult.Passed passed ? passed.omittedSeeds() : 0;
+  }
+
+  /** The texts of the {@link #remarks}, followed by a sentence if seeds were omitted. */
+  public List<String> remarkTexts() {
+    int seeds = step.check().seeds();
+    String limit =
+        "this step ran only %s of its %s seeds, because your nodes had already sent over %s messages"
+            .formatted(seeds - omittedSeeds(), seeds, ScenarioCheck.MAX_MESSAGES);
+    return Stream.concat(
+            remarks().stream().map(Finding::message),
+            Stream.of(limit).filter(any -> omittedSeeds() > 0))
+        .toList();
+  }
+
   /** The same report without some remarks. */
   public StepReport withoutRemarks(Predicate<Finding> which) {
     return remarks().isEmpty()
@@ -108,7 +126,10 @@ public record StepReport(Step step, StepResult result, long millis) {
         : new StepReport(
             step,
             new StepResult.Passed(
-                remarks().stream().filter(which.negate()).toList(), measured(), costs()),
+                remarks().stream().filter(which.negate()).toList(),
+                measured(),
+                costs(),
+                omittedSeeds()),
             millis);
   }
 }

@@ -30,9 +30,14 @@ public sealed interface StepResult {
    * @param remarks habits that only cost messages
    * @param measured a run that was held against the targets of its challenge; empty if it has none
    * @param costs the runs for the table of costs, if the step made them
+   * @param omittedSeeds how many of the step's seeds were not run, because the earlier ones reached
+   *     {@link ScenarioCheck#MAX_MESSAGES}
    */
   public record Passed(
-      List<Finding> remarks, Optional<Outcome> measured, Optional<ProgramSweep> costs)
+      List<Finding> remarks,
+      Optional<Outcome> measured,
+      Optional<ProgramSweep> costs,
+      int omittedSeeds)
       implements StepResult {
     public Passed {
       remarks = List.copyOf(remarks);
@@ -40,7 +45,7 @@ public sealed interface StepResult {
     }
 
     public Passed(List<Finding> remarks, Optional<Outcome> measured) {
-      this(remarks, measured, Optional.empty());
+      this(remarks, measured, Optional.empty(), 0);
     }
 
     public Passed() {
@@ -52,7 +57,12 @@ public sealed interface StepResult {
       return new Passed(
           Stream.concat(remarks.stream(), other.remarks.stream()).toList(),
           measured.or(() -> other.measured),
-          costs.or(() -> other.costs));
+          costs.or(() -> other.costs),
+          omittedSeeds + other.omittedSeeds);
+    }
+
+    Passed withOmittedSeeds(int number) {
+      return new Passed(remarks, measured, costs, number);
     }
   }
 

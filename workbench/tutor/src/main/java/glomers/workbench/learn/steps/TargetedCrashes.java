@@ -91,7 +91,7 @@ record TargetedCrashes(CrashKind kind) implements Check {
       }
     }
     return new ScenarioCheck(scenarios.size(), index -> scenarios.get((int) index), List.of())
-        .run(subject, judge, files);
+        .run(subject, judge, files, outcome -> {}, /* maxMessages= */ Long.MAX_VALUE);
   }
 
   /**

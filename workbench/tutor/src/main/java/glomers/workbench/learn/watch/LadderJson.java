@@ -1,6 +1,5 @@
 package glomers.workbench.learn.watch;
 
-import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.Source;
 import glomers.workbench.learn.Status;
@@ -37,7 +36,7 @@ public final class LadderJson {
         .ifPresent(path -> climb.put("program", path.toAbsolutePath().normalize().toString()));
     climb.put("valid?", status == Status.TOO_BUSY ? "unknown" : status == Status.PASSED);
     climb.put("passed", reports.stream().filter(StepReport::passed).count());
-    climb.put("seeds", ladder.seeds());
+    climb.put("seeds", ladder.seeds() - reports.stream().mapToInt(StepReport::omittedSeeds).sum());
     climb.put("millis", millis);
     climb.put("steps", steps(source, ladder, reports));
     return climb;
@@ -101,8 +100,8 @@ public final class LadderJson {
     Map<String, Object> step = step(report.step(), word(report.result()));
     step.put("millis", report.millis());
     report.figures().ifPresent(figures -> step.put("figures", figures));
-    if (!report.remarks().isEmpty()) {
-      step.put("remarks", report.remarks().stream().map(Finding::message).toList());
+    if (!report.remarkTexts().isEmpty()) {
+      step.put("remarks", report.remarkTexts());
     }
     if (report.result() instanceof StepResult.Undecided undecided) {
       step.put("why", undecided.why());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.MistakenNode;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.report.CostTable;
@@ -13,9 +14,11 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +68,21 @@ class CostSeedsTest {
     assertThat(((StepResult.Passed) result).costs().orElseThrow().runs())
         .hasSize(30)
         .isEqualTo(alone.runs());
+  }
+
+  @Test
+  void a_check_runs_no_further_seed_once_its_runs_have_sent_too_many_messages() throws Exception {
+    Subject subject = Subjects.simulated("mine", () -> new MistakenNode("none"));
+    ScenarioCheck check = new ScenarioCheck(6, Scenarios::peers, List.of());
+    long first = subject.run(Scenarios.peers(0), Journal.NONE).net().servers().sent();
+    StepJudge judge = new StepJudge(Set.of(), Map.of());
+    List<Integer> omitted = new ArrayList<>();
+    for (long limit : List.of(0L, first, Long.MAX_VALUE)) {
+      StepResult result =
+          check.run(subject, judge, new CounterexampleFiles(directory), outcome -> {}, limit);
+      omitted.add(((StepResult.Passed) result).omittedSeeds());
+    }
+    assertThat(omitted).containsExactly(5, 4, 0);
   }
 
   /** Runs the check with a judge that ignores every finding, as if its step were skipped. */
