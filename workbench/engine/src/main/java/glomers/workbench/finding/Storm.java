@@ -8,12 +8,11 @@ import java.util.Optional;
  *
  * @param route where the message that was sent too often travelled, and its type
  * @param body the fingerprint of that message's body; empty if the bodies may differ
- * @param timedAdvice sentences that still help if a timer turns out to send the message, each
- *     preceded by ". "
- * @param guess a sentence about the timers that may be the cause, preceded by ". "; may be empty
+ * @param retryAdvice sentences that hold only if a timer sends the message, each preceded by ". "
+ * @param guess a sentence about a possible cause, preceded by ". "; may be empty
  */
 public record Storm(
-    Route route, Optional<Long> body, String facts, String timedAdvice, String guess)
+    Route route, Optional<Long> body, String facts, String retryAdvice, String guess)
     implements Finding.Subject {
   /** Messages of one type on one link. */
   public record Route(String src, String dest, String type) {}
@@ -25,7 +24,7 @@ public record Storm(
 
   /** Returns the finding, with all advice. */
   public Finding on(String node) {
-    String text = facts + timedAdvice + guess;
+    String text = facts + retryAdvice + guess;
     return new Finding(FindingKind.MESSAGE_STORM, Optional.of(node), text).about(this);
   }
 }

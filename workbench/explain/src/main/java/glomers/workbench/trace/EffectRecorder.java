@@ -424,10 +424,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
       recordChangesIfAffordable(null);
     }
     activeCalls.push(nextOccurrence(site));
-    String call = sites.get(site).call().name();
-    reads.beforeCall(call, arguments);
-    withoutProgramCode(() -> MissedKeys.find(call, arguments))
-        .ifPresent(missed -> record(sites.get(site).location(), missed, null, captureStack()));
+    reads.beforeCall(sites.get(site).call().name(), arguments);
     return false;
   }
 
@@ -455,6 +452,8 @@ final class EffectRecorder implements ReplayObserver, Journal {
       reads.setWriteTarget(receiver, "");
       recordChangesIfAffordable(occurrence);
     }
+    withoutProgramCode(() -> MissedKeys.find(call.call().name(), arguments, result))
+        .ifPresent(missed -> record(call.location(), missed, null, captureStack()));
     reads
         .afterCall(call.call().name(), arguments, result, state.pathOf(receiver))
         .ifPresent(lookup -> record(call.location(), lookup, null, captureStack()));

@@ -10,92 +10,98 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Detects a lookup that must miss because its key is compared by identity. Snapshots show only an
+ * Detects a lookup that has missed because its key is compared by identity. Snapshots show only an
  * object's fields, so without an explanation, such a miss would contradict the trace.
  */
 final class MissedKeys {
-  private static final Pattern SEARCH = Pattern.compile("(contains|remove|retain)(All)?|indexOf");
+  /** How many of a collection's keys are compared with the key of a lookup. */
+  private static final int MAX_COMPARED = 256;
 
-  /** Matches the calls that also search if the receiver is a set or a map. */
-  private static final Pattern KEYED =
-      Pattern.compile("add(All)?|containsKey|get(OrDefault)?|put(IfAbsent)?|compute\\w*|merge");
+  private static final List<Class<?>> BY_IDENTITY = List.of(Object.class, Orders.Identity.class);
 
   private MissedKeys() {}
 
   /**
-   * Examines a call before it runs.
+   * Examines a call that has returned.
    *
    * @param arguments the receiver, followed by the call's arguments
    */
-  static Optional<Action> find(String call, Object[] arguments) {
-    if (arguments.length < 2 || !comparesWithEquals(arguments[0]) || arguments[1] == null) {
+  static Optional<Action> find(String call, Object[] arguments, Object result) {
+    if (arguments.length < 2 || !isSearchable(arguments[0]) || arguments[1] == null) {
       return Optional.empty();
     }
     Object receiver = arguments[0];
-    if (!SEARCH.matcher(call).matches() && !(isKeyed(receiver) && KEYED.matcher(call).matches())) {
-      return Optional.empty();
-    }
-    Collection<?> keys =
-        call.endsWith("All") && comparesWithEquals(arguments[1])
-            ? keysOf(arguments[1])
-            : List.of(arguments[1]);
-    return keys.stream()
-        .limit(1)
-        .filter(Objects::nonNull)
-        .findAny()
-        .flatMap(key -> explain(call, receiver, key));
-  }
-
-  private static Optional<Action> explain(String call, Object receiver, Object key) {
-    boolean isHashed = isKeyed(receiver) && !(receiver instanceof CopyOnWriteArraySet);
-    List<String> methods =
-        Arrays.stream(key.getClass().getMethods())
-            .filter(
-                it -> List.of(Object.class, Orders.Identity.class).contains(it.getDeclaringClass()))
-            .map(Method::getName)
-            .filter(name -> name.equals("equals") || (isHashed && name.equals("hashCode")))
-            .sorted()
-            .toList();
-    if (methods.isEmpty() || !holdsOnlyTwin(keysOf(receiver), key)) {
+    Object key =
+        call.equals("removeAll") && isSearchable(arguments[1])
+            ? keysOf(arguments[1]).map(Object.class::cast).findFirst().orElse("")
+            : arguments[1];
+    boolean isKeyed = receiver instanceof Set || receiver instanceof Map;
+    boolean hasMissed =
+        switch (call) {
+          case "contains", "containsKey", "removeAll" -> Boolean.FALSE.equals(result);
+          case "get", "remove" ->
+              receiver instanceof Map ? result == null : Boolean.FALSE.equals(result);
+          case "getOrDefault" -> result == arguments[2] && !holds(receiver, key);
+          case "indexOf" -> Objects.equals(-1, result);
+          // Such a call has missed an equal key if it has inserted its own.
+          case "add", "put", "putIfAbsent", "compute", "computeIfAbsent", "merge" ->
+              isKeyed && holds(receiver, key);
+          default -> false;
+        };
+    boolean isHashed = isKeyed && !(receiver instanceof CopyOnWriteArraySet);
+    List<String> inherited = hasMissed ? inherited(key.getClass(), isHashed) : List.of();
+    if (inherited.isEmpty() || !holdsTwin(receiver, key)) {
       return Optional.empty();
     }
     String text = "%s uses Object's %s, so %s misses a key with equal fields";
     String type = SnapshotCopier.nameOf(key.getClass());
     return Optional.of(
-        new Action.MissedKey(text.formatted(type, String.join(" and ", methods), call)));
+        new Action.MissedKey(text.formatted(type, String.join(" and ", inherited), call)));
   }
 
-  /** Whether this is a collection or a map of the JDK that has no other way to compare keys. */
-  private static boolean comparesWithEquals(Object receiver) {
+  /** Returns the methods that a lookup needs, and that a class does not override. */
+  private static List<String> inherited(Class<?> type, boolean isHashed) {
+    return Arrays.stream(type.getMethods())
+        .filter(method -> BY_IDENTITY.contains(method.getDeclaringClass()))
+        .map(Method::getName)
+        .filter(name -> name.equals("equals") || (isHashed && name.equals("hashCode")))
+        .sorted()
+        .toList();
+  }
+
+  /** Whether this is one of the JDK's collections or maps, and does not want identity. */
+  private static boolean isSearchable(Object receiver) {
     return (receiver instanceof Collection || receiver instanceof Map)
         && receiver.getClass().getClassLoader() == null
-        && !(receiver instanceof SortedSet
-            || receiver instanceof SortedMap
-            || receiver instanceof IdentityHashMap);
+        && !(receiver instanceof IdentityHashMap);
   }
 
-  private static boolean isKeyed(Object receiver) {
-    return receiver instanceof Set || receiver instanceof Map;
+  private static Stream<?> keysOf(Object container) {
+    Collection<?> keys =
+        container instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) container;
+    return keys.stream().filter(Objects::nonNull);
   }
 
-  private static Collection<?> keysOf(Object container) {
-    return container instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) container;
+  private static boolean holds(Object container, Object key) {
+    return keysOf(container).anyMatch(it -> it == key);
   }
 
-  /** Whether the keys include an object with the fields of {@code key}, but not {@code key}. */
-  private static boolean holdsOnlyTwin(Collection<?> keys, Object key) {
-    Snapshot wanted = new SnapshotCopier(MissedKeys.class).copy(key, "");
-    SnapshotCopier copier = new SnapshotCopier(MissedKeys.class);
-    Snapshot held = copier.copy(keys, "");
+  /** Whether the keys include another object with the class and the fields of {@code key}. */
+  private static boolean holdsTwin(Object container, Object key) {
+    Snapshot wanted = snapshot(key);
     return !wanted.parts().isEmpty()
-        && held.isComplete()
-        && held.parts().contains(wanted)
-        && copier.pathOf(key).isEmpty();
+        && wanted.isComplete()
+        && keysOf(container)
+            .limit(MAX_COMPARED)
+            .anyMatch(
+                it -> it != key && it.getClass() == key.getClass() && snapshot(it).equals(wanted));
+  }
+
+  private static Snapshot snapshot(Object key) {
+    return new SnapshotCopier(MissedKeys.class).copy(key, "");
   }
 }

@@ -136,6 +136,23 @@ record StormLap(Effect first, List<Effect> causes, Effect last) {
     String text = (fired > 0 ? "A timer" : "An RPC's timeout") + " triggers the next message.";
     String fires = fired == 1 ? "one timer fires" : fired + " timers fire";
     String growth = " In this lap, " + fires + ", and " + (set == 2 ? "two" : set) + " are set.";
-    return new Trace.Lap(text + (multiplies ? growth : ""), true, multiplies || isFast);
+    boolean isWholeCause = (multiplies || isFast) && !mayBeRefilled(run);
+    return new Trace.Lap(text + (multiplies ? growth : ""), true, isWholeCause);
+  }
+
+  /**
+   * Whether the sender still acts on such messages from its peers in the second half of the
+   * recording. A lap does not follow data, so it misses a handler that refills what a timer sends.
+   */
+  private boolean mayBeRefilled(EffectRecorder run) {
+    return run.effects().stream()
+        .skip(run.effects().size() / 2)
+        .filter(it -> it.node().equals(last.node()) && it.event().kind() == Kind.MESSAGE)
+        .filter(it -> it.event().packet().orElseThrow().type().equals(last.packet().type()))
+        .anyMatch(
+            it ->
+                it.is(Action.Change.class)
+                    || it.is(Action.SetTimer.class)
+                    || (it.is(Action.Send.class) && !it.packet().isReply()));
   }
 }

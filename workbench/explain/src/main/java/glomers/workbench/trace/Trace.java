@@ -27,7 +27,7 @@ public record Trace(
    * What keeps a message storm going.
    *
    * @param isTimed whether a timer or a timeout does, rather than messages alone
-   * @param isWholeCause whether the lap alone explains why the messages are so frequent
+   * @param isWholeCause whether the lap alone explains why there are so many messages
    */
   public record Lap(String conclusion, boolean isTimed, boolean isWholeCause) {}
 
@@ -123,7 +123,7 @@ public record Trace(
   /** Removes from a storm's finding the guess that the lap replaces, and advice that it refutes. */
   public Finding reword(Finding finding) {
     return lap.filter(Lap::isWholeCause).isPresent() && finding.subject() instanceof Storm storm
-        ? finding.withMessage(storm.facts() + (lap.get().isTimed ? storm.timedAdvice() : ""))
+        ? finding.withMessage(storm.facts() + (lap.get().isTimed ? storm.retryAdvice() : ""))
         : finding;
   }
 

@@ -65,7 +65,7 @@ class StormLapTest {
           node.reply(request, new BroadcastOk());
           switch (mistake) {
             case "late, heartbeat" -> node.runLater(Duration.ofSeconds(9), () -> fast(tell));
-            case "fast", "fast, heartbeat" -> fast(tell);
+            case "fast", "all fast", "fast, heartbeat" -> fast(tell);
             case "every" -> every(tell);
             case "cancels" -> cancels(tell);
             case "burst" -> { for (int i = 0; i < 3000; i++) node.send(next(), tell); node.log("sent"); }
@@ -75,7 +75,7 @@ class StormLapTest {
         }
 
         private void tell(Request<Tell> request) {
-          values.add(request.body().value());
+          if (values.add(request.body().value()) && mistake.equals("all fast")) fast(request.body());
           switch (mistake) {
             case "echo" -> relay(request);
             case "reference" -> { if (request.src() != new String(next())) node.send(next(), request.body()); }
@@ -179,6 +179,14 @@ class StormLapTest {
     Traced refills = Traced.of("refills", 3);
     assertThat(refills.text()).endsWith("A timer triggers the next message.");
     assertThat(refills.reworded()).endsWith("a node passes on a value that it already had");
+  }
+
+  @Test
+  void a_sender_that_ignores_the_values_that_it_receives_is_not_suspected_of_relaying_them()
+      throws Exception {
+    Traced both = Traced.of("all fast", 2);
+    assertThat(both.original()).contains("already had");
+    assertThat(both.reworded()).doesNotContain("already had");
   }
 
   @Test

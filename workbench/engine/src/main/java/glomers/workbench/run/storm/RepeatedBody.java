@@ -124,9 +124,9 @@ final class RepeatedBody {
     }
 
     /** Describes the storm of these messages. */
-    Storm storm(String facts, String timedAdvice, String guess) {
+    Storm storm(String facts, String retryAdvice, String guess) {
       Storm.Route route = new Storm.Route(src, dest, body.type);
-      return new Storm(route, Optional.of(message.body()), facts, timedAdvice, guess);
+      return new Storm(route, Optional.of(message.body()), facts, retryAdvice, guess);
     }
 
     private boolean isAnswered(Optional<Packet> got) {

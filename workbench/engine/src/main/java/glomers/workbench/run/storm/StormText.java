@@ -77,8 +77,7 @@ record StormText(boolean realTime) {
       guess = body.isOfOneValue ? REPEATED_VALUE_CAUSE : body.isOfList ? REPEATED_LIST_CAUSES : "";
     }
     String facts = text.formatted(busiest, often(busiest.sent, seconds), body.text);
-    // A lap of timers does not show who refills what they send, so it can't replace this guess.
-    return busiest.storm(facts, guess, "");
+    return busiest.storm(facts, "", guess);
   }
 
   /** Describes a storm in which a message is resent even though it has been acknowledged. */

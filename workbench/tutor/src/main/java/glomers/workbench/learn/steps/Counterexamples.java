@@ -191,6 +191,11 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
     List<Line> lines = new ArrayList<>();
     lines.add(Line.of(settings(outcome.scenario())));
     notes.forEach(note -> lines.add(Line.of(note)));
+    // A storm names the real sender, but the excerpt shows the src that the node wrote.
+    outcome.findings().stream()
+        .filter(it -> failure.is(FindingKind.MESSAGE_STORM) && it.is(FindingKind.SENDS_AS_ANOTHER))
+        .limit(1)
+        .forEach(it -> lines.add(Line.of(it.message())));
     List<Line> why = failure.is(FindingKind.DATA_RACE) ? List.of() : explain(ran, failure);
     lines.addAll(why);
     if (why.isEmpty() && !failure.is(FindingKind.DATA_RACE)) {
