@@ -27,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Manual {
   private static final List<Path> ASSETS =
       List.of(
+          Path.of("workbench/explain/src/main/resources/glomers/workbench/page/base.css"),
           Path.of("workbench/explain/src/main/resources/glomers/workbench/page/page.css"),
           Path.of("workbench/dist/manual.css"),
           Path.of("workbench/dist/manual.js"));

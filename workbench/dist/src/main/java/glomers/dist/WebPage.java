@@ -15,6 +15,7 @@ final class WebPage {
       <meta charset="utf-8">
       <meta name="viewport" content="width=device-width, initial-scale=1">
       <title>%1$s</title>
+      <link rel="stylesheet" href="%2$sbase.css">
       <link rel="stylesheet" href="%2$spage.css">
       <link rel="stylesheet" href="%2$smanual.css">
       <script src="%2$slibraries.js" defer></script>

@@ -51,7 +51,8 @@ public final class HtmlPage {
     out.write("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
     out.write("<link rel=\"icon\" href=\"data:,\">\n");
     out.write("<title>" + escape(title) + "</title>\n");
-    out.write("<style>\n" + resource("page.css") + "</style>\n</head>\n<body>\n");
+    out.write(
+        "<style>\n" + resource("base.css") + resource("page.css") + "</style>\n</head>\n<body>\n");
     out.write("<noscript>Enable JavaScript to view this page.</noscript>\n");
     out.write("<main id=\"page\"></main>\n");
     out.write("<script type=\"application/json\" id=\"data\">\n");

@@ -11,7 +11,7 @@
 //   topology     the suggested links between nodes, as pairs
 //   workloadEnd  when the clients stopped to begin new operations
 //   steps        if it is there, all times are the numbers of steps, from 1, and this says what happens in each
-//   faults       {name, kind, colour (of page.css; amber if missing), touched ("message" or "node"), detail, begin, end, affected (missing if it is not known), links, paused, down, inHandler}; links are the directions that are cut, as pairs;
+//   faults       {name, kind, colour (of base.css; amber if missing), touched ("message" or "node"), detail, begin, end, affected (missing if it is not known), links, paused, down, inHandler}; links are the directions that are cut, as pairs;
 //                inHandler is true for a crash that interrupted a handler
 //   operations   of clients, as columns, in the order of invocation: node, read (1) or broadcast (0), value (of a broadcast), begin, took,
 //                outcome (an index in "outcomes"), log and shown: a read showed the first so many of the values in that one of "logs";
