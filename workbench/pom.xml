@@ -59,6 +59,9 @@
   <build>
     <resources>
       <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
         <!-- The version that the command line prints, from the jar and from a class directory alike. -->
         <directory>src/main/version</directory>
         <filtering>true</filtering>

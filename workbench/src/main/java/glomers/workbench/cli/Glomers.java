@@ -60,6 +60,7 @@ public final class Glomers implements Runnable {
           AnalyzeCommand.class,
           NewCommand.class,
           LearnCommand.class,
+          PlayCommand.class,
           BenchCommand.class,
           MaelstromCommand.class,
           ManualCommand.class,

@@ -22,8 +22,13 @@ public final class WebBrowser {
 
   /** Opens a file, or says on STDERR why it can't. */
   public static void open(Path file) {
+    open(file.toAbsolutePath().toString());
+  }
+
+  /** Opens a page by its path or its URL, or says on STDERR why it can't. */
+  public static void open(String page) {
     String command = command();
-    int status = run(command, file.toAbsolutePath().toString());
+    int status = run(command, page);
     if (status != 0) {
       String problem =
           status == NOT_FOUND
@@ -31,7 +36,7 @@ public final class WebBrowser {
               : "'%s' exited with status %s".formatted(command, status);
       System.err.println(
           "glomers: %s. Open %s yourself, or set $%s to a browser."
-              .formatted(problem, file, VARIABLE));
+              .formatted(problem, page, VARIABLE));
     }
   }
 

@@ -48,7 +48,8 @@ class DeterminismRulesTest {
           "explain",
           "shrink",
           "explore",
-          "trace");
+          "trace",
+          "game");
 
   /** The classes there that need what the rules forbid. */
   private static final List<String> EXCEPTIONS =

@@ -49,6 +49,7 @@ class LayersTest {
           List.of("explain"),
           List.of("maelstrom", "shrink", "explore"),
           List.of("trace"),
+          List.of("game"),
           List.of("report"),
           List.of("page"),
           List.of("project"),
@@ -57,7 +58,7 @@ class LayersTest {
           List.of("learn.watch"),
           List.of("bench"),
           List.of("runner"),
-          List.of("simulate", "compare", "analyze"),
+          List.of("simulate", "compare", "analyze", "play"),
           List.of("cli"));
 
   private static final String ROOT = "glomers.workbench";

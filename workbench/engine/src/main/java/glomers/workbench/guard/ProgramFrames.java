@@ -15,6 +15,7 @@ public final class ProgramFrames {
       List.of(
           "glomers.common.",
           "glomers.workbench.cluster.",
+          "glomers.workbench.game.",
           "glomers.workbench.guard.",
           "glomers.workbench.instrumentation.",
           "glomers.workbench.interleaving.",

@@ -96,6 +96,12 @@ public final class EventLoop {
     mostEvents = events;
   }
 
+  /** Returns when the next action is due, or {@link Long#MAX_VALUE} if none is scheduled. */
+  public long nextTime() {
+    Event next = queue.peek();
+    return next == null ? Long.MAX_VALUE : next.time;
+  }
+
   /** Cancels an event. No effect if it has run. */
   public void cancel(Event event) {
     event.action = null;

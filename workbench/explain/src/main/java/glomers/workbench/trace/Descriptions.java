@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes the events and actions of a recorded run for the user. */
-final class Descriptions {
+public final class Descriptions {
   private static final int MAX_FIELD_CHARS_IN_TITLE = 24;
   private static final int MAX_FIELD_CHARS_IN_ROW = 48;
 
@@ -217,7 +217,8 @@ final class Descriptions {
         : text.substring(0, maxChars).replaceFirst("\\d*.$", "") + "…";
   }
 
-  private static String message(Packet packet, int maxChars) {
+  /** Describes a message by its type and its values, such as {@code broadcast 100}. */
+  public static String message(Packet packet, int maxChars) {
     boolean isSetup = packet.type().equals("init") || packet.type().equals("topology");
     return packet.type() + (isSetup ? "" : truncate(fields(packet), maxChars));
   }

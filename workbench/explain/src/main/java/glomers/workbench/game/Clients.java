@@ -1,0 +1,74 @@
+package glomers.workbench.game;
+
+import glomers.common.protocol.Body;
+import glomers.common.protocol.Message;
+import glomers.workbench.game.Position.Detail;
+import glomers.workbench.game.Position.Value;
+import glomers.workbench.message.Packet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes the requests of a game's clients, and keeps what the nodes answer. Not thread-safe. */
+final class Clients {
+  private static final long FIRST_VALUE = 101;
+
+  private final Timeline timeline;
+  private final List<Value> values = new ArrayList<>();
+  private final Map<Long, Message> waiting = new LinkedHashMap<>(); // by id
+  private final Map<String, List<String>> reads = new LinkedHashMap<>(); // by node
+  private long lastId;
+
+  Clients(Timeline timeline) {
+    this.timeline = timeline;
+  }
+
+  Packet request(String node, Body body) {
+    Message request = Message.request("c1", node, ++lastId, body);
+    waiting.put(lastId, request);
+    return Packet.of(request);
+  }
+
+  long nextValue() {
+    return FIRST_VALUE + values.size();
+  }
+
+  /** Returns the request to broadcast the next value. */
+  Packet give(String node) {
+    long value = nextValue();
+    values.add(new Value(Long.toString(value), node, false));
+    return request(node, new Body.Broadcast(value));
+  }
+
+  /** Takes a message that a node sends to a client. Only the first reply to a request counts. */
+  void receive(Packet reply) {
+    Message request = waiting.remove(reply.inReplyTo().orElse(0));
+    Body asked = request == null ? null : request.body();
+    if (asked instanceof Body.Broadcast given && reply.type().equals("broadcast_ok")) {
+      Value value = new Value(Long.toString(given.message()), request.dest(), true);
+      values.set((int) (given.message() - FIRST_VALUE), value);
+      timeline.add(Detail.Kind.OK, "tells the client \"ok\" for " + value.value());
+    } else if (asked instanceof Body.Read && reply.values().isPresent()) {
+      reads.put(request.dest(), reply.values().get().stream().map(String::valueOf).toList());
+      timeline.add(Detail.Kind.ANSWER, "answers " + reads.get(request.dest()));
+    } else if (asked instanceof Body.Broadcast || asked instanceof Body.Read) {
+      timeline.add(Detail.Kind.EXCEPTION, "answers the client with " + reply.bodyText());
+    }
+  }
+
+  /** Whether each read has got a reply, even if that is an error. */
+  boolean haveAllReads() {
+    return waiting.values().stream().noneMatch(request -> request.body() instanceof Body.Read);
+  }
+
+  List<Value> values() {
+    return List.copyOf(values);
+  }
+
+  /** Returns the values in a node's answer to its read; empty unless it has answered properly. */
+  Optional<List<String>> read(String node) {
+    return Optional.ofNullable(reads.get(node));
+  }
+}

@@ -1,0 +1,161 @@
+package glomers.workbench.game;
+
+import glomers.workbench.finding.Phrases;
+import glomers.workbench.game.Position.Result;
+import glomers.workbench.game.Position.Value;
+import glomers.workbench.game.Position.Verdict;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Decides from the final reads whether the player has won, and says why.
+ *
+ * @param values the values that were given, as of the moment when the reads began
+ * @param reads returns a node's final read; empty if the node gave no proper answer
+ * @param crashes the nodes that have crashed
+ */
+record Judge(
+    List<Value> values,
+    Function<String, Optional<List<String>>> reads,
+    List<String> crashes,
+    Outlook outlook) {
+  private static final int MAX_LISTED = 5;
+
+  /** Whether a missing value can still arrive. */
+  enum Outlook {
+    NOTHING_LEFT,
+    TIMER_LEFT,
+    UNKNOWN
+  }
+
+  Verdict decide(Rules.Goal goal) {
+    List<String> silent = Move.NODES.stream().filter(node -> reads.apply(node).isEmpty()).toList();
+    if (!silent.isEmpty()) {
+      return new Verdict(
+          Result.NOT_JUDGED,
+          List.of(names(silent) + " did not answer the final read with a list of values."));
+    }
+    List<String> sentences = new ArrayList<>(missing());
+    sentences.addAll(duplicates());
+    sentences.addAll(invented());
+    boolean isBroken = !sentences.isEmpty();
+    boolean isWon =
+        switch (goal) {
+          case BROKEN_PROMISE -> isBroken;
+          case DUPLICATE -> !duplicates().isEmpty();
+          case SURVIVORS_DISAGREE -> doSurvivorsDisagree();
+        };
+    if (values.isEmpty() && !isBroken) {
+      sentences.add("You gave no value, so there was no promise to break.");
+    } else if (!isBroken && values.stream().anyMatch(Value::isAcknowledged)) {
+      sentences.add("Every node lists each acknowledged value exactly once.");
+    }
+    values.stream()
+        .filter(it -> !it.isAcknowledged())
+        .map(this::unacknowledged)
+        .forEach(sentences::add);
+    if (isBroken && !isWon) {
+      sentences.add(
+          "So the promise is broken, but the puzzle's goal is missed: " + whyMissed(goal) + ".");
+    } else if (isWon && goal == Rules.Goal.SURVIVORS_DISAGREE) {
+      sentences.add(names(survivors()) + " did not crash, and yet they disagree.");
+    }
+    if (!crashes.isEmpty()) {
+      sentences.add("You used a crash, which challenge 3c does not have.");
+    }
+    return new Verdict(isWon ? Result.WON : Result.NOT_WON, sentences);
+  }
+
+  private List<String> missing() {
+    List<String> sentences = new ArrayList<>();
+    for (Value value : values) {
+      List<String> lacking = whose(read -> !read.contains(value.value()));
+      if (value.isAcknowledged() && !lacking.isEmpty()) {
+        sentences.add(
+            "%s acknowledged %s, but %s it after two minutes on a perfect network.%s"
+                .formatted(
+                    value.origin(), value.value(), subject(lacking, "lacks", "lack"), prospect()));
+      }
+    }
+    return sentences;
+  }
+
+  private String prospect() {
+    return switch (outlook) {
+      case NOTHING_LEFT -> " No message and no timer is left, so it is lost.";
+      case TIMER_LEFT -> " A timer could still deliver it.";
+      case UNKNOWN -> "";
+    };
+  }
+
+  private List<String> duplicates() {
+    List<String> sentences = new ArrayList<>();
+    for (Value value : values) {
+      List<String> nodes = whose(read -> Collections.frequency(read, value.value()) > 1);
+      if (!nodes.isEmpty()) {
+        sentences.add(subject(nodes, "lists", "list") + " " + value.value() + " more than once.");
+      }
+    }
+    return sentences;
+  }
+
+  private List<String> invented() {
+    List<String> given = values.stream().map(Value::value).toList();
+    List<String> sentences = new ArrayList<>();
+    for (String node : whose(read -> !given.containsAll(read))) {
+      List<String> others =
+          read(node).stream().filter(it -> !given.contains(it)).distinct().toList();
+      sentences.add(node + " lists " + Phrases.some(others, MAX_LISTED) + ", which nobody gave.");
+    }
+    return sentences;
+  }
+
+  private String unacknowledged(Value value) {
+    List<String> holders = whose(read -> read.contains(value.value()));
+    return "%s never acknowledged %s, so that value wins you nothing. %s it."
+        .formatted(
+            value.origin(),
+            value.value(),
+            holders.isEmpty() ? "No node has" : subject(holders, "has", "have"));
+  }
+
+  private boolean doSurvivorsDisagree() {
+    return !crashes.isEmpty()
+        && survivors().stream().map(node -> new TreeSet<>(read(node))).distinct().count() > 1;
+  }
+
+  private String whyMissed(Rules.Goal goal) {
+    if (goal == Rules.Goal.DUPLICATE) {
+      return "no node lists a value twice";
+    }
+    return crashes.isEmpty()
+        ? "no node has crashed"
+        : names(survivors()) + ", which did not crash, agree";
+  }
+
+  private List<String> survivors() {
+    return Move.NODES.stream().filter(node -> !crashes.contains(node)).toList();
+  }
+
+  private List<String> read(String node) {
+    return reads.apply(node).orElseThrow();
+  }
+
+  /** Returns the nodes whose read passes a test. */
+  private List<String> whose(Predicate<List<String>> test) {
+    return Move.NODES.stream().filter(node -> test.test(read(node))).toList();
+  }
+
+  private static String subject(List<String> nodes, String singular, String plural) {
+    return names(nodes) + " " + (nodes.size() == 1 ? singular : plural);
+  }
+
+  private static String names(List<String> nodes) {
+    return String.join(", ", nodes).replaceFirst(", (n\\d)$", " and $1");
+  }
+}

@@ -1,0 +1,186 @@
+package glomers.workbench.game;
+
+import glomers.workbench.finding.SourceLocation;
+import glomers.workbench.game.Position.Arrow;
+import glomers.workbench.game.Position.Detail;
+import glomers.workbench.game.Position.InFlight;
+import glomers.workbench.game.Position.Row;
+import glomers.workbench.game.Timeline.Event;
+import glomers.workbench.message.Packet;
+import glomers.workbench.text.Printable;
+import glomers.workbench.trace.Descriptions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The links between the nodes, which hold each message until the player decides. Not thread-safe.
+ */
+final class Links {
+  private static final int MAX_FIELD_CHARS = 60;
+
+  private final Timeline timeline;
+  private final Set<Message> flight = new LinkedHashSet<>(); // the oldest first
+  private final Set<Set<String>> cuts = new LinkedHashSet<>();
+  private final List<Message> drawn = new ArrayList<>(); // those that may get an arrow
+  // The description of each request, by its sender and its id, for the description of its reply.
+  private final Map<List<Object>, String> requests = new LinkedHashMap<>();
+
+  /** A message between nodes. */
+  static final class Message {
+    final Packet packet;
+    private final SourceLocation line;
+    private final Event sent;
+    private Event ended; // null while it is in flight
+    private boolean isLost;
+
+    private Message(Packet packet, SourceLocation line, Event sent) {
+      this.packet = packet;
+      this.line = line;
+      this.sent = sent;
+    }
+  }
+
+  Links(Timeline timeline) {
+    this.timeline = timeline;
+  }
+
+  /** Takes a message that a node sends in the timeline's current event. */
+  void send(Packet packet, SourceLocation line) {
+    Message message = new Message(packet, line, timeline.current());
+    boolean isCut = !packet.src().equals(packet.dest()) && isCut(packet.src(), packet.dest());
+    if (timeline.isExamining()) {
+      drawn.add(message);
+      packet.msgId().ifPresent(id -> requests.put(List.of(packet.src(), id), content(packet)));
+      String text =
+          (packet.isReply() ? "replies " : "sends ") + content(packet) + " to " + packet.dest();
+      timeline.add(
+          isCut ? Detail.Kind.LOSS : Detail.Kind.SEND,
+          text + (isCut ? ", but the link is cut" : ""),
+          line);
+    }
+    if (isCut) {
+      end(message, true);
+    } else {
+      flight.add(message);
+    }
+  }
+
+  /** Begins the event in which a message arrives. The caller hands it to the node. */
+  void arrive(Message message) {
+    Packet packet = message.packet;
+    Event event = timeline.begin(Row.Kind.ARRIVAL, "", packet.dest());
+    if (timeline.isExamining()) {
+      event.title =
+          packet.dest()
+              + " receives "
+              + content(packet)
+              + " from "
+              + packet.src()
+              + answered(packet);
+      event.cause = message.sent;
+    }
+    end(message, false);
+  }
+
+  void drop(Message message) {
+    timeline.begin(Row.Kind.DROP, "You drop " + describe(message.packet));
+    end(message, true);
+  }
+
+  void cut(String node, String peer) {
+    cuts.add(Set.of(node, peer));
+    timeline.begin(Row.Kind.CUT, "You cut the link between " + node + " and " + peer, node, peer);
+    for (Message message : inFlight(it -> it.isOn(node, peer) || it.isOn(peer, node))) {
+      timeline.add(Detail.Kind.LOSS, "loses " + describe(message.packet));
+      end(message, true);
+    }
+  }
+
+  void heal(String node, String peer) {
+    cuts.remove(Set.of(node, peer));
+    timeline.begin(Row.Kind.HEAL, "You heal the link between " + node + " and " + peer, node, peer);
+  }
+
+  void healAll() {
+    cuts.clear();
+  }
+
+  boolean isCut(String node, String peer) {
+    return cuts.contains(Set.of(node, peer));
+  }
+
+  private void end(Message message, boolean isLost) {
+    flight.remove(message);
+    message.ended = timeline.current();
+    message.isLost = isLost;
+  }
+
+  int size() {
+    return flight.size();
+  }
+
+  List<Message> inFlight(Predicate<Packet> which) {
+    return flight.stream().filter(message -> which.test(message.packet)).toList();
+  }
+
+  /** Returns the message that a move names. */
+  Optional<Message> find(Move move) {
+    return inFlight(it -> it.isOn(move.node(), move.peer())).stream()
+        .skip(move.position() - 1L)
+        .findFirst();
+  }
+
+  /** Frees the messages of the last move that got no arrow, because their event got no row. */
+  void endMove() {
+    drawn.removeIf(message -> message.sent.row < 0);
+  }
+
+  List<InFlight> describeFlight() {
+    Map<List<String>, Integer> counts = new LinkedHashMap<>();
+    List<InFlight> all = new ArrayList<>();
+    for (Message message : flight) {
+      String src = message.packet.src();
+      String dest = message.packet.dest();
+      int position = counts.merge(List.of(src, dest), 1, Integer::sum);
+      String name = new Move(Move.Kind.DELIVER, src, dest, position).target();
+      all.add(
+          new InFlight(
+              name, src, dest, content(message.packet) + answered(message.packet), message.line));
+    }
+    return all;
+  }
+
+  List<Arrow> arrows() {
+    return drawn.stream()
+        .filter(it -> it.ended == null || it.ended.row >= 0)
+        .map(Links::arrow)
+        .toList();
+  }
+
+  private static Arrow arrow(Message message) {
+    Packet packet = message.packet;
+    int ended = message.ended == null ? -1 : message.ended.row;
+    return new Arrow(
+        packet.src(), packet.dest(), message.sent.row, ended, message.isLost, packet.isReply());
+  }
+
+  private String describe(Packet packet) {
+    return content(packet) + " from " + packet.src() + " to " + packet.dest() + answered(packet);
+  }
+
+  private static String content(Packet packet) {
+    return Printable.text(Descriptions.message(packet, MAX_FIELD_CHARS), 2 * MAX_FIELD_CHARS);
+  }
+
+  /** Names the request that a reply answers, because a reply itself rarely contains the value. */
+  private String answered(Packet packet) {
+    String request = requests.get(List.of(packet.dest(), packet.inReplyTo().orElse(-1)));
+    return request == null ? "" : " (the reply to " + request + ")";
+  }
+}

@@ -1,0 +1,130 @@
+package glomers.workbench.game;
+
+import glomers.workbench.finding.SourceLocation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A game after its last move, with all that led there. Immutable.
+ *
+ * @param rows what happened, in order
+ * @param arrows the messages between the rows
+ * @param flight the messages in flight, the oldest first
+ * @param possible the moves that can come next, except those that name a message
+ * @param exceptions a sentence for each different exception that the program threw
+ * @param verdict empty as long as the game goes on
+ */
+public record Position(
+    List<Row> rows,
+    List<Arrow> arrows,
+    List<Node> nodes,
+    List<Value> values,
+    List<InFlight> flight,
+    List<String> possible,
+    List<String> exceptions,
+    Optional<Verdict> verdict) {
+
+  /**
+   * An event on a node, or something that the player did to the network.
+   *
+   * @param move the move, if this is its first row; otherwise empty
+   * @param nodes the node on which the event happened, or the two ends of a link, or none
+   */
+  public record Row(
+      Kind kind,
+      String move,
+      List<String> nodes,
+      String seconds,
+      String title,
+      List<Detail> details) {
+    /** What a row is about. */
+    public enum Kind {
+      START,
+      GIVE,
+      ARRIVAL,
+      TIMER,
+      READ,
+      CRASH,
+      DROP,
+      CUT,
+      HEAL,
+      WAIT,
+      END,
+      SKIPPED,
+      OMITTED
+    }
+  }
+
+  /**
+   * Something that happened during a row's event.
+   *
+   * @param line the line of the program that did it, if that is known
+   */
+  public record Detail(Kind kind, String text, SourceLocation line) {
+    /** What a detail is about. */
+    public enum Kind {
+      CHANGE,
+      OK,
+      ANSWER,
+      SEND,
+      LOSS,
+      EXCEPTION,
+      LOG
+    }
+  }
+
+  /**
+   * A message between two nodes.
+   *
+   * @param sent the index of the row in which it was sent
+   * @param ended the index of the row in which it arrived or was lost; -1 if it is in flight
+   */
+  public record Arrow(
+      String src, String dest, int sent, int ended, boolean isLost, boolean isReply) {}
+
+  /**
+   * The state of a node.
+   *
+   * @param read what a read returns; empty if the node gives no answer
+   */
+  public record Node(String name, Optional<List<String>> read, List<Field> fields) {}
+
+  /**
+   * A field of a node's program.
+   *
+   * @param before its text before the last move
+   */
+  public record Field(String name, String text, String before) {}
+
+  /** A value that the player gave to the node {@code origin}. */
+  public record Value(String value, String origin, boolean isAcknowledged) {}
+
+  /**
+   * A message in flight.
+   *
+   * @param name its name in a move, such as {@code n0-n1.2}
+   * @param line the line of the program that sent it
+   */
+  public record InFlight(String name, String src, String dest, String text, SourceLocation line) {}
+
+  /** How a game has ended, and why. */
+  public record Verdict(Result result, List<String> sentences) {}
+
+  /** How a game has ended, from the player's point of view. */
+  public enum Result {
+    WON,
+    NOT_WON,
+    NOT_JUDGED,
+    /** The program needs something that the game does not offer. */
+    REFUSED
+  }
+
+  Position with(List<Node> read, List<String> thrown, Optional<Verdict> end) {
+    return new Position(
+        rows, arrows, read, values, flight, end.isEmpty() ? possible : List.of(), thrown, end);
+  }
+
+  public boolean hasResult(Result result) {
+    return verdict.filter(it -> it.result == result).isPresent();
+  }
+}

@@ -1,0 +1,203 @@
+package glomers.workbench.game;
+
+import glomers.common.node.NodeProgram;
+import glomers.common.protocol.Body;
+import glomers.workbench.cluster.Cluster;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.SourceLocation;
+import glomers.workbench.game.Position.Result;
+import glomers.workbench.game.Position.Row;
+import glomers.workbench.game.Position.Verdict;
+import glomers.workbench.guard.ProgramFrames;
+import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.loop.EventLoop;
+import glomers.workbench.message.Packet;
+import glomers.workbench.run.watch.ProtocolMonitor;
+import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.NodeNames;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Connects the nodes, links and clients of a game, and keeps its clock. It halts the game if the
+ * program can't continue, or exceeds a limit. The limits count events and bytes instead of time, so
+ * they are the same on every machine. Confined to the simulation's thread.
+ */
+final class Table implements Cluster.Listener {
+  private static final Scenario SCENARIO =
+      ScenarioBuilder.of(Challenge.C3B).nodes(Move.NODES.size()).build();
+
+  /** Limits the messages in flight, and those that arrive by themselves at one instant. */
+  private static final int MAX_MESSAGES = 50_000;
+
+  // These two leave room for nodes that gossip every millisecond during the last two minutes.
+  private static final long MAX_EVENTS = 3_000_000;
+  private static final long MAX_BYTES = 128 << 20;
+  private static final int MAX_BODY_BYTES = 1 << 20;
+
+  private static final String ENDLESS =
+      "Messages kept causing more messages while the clock stood still. A correct program may do that, for example if it gossips again at each reply.";
+
+  private final EventLoop loop = EventLoop.virtual();
+  final Timeline timeline = new Timeline(loop);
+  final Links links = new Links(timeline);
+  final Clients clients = new Clients(timeline);
+  final Nodes nodes;
+  private Optional<Verdict> halt = Optional.empty();
+  private boolean isPerfect; // whether every message arrives at once
+  private long sent;
+  private long betweenNodes;
+  private long bytes;
+
+  Table(Supplier<NodeProgram> program, List<String> args, ProgramGuard guard) {
+    nodes = new Nodes(program, args, SCENARIO, loop, guard, timeline);
+  }
+
+  void start() {
+    nodes.start(this);
+    for (String node : Move.NODES) {
+      timeline.begin(Row.Kind.START, node + " starts", node);
+      setUp(node);
+    }
+  }
+
+  void crash(String node) {
+    timeline.begin(
+        Row.Kind.CRASH, node + " crashes, and restarts with its disk but without its memory", node);
+    nodes.restart(node);
+    setUp(node);
+  }
+
+  private void setUp(String node) {
+    deliver(clients.request(node, new Body.Init(node, Move.NODES)));
+    deliver(clients.request(node, new Body.Topology(SCENARIO.topology().neighbours(Move.NODES))));
+  }
+
+  /** Hands a message to its node, in the timeline's current event. */
+  void deliver(Packet packet) {
+    if (halt.isEmpty()) {
+      nodes.deliver(packet);
+    }
+  }
+
+  void deliver(List<Links.Message> messages) {
+    for (int i = 0; i < messages.size() && halt.isEmpty(); i++) {
+      links.arrive(messages.get(i));
+      nodes.deliver(messages.get(i).packet);
+    }
+  }
+
+  /** Heals all links, and lets every message arrive at once for the rest of the game. */
+  void makePerfect() {
+    links.healAll();
+    isPerfect = true;
+  }
+
+  /**
+   * Runs what needs neither time nor the player: timers that are due, and messages that arrive by
+   * themselves. A message from a node to itself never enters the network.
+   */
+  void settle() {
+    for (int count = 0; halt.isEmpty(); ) {
+      loop.runUntil(loop.now());
+      List<Links.Message> due = links.inFlight(it -> isPerfect || it.src().equals(it.dest()));
+      count += due.size();
+      if (due.isEmpty()) {
+        return;
+      } else if (count > 2 * MAX_MESSAGES) {
+        halt(Result.NOT_JUDGED, ENDLESS);
+      }
+      deliver(due);
+    }
+  }
+
+  /** Lets time pass, from one timer to the next, until a condition holds or the time is up. */
+  void pass(long nanos, BooleanSupplier isDone) {
+    long deadline = loop.now() + nanos;
+    settle();
+    while (halt.isEmpty() && !isDone.getAsBoolean() && loop.now() < deadline) {
+      long before = sent;
+      loop.runUntil(Math.min(deadline, loop.nextTime()));
+      if (sent > before) {
+        settle();
+      }
+      checkSize();
+    }
+  }
+
+  long now() {
+    return loop.now();
+  }
+
+  /** Returns how many messages the nodes have sent, to anybody. */
+  long sent() {
+    return sent;
+  }
+
+  /** Returns how many messages the nodes have sent to nodes. */
+  long sentBetweenNodes() {
+    return betweenNodes;
+  }
+
+  @Override
+  public void sent(String node, Packet packet, long time) {
+    sent++;
+    if (halt.isPresent()) {
+      return;
+    }
+    if (NodeNames.isClient(packet.dest())) {
+      clients.receive(packet);
+    } else if (NodeNames.isService(packet.dest())) {
+      halt(
+          Result.REFUSED,
+          "The program calls the service " + packet.dest() + ", but the game has no services.");
+    } else if (!Move.NODES.contains(packet.dest())) {
+      halt(Result.NOT_JUDGED, ProtocolMonitor.ofUnknown(node, packet.dest(), packet.text()));
+    } else {
+      betweenNodes++;
+      // One huge body uses up the whole allowance, before its successors can fill the heap.
+      bytes += packet.heldBytes() > MAX_BODY_BYTES ? MAX_BYTES : packet.heldBytes();
+      links.send(
+          packet,
+          timeline.isExamining() ? ProgramFrames.locationOf(new Throwable()) : SourceLocation.NONE);
+      checkSize();
+    }
+  }
+
+  private void checkSize() {
+    if (links.size() > MAX_MESSAGES) {
+      halt(
+          Result.NOT_JUDGED,
+          "More than " + MAX_MESSAGES + " messages are in flight, which is the game's limit.");
+    } else if (bytes > MAX_BYTES) {
+      halt(Result.NOT_JUDGED, "The program's messages have grown too large for the game.");
+    } else if (loop.events() + sent > MAX_EVENTS) {
+      halt(
+          Result.NOT_JUDGED,
+          "The program has used more than "
+              + MAX_EVENTS
+              + " messages and timers, which is the game's limit.");
+    }
+  }
+
+  @Override
+  public void add(String node, FindingKind kind, String message) {
+    if (kind.has(FindingKind.Trait.ENDS)) {
+      halt(Result.NOT_JUDGED, message + ".");
+    }
+  }
+
+  /** Ends the game early. The first reason counts. */
+  void halt(Result result, String reason) {
+    halt = halt.or(() -> Optional.of(new Verdict(result, List.of(reason))));
+    loop.stop();
+  }
+
+  Optional<Verdict> halted() {
+    return halt;
+  }
+}

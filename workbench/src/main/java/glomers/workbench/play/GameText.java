@@ -1,0 +1,114 @@
+package glomers.workbench.play;
+
+import glomers.workbench.game.Move;
+import glomers.workbench.game.Position;
+import glomers.workbench.game.Position.Result;
+import glomers.workbench.game.Rules;
+import glomers.workbench.runner.UserException;
+import glomers.workbench.text.Lines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Plays one list of moves, and prints the game for a terminal. */
+public final class GameText {
+  private static final int MAX_IN_FLIGHT = 40;
+
+  private GameText() {}
+
+  /** Prints a puzzle's game, and returns the exit status. */
+  public static int print(Puzzle puzzle, List<Move> moves) throws UserException {
+    say(
+        "Puzzle "
+            + (Puzzle.ALL.indexOf(puzzle) + 1)
+            + ": "
+            + puzzle.title()
+            + " ("
+            + puzzle.program()
+            + ")");
+    say("Goal: " + puzzle.goal() + "\n");
+    Position position = print(Opponent.ours().get(puzzle.program()), puzzle.rules(), moves);
+    Puzzle.Ending ending = puzzle.ending();
+    if (puzzle.isFinishedBy(position)) {
+      say("\n" + ending.lesson() + ". " + ending.cause() + "\n\n" + ending.remedy());
+      say("Chapter %s explains this, under \"%s\".".formatted(ending.chapter(), ending.section()));
+    } else if (position.hasResult(Result.NOT_WON)) {
+      say("\nHint: " + puzzle.hint());
+    }
+    return status(position);
+  }
+
+  /** Prints a free game, and returns the exit status. */
+  public static int print(Opponent opponent, List<Move> moves) throws UserException {
+    return status(print(opponent, Rules.FREE, moves));
+  }
+
+  private static Position print(Opponent opponent, Rules rules, List<Move> moves)
+      throws UserException {
+    Position position = opponent.play(rules, moves);
+    opponent.requireNotRefused(position);
+    List<String> lines = new ArrayList<>();
+    position.rows().forEach(row -> addRow(row, lines));
+    lines.add("");
+    if (position.verdict().isEmpty()) {
+      addState(position, lines);
+    }
+    lines.forEach(System.out::println);
+    position.exceptions().forEach(GameText::say);
+    Optional<Position.Verdict> verdict = position.verdict();
+    say(
+        verdict
+            .map(it -> headline(it.result()))
+            .orElse("The game goes on. Add the move end to see who has won."));
+    verdict.ifPresent(it -> it.sentences().forEach(GameText::say));
+    return position;
+  }
+
+  private static void addRow(Position.Row row, List<String> lines) {
+    if (!row.move().isEmpty()) {
+      lines.add(row.move());
+    }
+    lines.add(
+        "%11s  %s".formatted(row.seconds().isEmpty() ? "" : row.seconds() + " s", row.title()));
+    for (Position.Detail detail : row.details()) {
+      lines.add(
+          " ".repeat(15)
+              + detail.text()
+              + (detail.line().isKnown() ? " (" + detail.line() + ")" : ""));
+    }
+  }
+
+  private static void addState(Position position, List<String> lines) {
+    for (Position.Node node : position.nodes()) {
+      lines.add(
+          node.name()
+              + node.read().map(read -> " has " + read).orElse(" does not answer a read yet"));
+      node.fields().forEach(field -> lines.add("  " + field.name() + " = " + field.text()));
+    }
+    List<Position.InFlight> flight = position.flight();
+    lines.add(flight.isEmpty() ? "No message is in flight." : "In flight:");
+    flight.stream()
+        .limit(MAX_IN_FLIGHT)
+        .forEach(it -> lines.add("  %-8s %s".formatted(it.name(), it.text())));
+    if (flight.size() > MAX_IN_FLIGHT) {
+      lines.add("  and " + (flight.size() - MAX_IN_FLIGHT) + " more");
+    }
+  }
+
+  static String headline(Result result) {
+    return switch (result) {
+      case WON -> "You win.";
+      case NOT_WON -> "You have not won.";
+      case NOT_JUDGED -> "This game can't be judged.";
+      case REFUSED -> "The game can't run this program.";
+    };
+  }
+
+  private static int status(Position position) {
+    return position.hasResult(Result.WON) ? 1 : position.hasResult(Result.NOT_JUDGED) ? 2 : 0;
+  }
+
+  private static void say(String text) {
+    System.out.println(Lines.wrapped(text));
+  }
+}

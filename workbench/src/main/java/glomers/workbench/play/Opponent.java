@@ -1,0 +1,146 @@
+package glomers.workbench.play;
+
+import glomers.workbench.game.Game;
+import glomers.workbench.game.Move;
+import glomers.workbench.game.Position;
+import glomers.workbench.game.Rules;
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.OurProgram;
+import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.program.SourceFile;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.runner.NamedProgram;
+import glomers.workbench.runner.NotSimulatedException;
+import glomers.workbench.runner.Programs;
+import glomers.workbench.runner.UserException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A program to play against, which is loaded again whenever its source changes. Not thread-safe.
+ */
+public final class Opponent {
+  private static final List<String> SOLUTIONS =
+      List.of("3b", "3c-origin", "3c-flood", "3c-batch", "crash-disk");
+
+  /** A game in which a program has the chance to call a service. */
+  private static final List<Move> TRIAL =
+      List.of(Move.parse("give n0").orElseThrow(), Move.parse("wait").orElseThrow());
+
+  final String name;
+  private final NamedProgram program;
+  private final List<String> args;
+  private SystemUnderTest system; // null until a version has been loaded
+  private List<SourceFile> sources = List.of(); // of that version
+  private List<SourceFile> tried = List.of(); // the latest version, even if it can't be loaded
+  private Optional<String> problem = Optional.empty(); // why that version can't be loaded
+
+  private Opponent(String name, NamedProgram program, List<String> args) {
+    this.name = name;
+    this.program = program;
+    this.args = args;
+  }
+
+  /** Returns the programs of the puzzles and their cures, by name. None is loaded yet. */
+  static Map<String, Opponent> ours() {
+    Map<String, NamedProgram> programs = new LinkedHashMap<>();
+    SOLUTIONS.forEach(
+        name -> programs.put(name, new NamedProgram.Ours(OurProgram.named(name).orElseThrow())));
+    programs.put("3c-three-tries", project("docs/mistakes/3c-three-tries"));
+    programs.put("3c-duplicate-on-retry", project("docs/mistakes/3c-duplicate-on-retry"));
+    programs.put("practice", project("docs/practice"));
+    Map<String, Opponent> all = new LinkedHashMap<>();
+    programs.forEach((name, program) -> all.put(name, new Opponent(name, program, List.of())));
+    return all;
+  }
+
+  private static NamedProgram project(String directory) {
+    return new NamedProgram.Project(
+        Programs.HOME.resolve(directory), Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * Loads the program that the user has named.
+   *
+   * @throws UserException if it does not compile, or the game can't run it
+   */
+  public static Opponent of(NamedProgram program, List<String> args) throws UserException {
+    if (program instanceof NamedProgram.Executable file) {
+      file.refuseJavaSource();
+      throw refusal(
+          file.name()
+              + " is a file, and the game needs a directory with Java source, because it runs the nodes in virtual time.");
+    }
+    String name =
+        program instanceof NamedProgram.Ours
+            ? program.name()
+            : new JavaProject(program.path()).name();
+    Opponent opponent = new Opponent(name, program, args);
+    try {
+      opponent.requireNotRefused(opponent.play(Rules.FREE, TRIAL));
+    } catch (NotSimulatedException e) {
+      throw refusal(e.getMessage());
+    }
+    return opponent;
+  }
+
+  /** Throws if the program needs something that the game does not offer. */
+  void requireNotRefused(Position position) throws UserException {
+    if (position.hasResult(Position.Result.REFUSED)) {
+      throw refusal(String.join(" ", position.verdict().orElseThrow().sentences()));
+    }
+  }
+
+  private static UserException refusal(String reason) {
+    String command = RepeatCommand.of(List.of("play"), List.of());
+    return UserException.badArgument(
+        reason + "\nThe puzzles need no program of your own: " + command);
+  }
+
+  /**
+   * Plays against the latest version that can be loaded.
+   *
+   * @throws UserException if no version could be loaded so far
+   */
+  Position play(Rules rules, List<Move> moves) throws UserException {
+    try {
+      reload();
+    } catch (UserException e) {
+      if (system == null) {
+        throw e;
+      }
+      problem = Optional.of(e.getMessage());
+    }
+    return Game.play(Programs.inProcess(system), system.args(), rules, moves);
+  }
+
+  private void reload() throws UserException {
+    List<SourceFile> before = tried;
+    try {
+      tried = List.of();
+      tried = new JavaProject(program.path()).read();
+    } catch (ProgramException e) {
+      throw refusal(e.getMessage() + ".");
+    }
+    if (system == null || !tried.equals(before)) {
+      system = program.load(args, NamedProgram.Use.SIMULATION);
+      sources = tried;
+      problem = Optional.empty();
+    }
+  }
+
+  /** Returns why the last game was played against an older version than the saved one. */
+  Optional<String> problem() {
+    return problem;
+  }
+
+  /** Returns the source of the version that was played, without a part's launcher. */
+  List<SourceFile> sources() {
+    return sources.stream()
+        .filter(file -> !(system.isPart() && file.path().endsWith("Main.java")))
+        .toList();
+  }
+}

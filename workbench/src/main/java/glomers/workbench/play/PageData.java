@@ -1,0 +1,98 @@
+package glomers.workbench.play;
+
+import glomers.workbench.game.Move;
+import glomers.workbench.game.Position;
+import glomers.workbench.game.Rules;
+import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.runner.UserException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Answers the page's question: what is the position after these moves? {@code types.js} describes
+ * the answer. A request can only choose among the opponents in here. Thread-safe.
+ */
+final class PageData {
+  private final Optional<Opponent> own;
+  private final Map<String, Opponent> ours = Opponent.ours();
+
+  /** Creates the data of a page that offers a free game against {@code own}, and the puzzles. */
+  PageData(Optional<Opponent> own) {
+    this.own = own;
+  }
+
+  /**
+   * Plays the game that an address describes. What is wrong in it is left out, and reported.
+   *
+   * @param query the address's parameters: {@code puzzle}, {@code moves} and {@code against}
+   * @throws UserException if one of our programs is missing or broken
+   */
+  synchronized Map<String, Object> of(Map<String, String> query) throws UserException {
+    List<String> errors = new ArrayList<>();
+    int number = puzzleNumber(query.get("puzzle"), errors);
+    Optional<Puzzle> puzzle =
+        number == 0 ? Optional.empty() : Optional.of(Puzzle.ALL.get(number - 1));
+    List<Move> moves = new ArrayList<>();
+    for (String piece : Move.split(query.getOrDefault("moves", ""))) {
+      Move.parse(piece).ifPresentOrElse(moves::add, () -> errors.add(Move.unknown(piece) + "."));
+    }
+    Rules rules = puzzle.map(Puzzle::rules).orElse(Rules.FREE);
+    Opponent first = puzzle.map(it -> ours.get(it.program())).or(() -> own).orElseThrow();
+    Position position = first.play(rules, moves);
+    boolean isFinished = puzzle.filter(it -> it.isFinishedBy(position)).isPresent();
+    List<Object> games = new ArrayList<>(List.of(game(first, position)));
+    String against = query.getOrDefault("against", isFinished ? puzzle.get().cure() : "");
+    if (ours.containsKey(against) && position.verdict().isPresent()) {
+      games.add(game(ours.get(against), ours.get(against).play(rules, moves)));
+    } else if (!against.isEmpty() && !ours.containsKey(against)) {
+      errors.add("'" + against + "' is not one of the programs that this page offers.");
+    }
+
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("launcher", RepeatCommand.launcher());
+    data.put("own", own.map(it -> it.name).orElse(""));
+    data.put("titles", Puzzle.ALL.stream().map(Puzzle::title).toList());
+    data.put("number", number);
+    data.put("puzzle", puzzle);
+    data.put("isFinished", isFinished);
+    data.put("rules", rules);
+    data.put("moves", moves.stream().map(Move::toString).toList());
+    data.put("errors", errors.stream().distinct().toList());
+    data.put(
+        "others", ours.keySet().stream().filter(name -> !ours.get(name).equals(first)).toList());
+    data.put("games", games);
+    return data;
+  }
+
+  /** Returns the number of the puzzle that is asked for, or 0 for the free game. */
+  private int puzzleNumber(String asked, List<String> errors) {
+    int fallback = own.isPresent() ? 0 : 1;
+    int number =
+        IntStream.rangeClosed(1, Puzzle.ALL.size())
+            .filter(it -> Integer.toString(it).equals(asked))
+            .findFirst()
+            .orElse(0);
+    if (asked != null && number == 0) {
+      errors.add("There is no puzzle '" + asked + "'.");
+    }
+    return number == 0 ? fallback : number;
+  }
+
+  private static Map<String, Object> game(Opponent opponent, Position position) {
+    Map<String, Object> game = new LinkedHashMap<>();
+    game.put("name", opponent.name);
+    game.put("problem", opponent.problem());
+    game.put(
+        "sources",
+        opponent.sources().stream()
+            .map(it -> Map.of("file", it.path().getFileName().toString(), "text", it.text()))
+            .toList());
+    game.put("headline", position.verdict().map(it -> GameText.headline(it.result())));
+    game.put("position", position);
+    return game;
+  }
+}

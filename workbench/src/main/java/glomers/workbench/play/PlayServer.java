@@ -1,0 +1,157 @@
+package glomers.workbench.play;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import glomers.workbench.runner.UserException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Serves the game's page on the loopback address. The page shows the user's source code, so other
+ * users of the machine must not reach it, and neither must other sites in the user's browser. Each
+ * request therefore needs the secret in the address, and a loopback name as its {@code Host}.
+ * Thread-safe.
+ */
+public final class PlayServer implements AutoCloseable {
+  /** Any port is accepted, because port forwarding may change it. */
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost|\\[::1])(:\\d+)?");
+
+  /** All that can be requested besides a game, as resources. The last two belong to all pages. */
+  private static final List<String> FILES =
+      List.of(
+          "play/index.html",
+          "play/play.css",
+          "play/play.js",
+          "play/board.js",
+          "play/diagram.js",
+          "play/ending.js",
+          "play/listing.js",
+          "page/dom.js",
+          "page/base.css");
+
+  private static final Map<String, String> TYPES =
+      Map.of("html", "text/html", "css", "text/css", "js", "text/javascript");
+  private static final String TEXT = "text/plain";
+
+  private final HttpServer server;
+  // With the default of one thread, a connection that stalls would block all others.
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final PageData data;
+  private final String root;
+
+  private record Response(int status, String type, byte[] body) {
+    static Response error(int status, String text) {
+      return new Response(status, TEXT, (text + "\n").getBytes(UTF_8));
+    }
+  }
+
+  private PlayServer(HttpServer server, PageData data) {
+    this.server = server;
+    this.data = data;
+    byte[] secret = new byte[16];
+    new SecureRandom().nextBytes(secret);
+    root = "/" + HexFormat.of().formatHex(secret) + "/";
+  }
+
+  /** Starts to serve the puzzles on a free port, and a free game if there is an opponent. */
+  public static PlayServer start(Optional<Opponent> own) throws IOException {
+    System.setProperty("sun.net.httpserver.nodelay", "true"); // or a reply can take 40 ms longer
+    InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+    PlayServer play =
+        new PlayServer(HttpServer.create(new InetSocketAddress(loopback, 0), 0), new PageData(own));
+    play.server.createContext("/", play::handle);
+    play.server.setExecutor(play.threads);
+    play.server.start();
+    return play;
+  }
+
+  /** Returns the address of the page, which contains the secret. */
+  public String address() {
+    return "http://127.0.0.1:" + server.getAddress().getPort() + root;
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      Response response = respond(exchange);
+      exchange.getResponseHeaders().set("Content-Type", response.type + "; charset=utf-8");
+      exchange
+          .getResponseHeaders()
+          .set(
+              "Content-Security-Policy",
+              "default-src 'self'; img-src data:; frame-ancestors 'none'");
+      exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+      exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
+      exchange.getResponseHeaders().set("Cache-Control", "no-store");
+      boolean hasBody = !exchange.getRequestMethod().equals("HEAD");
+      exchange.sendResponseHeaders(response.status, hasBody ? response.body.length : -1);
+      exchange.getResponseBody().write(hasBody ? response.body : new byte[0]);
+    }
+  }
+
+  private Response respond(HttpExchange exchange) throws IOException {
+    List<String> hosts = exchange.getRequestHeaders().getOrDefault("Host", List.of());
+    String path = exchange.getRequestURI().getRawPath();
+    String start = path.substring(0, Math.min(path.length(), root.length()));
+    if (hosts.size() != 1
+        || !LOOPBACK.matcher(hosts.get(0)).matches()
+        || !MessageDigest.isEqual(start.getBytes(UTF_8), root.getBytes(UTF_8))) {
+      return Response.error(
+          403,
+          "Open the whole address that the command play has printed. It changes with each start.");
+    } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
+      return Response.error(405, "This server answers only GET requests.");
+    }
+    String name = path.equals(root) ? "index.html" : path.substring(root.length());
+    return name.equals("game") ? game(exchange.getRequestURI().getRawQuery()) : file(name);
+  }
+
+  private static Response file(String name) throws IOException {
+    Optional<String> file = FILES.stream().filter(it -> it.endsWith("/" + name)).findFirst();
+    if (file.isEmpty()) {
+      return Response.error(404, "There is no such page.");
+    }
+    try (InputStream in =
+        PlayServer.class.getResourceAsStream("/glomers/workbench/" + file.get())) {
+      return new Response(200, TYPES.get(name.substring(name.indexOf('.') + 1)), in.readAllBytes());
+    }
+  }
+
+  private Response game(String query) {
+    Map<String, String> parameters = new LinkedHashMap<>();
+    for (String pair : (query == null ? "" : query).split("&", -1)) {
+      String[] sides = (pair + "=").split("=", -1);
+      parameters.put(sides[0], URLDecoder.decode(sides[1], UTF_8));
+    }
+    try {
+      return new Response(
+          200, "application/json", JsonMapper.shared().writeValueAsBytes(data.of(parameters)));
+    } catch (UserException e) {
+      return Response.error(500, e.getMessage());
+    } catch (RuntimeException | OutOfMemoryError e) {
+      return Response.error(500, "The workbench could not play these moves: " + e);
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,57 @@
+package glomers.workbench.play;
+
+import glomers.workbench.game.Position;
+import glomers.workbench.game.Rules;
+import java.util.List;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A game with a given program, a goal and few moves. The file {@code puzzles.json} has them all.
+ * Immutable.
+ *
+ * @param program the name of the {@link Opponent}
+ * @param story what the program does, and what is at stake
+ * @param cure the name of the opponent that survives the attack; empty if nobody can win
+ */
+public record Puzzle(
+    String title,
+    String program,
+    Rules rules,
+    String story,
+    String goal,
+    String hint,
+    Ending ending,
+    String cure) {
+  /** The puzzles in order; the first has the number 1. */
+  public static final List<Puzzle> ALL =
+      List.of(
+          JsonMapper.shared()
+              .readValue(Puzzle.class.getResourceAsStream("puzzles.json"), Puzzle[].class));
+
+  /**
+   * What the player reads after a win.
+   *
+   * @param lesson the idea, as a heading
+   * @param code a piece of the source line that the cause is about
+   * @param event a regular expression for the text of the events that the cause is about
+   * @param remedy how the cure works
+   * @param section the heading in the chapter that explains the idea
+   * @param next the question that leads on
+   */
+  public record Ending(
+      String lesson,
+      String cause,
+      String code,
+      String event,
+      String remedy,
+      int chapter,
+      String section,
+      String next) {}
+
+  /** Whether the player has earned the ending: by a win, or by a try if nobody can win. */
+  boolean isFinishedBy(Position position) {
+    return cure.isEmpty()
+        ? position.hasResult(Position.Result.NOT_WON) && !position.values().isEmpty()
+        : position.hasResult(Position.Result.WON);
+  }
+}

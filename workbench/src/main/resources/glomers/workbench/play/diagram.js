@@ -1,0 +1,94 @@
+// @ts-check
+// The space-time diagram: a list of events, with a lane for each node beside it. The list is laid out first, so its text can wrap.
+import { h } from "./dom.js";
+import { lineLink } from "./listing.js";
+
+/** @import { Arrow, Detail, Position, Row } from "./types.js" */
+
+const NODES = ["n0", "n1", "n2"];
+const ON_LANE = ["START", "GIVE", "ARRIVAL", "TIMER", "READ"];
+/** How far along its way a message is drawn if it was lost, or is still in flight. */
+const PART_WAY = 0.72;
+
+/**
+ * @param {Position} position
+ * @param {number} game which of the page's games it is
+ * @param {string} [cause] a regular expression for the events to highlight
+ */
+export function diagram({ rows, arrows }, game, cause) {
+  const end = rows.findIndex((row) => row.kind === "END");
+  let clock = "";
+  const items = rows.map((row, i) => {
+    const text = [row.title, ...row.details.map((detail) => detail.text)].join(" ");
+    const isCause = cause !== undefined && new RegExp(cause).test(text);
+    const time = row.seconds === clock || row.seconds === "" ? null : h("span", { class: "clock" }, `${(clock = row.seconds)} s`);
+    return h(
+      "li",
+      { class: `is-${row.kind.toLowerCase()}${end >= 0 && i >= end ? " after-end" : ""}${isCause ? " cause" : ""}` },
+      h("p", {}, time, row.move === "" ? null : h("code", {}, row.move), " ", row.title),
+      joined(row.details).map(({ kind, text: words, line }) => h("p", { class: `detail is-${kind.toLowerCase()}` }, `${words} `, lineLink(line, game))),
+    );
+  });
+  const lanes = shape("svg", { "aria-hidden": "true" });
+  const list = h("ol", {}, items, rows.length === 0 ? h("li", {}, "Nothing yet. Time runs downwards, and each message will be an arrow.") : null);
+  const names = h("div", { class: "lane-names", "aria-hidden": "true" }, NODES.map((node) => h("span", {}, node)));
+  const figure = h("div", { class: "events" }, lanes, list);
+  new window.ResizeObserver(() => lanes.replaceChildren(...draw(rows, arrows, items, lanes.clientWidth, list.offsetHeight))).observe(list);
+  return h("div", { class: "diagram" }, names, figure);
+}
+
+/** Joins the sends that differ only in their receiver. */
+function joined(/** @type {Detail[]} */ details) {
+  /** @type {Detail[]} */
+  const all = [];
+  for (const detail of details) {
+    const last = all.at(-1);
+    const isAlike = detail.kind === "SEND" && last?.line.line === detail.line.line && last.text.slice(0, -2) === detail.text.slice(0, -2);
+    all.push(isAlike ? { ...detail, text: `${all.pop()?.text} and ${detail.text.slice(-2)}` } : detail);
+  }
+  return all;
+}
+
+/** @type {(tag: string, attributes: Record<string, string | number>, text?: string) => SVGElement} */
+function shape(tag, attributes, text = "") {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, String(value)));
+  element.textContent = text;
+  return element;
+}
+
+/** @type {(rows: Row[], arrows: Arrow[], items: HTMLElement[], width: number, height: number) => SVGElement[]} */
+function draw(rows, arrows, items, width, height) {
+  const x = (/** @type {string} */ node) => ((NODES.indexOf(node) + 0.5) * width) / NODES.length;
+  const tops = items.map((item) => item.offsetTop + 14);
+  const shapes = NODES.map((node) => shape("path", { class: "node-lane", d: `M${x(node)},0V${height}` }));
+  for (const { src, dest, sent, ended, isLost, isReply } of arrows) {
+    const arrives = ended >= 0 && !isLost;
+    const [x1, y1] = [x(src), tops[sent]];
+    const x2 = x1 + (x(dest) - x1) * (arrives ? 1 : PART_WAY);
+    const y2 = ended < 0 ? height - 8 : ended === sent ? y1 + 14 : tops[ended];
+    const kind = `${isLost ? "lost-message" : ended < 0 ? "flying" : "arrived"}${isReply ? " answer" : ""}`;
+    const turn = `translate(${x2},${y2}) rotate(${(Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI})`;
+    shapes.push(shape("path", { class: `wire ${kind}`, d: `M${x1},${y1}L${x2},${y2}` }));
+    shapes.push(isLost ? cross(x2, y2, 4) : shape("path", { class: `tip ${kind}`, d: "M-4,0l-9,-4v8z", transform: turn }));
+  }
+  rows.forEach(({ kind, nodes, details }, i) => {
+    const [at, y] = [x(nodes[0]), tops[i]];
+    if (ON_LANE.includes(kind)) {
+      shapes.push(shape("circle", { class: `dot is-${kind.toLowerCase()}`, cx: at, cy: y, r: 4.5 }));
+    } else if (kind === "CRASH") {
+      shapes.push(cross(at, y, 8));
+    } else if (kind === "CUT" || kind === "HEAL") {
+      shapes.push(shape("path", { class: `link is-${kind.toLowerCase()}`, d: `M${at},${y - 5}v10m0,-5H${x(nodes[1])}m0,-5v10` }));
+    }
+    if (details.some((detail) => detail.kind === "OK")) {
+      shapes.push(shape("text", { class: "ok-label", x: at - 7, y: y + 4 }, "ok"));
+    }
+  });
+  return shapes;
+}
+
+/** @type {(x: number, y: number, size: number) => SVGElement} */
+function cross(x, y, size) {
+  return shape("path", { class: "loss-cross", d: `M${x - size},${y - size}L${x + size},${y + size}M${x - size},${y + size}L${x + size},${y - size}` });
+}

@@ -1,0 +1,134 @@
+// @ts-check
+// The page of the game. Its address holds the moves, so Back is undo, and a reload plays them against the program as it is saved.
+import { controls, nodes } from "./board.js";
+import { diagram } from "./diagram.js";
+import { h } from "./dom.js";
+import { ending, outcome } from "./ending.js";
+import { listing } from "./listing.js";
+
+/** @import { Change, Data, Game } from "./types.js" */
+
+const FREE_GOAL = 'Make a node lack a value for which a client has heard "ok", or list a value twice.';
+
+const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+const root = byId("game");
+/** The puzzles that were finished in this tab. */
+const finished = new Set(JSON.parse(window.sessionStorage.getItem("finished") ?? "[]"));
+/** @type {Data} */
+let shown;
+let isBusy = false;
+
+/** @param {Change} change */
+async function go({ puzzle = shown.number, moves = shown.moves, against }) {
+  const query = new window.URLSearchParams({
+    ...(puzzle > 0 && { puzzle: String(puzzle) }),
+    ...(moves.length > 0 && { moves: moves.join(";") }),
+    ...(against && { against }),
+  });
+  // A second click would refer to a position that is about to be replaced.
+  if (!isBusy) {
+    await load(`?${query}`, () => window.history.pushState(null, "", `?${query}`));
+  }
+}
+
+/** Shows the game of an address. If that fails, the game before stays. */
+async function load(/** @type {string} */ query, remember = () => {}) {
+  isBusy = true;
+  document.documentElement.dataset.ready = "false";
+  try {
+    const response = await window.fetch(`game${query}`);
+    if (response.ok) {
+      const data = await response.json();
+      remember();
+      show(data);
+    } else {
+      complain([await response.text()]);
+    }
+  } catch {
+    complain(["The game's server does not answer. Start the command play again, and open the address that it prints."]);
+  } finally {
+    isBusy = false;
+    document.documentElement.dataset.ready = "true";
+  }
+}
+
+/** @param {string[]} errors */
+function complain(errors) {
+  byId("errors").replaceChildren(...errors.map((text) => h("pre", { class: "problem" }, text)));
+}
+
+/** Replaces the page's content. Within a game, the scroll position, the open folds and the focus stay. */
+function show(/** @type {Data} */ data) {
+  const isSameGame = shown?.number === data.number;
+  const { problem, position } = data.games[0];
+  const hasJustEnded = position.verdict !== null && isSameGame && shown.games[0].position.verdict === null;
+  const [focused, scrolled] = [document.activeElement?.id ?? "", window.scrollY];
+  const folds = [...root.querySelectorAll("details[open]")].map((fold) => fold.id);
+  shown = data;
+  if (data.isFinished) {
+    window.sessionStorage.setItem("finished", JSON.stringify([...finished.add(data.number)]));
+  }
+  complain([...data.errors, ...(problem === null ? [] : [`${problem}\n\nThe game goes on with the last version that worked.`])]);
+  // A page that got shorter would pull the scroll position up.
+  root.style.minHeight = isSameGame && !hasJustEnded ? `${scrolled + window.innerHeight - root.offsetTop}px` : "";
+  root.replaceChildren(header(data), ...(position.verdict === null ? playing(data) : ended(data)));
+  folds.filter(() => isSameGame).forEach((id) => byId(id)?.setAttribute("open", ""));
+  byId("spoken").textContent = position.rows.findLast((row) => row.move !== "")?.title ?? "";
+  root.querySelector(".follows")?.scrollTo(0, root.querySelector(".diagram")?.scrollHeight ?? 0);
+  const staysInPlace = isSameGame && !hasJustEnded;
+  window.scrollTo(0, staysInPlace ? scrolled : 0);
+  if (focused !== "") {
+    ((staysInPlace && (byId(focused) ?? byId("flight"))) || byId("heading")).focus({ preventScroll: true });
+  }
+}
+
+/** @param {Data} data */
+function header({ own, titles, number }) {
+  /** @type {(puzzle: number, text: string) => HTMLElement} */
+  const tab = (puzzle, text) =>
+    h("button", { id: `puzzle-${puzzle}`, "aria-current": puzzle === number && "page", click: () => go({ puzzle, moves: [] }) }, text, finished.has(puzzle) ? " ✓" : "");
+  const puzzles = titles.map((title, i) => tab(i + 1, `${i + 1}. ${title}`));
+  return h("header", {}, h("h1", {}, "You are the network"), h("nav", { "aria-label": "Games" }, own === "" ? null : tab(0, own), puzzles));
+}
+
+/** @param {Data} data */
+function playing(data) {
+  const { puzzle, number, games } = data;
+  const [game] = games;
+  const story = puzzle?.story ?? "You decide what happens to each message between these three nodes, and when time passes. After you change the program, reload this page, and your moves are played against the new version.";
+  const task = h(
+    "section",
+    { class: "task" },
+    h("h2", { id: "heading", tabindex: -1 }, puzzle === null ? `A free game against ${game.name}` : `Puzzle ${number}: ${puzzle.title}`),
+    h("p", {}, story),
+    h("p", { class: "goal" }, h("strong", {}, "Your goal: "), puzzle?.goal ?? FREE_GOAL),
+    puzzle === null ? null : h("details", { id: "hint" }, h("summary", {}, "Show a hint"), h("p", {}, puzzle.hint)),
+  );
+  const board = h("div", { class: "board" }, task, nodes(game.position, data, go), controls(data, go));
+  const history = h("section", { class: "history follows", tabindex: 0, "aria-label": "What has happened" }, h("h2", {}, "What has happened"), diagram(game.position, 0));
+  return [h("div", { class: "columns playing" }, board, h("div", { class: "beside" }, history, code(game, null)))];
+}
+
+/** @param {Data} data */
+function ended(data) {
+  const [first, second] = data.games;
+  const cause = data.isFinished && data.puzzle !== null ? data.puzzle.ending : null;
+  const left = h("section", {}, h("h2", {}, `Your moves against ${first.name}`), second ? outcome(first) : null, nodes(first.position), diagram(first.position, 0, cause?.event));
+  if (second === undefined) {
+    return [ending(data, go), h("div", { class: "columns" }, left, code(first, cause?.code ?? null))];
+  }
+  const isCure = data.isFinished && second.name === data.puzzle?.cure;
+  const title = `The same moves against ${isCure ? "the cure, " : ""}${second.name}`;
+  const right = h("section", { id: "other" }, h("h2", {}, title), outcome(second), nodes(second.position), diagram(second.position, 1));
+  const fold = h("details", { id: "other-code" }, h("summary", {}, `Show the code of ${second.name}, which may give away a task of the book`), listing(second, 1, null));
+  return [ending(data, go), h("div", { class: "columns" }, left, right, code(first, cause?.code ?? null), fold)];
+}
+
+/** @type {(game: Game, marked: string | null) => HTMLElement} */
+function code(game, marked) {
+  return h("section", { class: "code" }, h("h2", {}, `The program on each node: ${game.name}`), listing(game, 0, marked));
+}
+
+window.history.scrollRestoration = "manual";
+window.addEventListener("popstate", () => load(location.search));
+load(location.search);
