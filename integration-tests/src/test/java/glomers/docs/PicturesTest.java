@@ -35,6 +35,9 @@ class PicturesTest {
   /** The names of drawings, which illustrate an idea. No command draws them. */
   private static final String DRAWING = "\\d\\d-[a-z-]+\\.svg";
 
+  /** The game's page, as {@code PlayPageTest} photographs it. */
+  private static final Path SCREENSHOT = PICTURES.resolve("play.png");
+
   private static final Pattern COMMAND =
       Pattern.compile("\\./glomers (simulate [^`\\n]*) --svg (docs/pictures/[a-z0-9-]+\\.svg)");
 
@@ -88,7 +91,8 @@ class PicturesTest {
   @Test
   void every_picture_is_shown_on_a_page_and_has_its_command() throws Exception {
     List<Path> known =
-        Stream.concat(drawn().map(Drawn::file), Stream.of(OverviewPicture.FILE)).toList();
+        Stream.concat(drawn().map(Drawn::file), Stream.of(OverviewPicture.FILE, SCREENSHOT))
+            .toList();
     String pages = String.join("\n", PagesTest.pages().stream().map(PicturesTest::read).toList());
     try (Stream<Path> files = Files.list(PICTURES)) {
       assertThat(files.filter(file -> !file.toFile().isHidden()))

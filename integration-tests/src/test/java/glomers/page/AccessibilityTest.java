@@ -37,8 +37,13 @@ class AccessibilityTest {
   }
 
   private static void assertAccessible(Path file) throws Exception {
-    try (InputStream axe = AccessibilityTest.class.getResourceAsStream("/axe.min.js");
-        Browser page = Browser.open(file)) {
+    try (Browser page = Browser.open(file)) {
+      assertAccessible(page);
+    }
+  }
+
+  static void assertAccessible(Browser page) throws Exception {
+    try (InputStream axe = AccessibilityTest.class.getResourceAsStream("/axe.min.js")) {
       page.run(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
       for (String theme : List.of("light", "dark")) {
         page.prefer("color-scheme", theme);

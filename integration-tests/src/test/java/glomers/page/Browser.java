@@ -42,9 +42,14 @@ final class Browser implements AutoCloseable {
 
   /** Opens a file, and waits until it is drawn. Skips the test if this machine has no Chromium. */
   static Browser open(Path page) {
+    return open(page.toUri().toString());
+  }
+
+  /** Opens an address in the same way. */
+  static Browser open(String page) {
     Browser browser = new Browser(Optional.ofNullable(IDLE.poll()).orElseGet(Browser::start));
     browser.size(1280, 1000);
-    browser.driver.get(page.toUri().toString());
+    browser.driver.get(page);
     try {
       browser.waitUntilDrawn();
     } catch (ScriptTimeoutException e) {
@@ -216,7 +221,9 @@ final class Browser implements AutoCloseable {
             driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream()
                 .map(LogEntry::getMessage)
                 .filter(message -> message.contains("\"Network.requestWillBeSent\""))
-                .filter(message -> !message.matches(".*\"url\":\"(file|data):.*")))
+                .filter(
+                    message ->
+                        !message.matches(".*\"url\":\"(file:|data:|http://127\\.0\\.0\\.1:).*")))
         .toList();
   }
 

@@ -77,7 +77,7 @@ public final class Manual {
       write(file.getFileName().toString(), read(file));
     }
     for (Path picture : list(PICTURES)) {
-      write(manualPath(picture), read(picture));
+      write(manualPath(picture), Files.readAllBytes(home.resolve(picture)));
     }
     pages.put(OVERVIEW, "index.html");
     pages.put(CONTENTS, "contents.html");
@@ -173,8 +173,12 @@ public final class Manual {
   }
 
   private void write(String name, String text) throws IOException {
+    write(name, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void write(String name, byte[] bytes) throws IOException {
     Path file = target.resolve(name);
     Files.createDirectories(file.getParent());
-    Files.writeString(file, text);
+    Files.write(file, bytes);
   }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +105,20 @@ class PackageIT {
     }
     assertThat(run("glomers", "compare", "--program", "my 3c")).contains("my 3c");
     assertThatAnEditedPartIsTheOneThatRuns();
+  }
+
+  @Test
+  void the_package_with_a_runtime_serves_a_puzzle_and_its_cure() throws Exception {
+    install(true);
+    try (Session play = new Session(command("glomers", "play"))) {
+      play.until("http://");
+      String address = "http://" + play.until("/\n").strip();
+      URI game = URI.create(address + "game?puzzle=5&moves=give+n0;wait;give+n0;end");
+      try (InputStream in = game.toURL().openStream()) {
+        assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+            .contains("You win.", "class BatchBroadcast");
+      }
+    }
   }
 
   /** In a package that has made its archive of classes, which takes long. */

@@ -31,6 +31,7 @@ final class ArgumentErrors {
           Map.entry("NAME", "a workload's name (broadcast)"),
           Map.entry("NODE", "a node's name, such as n1"),
           Map.entry("PROGRAM", ProgramWord.KINDS),
+          Map.entry("MOVES", "a list of moves, such as 'give n0; wait; end'"),
           Map.entry("FILE", "a file"),
           Map.entry("DIR", "a directory"),
           Map.entry("STEP", "the name of a step that can be skipped, such as storm"),

@@ -61,6 +61,7 @@ public final class GameText {
             .map(it -> headline(it.result()))
             .orElse("The game goes on. Add the move end to see who has won."));
     verdict.ifPresent(it -> it.sentences().forEach(GameText::say));
+    verdict.ifPresent(it -> it.caveats().forEach(GameText::say));
     return position;
   }
 

@@ -14,23 +14,24 @@ import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NotSimulatedException;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UserException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A program to play against, which is loaded again whenever its source changes. Not thread-safe.
  */
 public final class Opponent {
-  private static final List<String> SOLUTIONS =
-      List.of("3b", "3c-origin", "3c-flood", "3c-batch", "crash-disk");
 
   /** A game in which a program has the chance to call a service. */
   private static final List<Move> TRIAL =
       List.of(Move.parse("give n0").orElseThrow(), Move.parse("wait").orElseThrow());
 
   final String name;
+  final String idea; // what it does, in words that follow its name
   private final NamedProgram program;
   private final List<String> args;
   private SystemUnderTest system; // null until a version has been loaded
@@ -38,28 +39,41 @@ public final class Opponent {
   private List<SourceFile> tried = List.of(); // the latest version, even if it can't be loaded
   private Optional<String> problem = Optional.empty(); // why that version can't be loaded
 
-  private Opponent(String name, NamedProgram program, List<String> args) {
+  private Opponent(String name, String idea, NamedProgram program, List<String> args) {
     this.name = name;
+    this.idea = idea;
     this.program = program;
     this.args = args;
   }
 
-  /** Returns the programs of the puzzles and their cures, by name. None is loaded yet. */
+  /** Returns the programs of the puzzles, by name and in the order of their first appearance. */
   static Map<String, Opponent> ours() {
-    Map<String, NamedProgram> programs = new LinkedHashMap<>();
-    SOLUTIONS.forEach(
-        name -> programs.put(name, new NamedProgram.Ours(OurProgram.named(name).orElseThrow())));
-    programs.put("3c-three-tries", project("docs/mistakes/3c-three-tries"));
-    programs.put("3c-duplicate-on-retry", project("docs/mistakes/3c-duplicate-on-retry"));
-    programs.put("practice", project("docs/practice"));
     Map<String, Opponent> all = new LinkedHashMap<>();
-    programs.forEach((name, program) -> all.put(name, new Opponent(name, program, List.of())));
+    Stream.of(
+            solution("3b", "sends once"),
+            mistake("3c-three-tries", "mistakes/3c-three-tries", "tries three times"),
+            solution("3c-origin", "tries until it gets a reply"),
+            mistake(
+                "3c-duplicate-on-retry",
+                "mistakes/3c-duplicate-on-retry",
+                "retries after a timeout"),
+            mistake("3c-outbox", "practice", "empties an outbox"),
+            solution("3c-batch", "sends batches"),
+            solution("3c-flood", "relays each new value"),
+            solution("crash-disk", "writes to a disk"))
+        .forEach(it -> all.put(it.name, it));
     return all;
   }
 
-  private static NamedProgram project(String directory) {
-    return new NamedProgram.Project(
-        Programs.HOME.resolve(directory), Optional.empty(), Optional.empty());
+  private static Opponent solution(String name, String idea) {
+    return new Opponent(
+        name, idea, new NamedProgram.Ours(OurProgram.named(name).orElseThrow()), List.of());
+  }
+
+  private static Opponent mistake(String name, String directory, String idea) {
+    Path path = Programs.HOME.resolve("docs").resolve(directory);
+    NamedProgram program = new NamedProgram.Project(path, Optional.empty(), Optional.empty());
+    return new Opponent(name, idea, program, List.of());
   }
 
   /**
@@ -78,7 +92,7 @@ public final class Opponent {
         program instanceof NamedProgram.Ours
             ? program.name()
             : new JavaProject(program.path()).name();
-    Opponent opponent = new Opponent(name, program, args);
+    Opponent opponent = new Opponent(name, "", program, args);
     try {
       opponent.requireNotRefused(opponent.play(Rules.FREE, TRIAL));
     } catch (NotSimulatedException e) {
@@ -123,13 +137,18 @@ public final class Opponent {
       tried = List.of();
       tried = new JavaProject(program.path()).read();
     } catch (ProgramException e) {
-      throw refusal(e.getMessage() + ".");
+      throw refusal(e.getMessage() + ". The game can run only Java programs.");
     }
     if (system == null || !tried.equals(before)) {
       system = program.load(args, NamedProgram.Use.SIMULATION);
       sources = tried;
       problem = Optional.empty();
     }
+  }
+
+  /** Whether it solves one of the book's tasks. */
+  boolean isSolution() {
+    return program instanceof NamedProgram.Ours;
   }
 
   /** Returns why the last game was played against an older version than the saved one. */

@@ -62,10 +62,21 @@ final class PageData {
     data.put("rules", rules);
     data.put("moves", moves.stream().map(Move::toString).toList());
     data.put("errors", errors.stream().distinct().toList());
-    data.put(
-        "others", ours.keySet().stream().filter(name -> !ours.get(name).equals(first)).toList());
+    Map<String, String> others = new LinkedHashMap<>();
+    ours.values().stream()
+        .filter(it -> !it.equals(first) && isMet(it, number))
+        .forEach(it -> others.put(it.name, it.idea));
+    data.put("others", others);
     data.put("games", games);
     return data;
+  }
+
+  /** Whether the player knows a program by this puzzle. A free game offers all of them. */
+  private static boolean isMet(Opponent opponent, int number) {
+    return number == 0
+        || Puzzle.ALL.stream()
+            .limit(number)
+            .anyMatch(it -> List.of(it.program(), it.cure()).contains(opponent.name));
   }
 
   /** Returns the number of the puzzle that is asked for, or 0 for the free game. */
@@ -85,6 +96,7 @@ final class PageData {
   private static Map<String, Object> game(Opponent opponent, Position position) {
     Map<String, Object> game = new LinkedHashMap<>();
     game.put("name", opponent.name);
+    game.put("isSolution", opponent.isSolution());
     game.put("problem", opponent.problem());
     game.put(
         "sources",

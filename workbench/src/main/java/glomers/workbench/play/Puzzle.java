@@ -11,6 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param program the name of the {@link Opponent}
  * @param story what the program does, and what is at stake
+ * @param methods a piece of the first line of each method that the page shows unfolded
+ * @param shortest how many moves the shortest win has before {@code end}; 0 if nobody can win
  * @param cure the name of the opponent that survives the attack; empty if nobody can win
  */
 public record Puzzle(
@@ -20,6 +22,8 @@ public record Puzzle(
     String story,
     String goal,
     String hint,
+    List<String> methods,
+    int shortest,
     Ending ending,
     String cure) {
   /** The puzzles in order; the first has the number 1. */

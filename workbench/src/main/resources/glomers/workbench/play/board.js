@@ -19,21 +19,15 @@ function button(data, go, move, isPossible = data.games[0].position.possible.inc
   return h("button", { id, class: `move ${move.split(" ")[0]}`, "aria-disabled": !isPossible && "true", click }, move);
 }
 
-/**
- * The three nodes. They have buttons if the game goes on.
- *
- * @type {(position: Position, data?: Data, go?: Go) => HTMLElement}
- */
-export function nodes(position, data, go) {
-  const moves = ["give", ...(data?.rules.attacks.includes("crash") ? ["crash"] : [])];
+/** The three nodes. While the game goes on, the fields that the last move changed are marked. */
+export function nodes(/** @type {Position} */ position) {
   const cards = position.nodes.map((node) =>
     h(
       "div",
       { class: "node-card" },
       h("h3", {}, node.name, " ", holdings(node, position.values)),
-      data && go ? h("p", { class: "buttons" }, moves.map((move) => button(data, go, `${move} ${node.name}`))) : null,
       node.fields.map(({ name, text, before }) =>
-        data && text !== before ? h("p", { class: "field changed" }, `${name} = ${text}`, h("small", {}, `was ${before}`)) : h("p", { class: "field" }, `${name} = ${text}`),
+        position.verdict === null && text !== before ? h("p", { class: "field changed" }, `${name} = ${text}`, h("small", {}, `was ${before}`)) : h("p", { class: "field" }, `${name} = ${text}`),
       ),
     ),
   );
@@ -53,46 +47,49 @@ function holdings({ read }, values) {
   });
 }
 
-/** Says where the game stands, and which moves are at hand. */
-function prompt(/** @type {Data} */ { rules, games: [{ position }] }) {
-  const { values, flight, rows } = position;
-  const heard = values.filter((each) => each.isAcknowledged).map((each) => each.value);
-  const left = rules.values - values.length;
+/** Says what the player might do next. */
+function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, rows }) {
   const last = rows.findLast((row) => row.move !== "");
-  return [
-    last?.kind === "SKIPPED" ? `${last.move}: ${last.title}.` : "",
-    values.length === 0 ? "Your move. Start with a give button: a client then gives the value 101 to that node." : "",
-    heard.length > 0 ? `The client has heard "ok" for ${heard.join(", ")}.` : "",
-    values.length > 0 && left > 0 ? `You can give ${left} more ${left === 1 ? "value" : "values"}.` : "",
-    values.length > 0 && flight.length > 0 ? "Messages stay in flight, and the clock stands still, until you act." : "",
-    values.length > 0 && flight.length === 0 ? "Nothing is in flight, but a timer may send something if you wait." : "",
-  ].join(" ");
+  if (last?.kind === "SKIPPED") {
+    return `${last.move}: ${last.title}.`;
+  } else if (values.length === 0) {
+    return "Your move. Start by giving a value to one of the nodes.";
+  } else if (all.some(({ read }) => read !== null && new Set(read).size < read.length)) {
+    return "A node lists a value twice. End the game to see the verdict.";
+  }
+  return messages.length > 0 ? "The messages below wait for you. When your trap is set, end the game." : "Nothing is in flight. Wait for a timer, or end the game.";
 }
 
-/** @type {(data: Data, go: Go) => HTMLElement} */
+/**
+ * All moves. What can change its height comes last, so that no button moves away under the mouse.
+ *
+ * @type {(data: Data, go: Go) => HTMLElement}
+ */
 export function controls(data, go) {
-  const { attacks } = data.rules;
-  const { possible, exceptions } = data.games[0].position;
-  /** @type {(buttons: HTMLElement[], text: string) => HTMLElement} */
-  const row = (buttons, text) => h("li", {}, h("span", { class: "buttons" }, buttons), h("span", {}, text));
-  const links = LINKS.map((link) => button(data, go, `${possible.includes(`heal ${link}`) ? "heal" : "cut"} ${link}`));
+  const { attacks, values } = data.rules;
+  const { position } = data.games[0];
+  /** @type {(moves: string[], text: string) => HTMLElement} */
+  const row = (moves, text) => h("li", {}, h("span", { class: "buttons" }, moves.map((move) => button(data, go, move))), h("span", {}, text));
+  const each = (/** @type {string} */ move) => position.nodes.map((node) => `${move} ${node.name}`);
+  const links = LINKS.map((link) => `${position.possible.includes(`heal ${link}`) ? "heal" : "cut"} ${link}`);
+  const left = values - position.values.length;
   /** @type {(id: string, text: string, moves: string[]) => HTMLElement} */
   const back = (id, text, moves) => h("button", { id, "aria-disabled": data.moves.length === 0 && "true", click: () => data.moves.length > 0 && go({ moves }) }, text);
   return h(
     "div",
     {},
-    exceptions.map((text) => h("p", { class: "problem" }, text)),
-    h("p", { class: "prompt" }, prompt(data)),
+    h("div", { class: "prompt" }, h("strong", {}, prompt(position)), back("undo", "Undo", data.moves.slice(0, -1)), back("restart", "Start again", [])),
     h(
       "ul",
       { class: "actions" },
-      attacks.includes("cut") ? row(links, "A cut link loses all messages, in both directions, even those in flight.") : null,
-      attacks.includes("crash") ? row([h("strong", {}, "crash")], "The node restarts at once, with its disk but without its memory. Messages in flight stay.") : null,
-      row([button(data, go, "wait")], "Time passes until a timer sends something. Messages in flight stay."),
-      row([button(data, go, "end")], "All links heal, and all messages arrive. The program gets two minutes to recover, and then you see who has won."),
+      row(each("give"), left === 0 ? "You have no value left to give." : `A client gives ${101 + position.values.length} to that node (${left} left).`),
+      attacks.includes("crash") ? row(each("crash"), "It restarts at once, without its memory. Messages in flight stay.") : null,
+      attacks.includes("cut") ? row(links, "A cut link loses messages both ways, even those in flight.") : null,
+      row(["wait"], "Time passes until a timer sends something. Messages in flight stay."),
+      row(["end"], "All links heal, and all messages arrive. The program gets two minutes to recover, and then you see who has won."),
     ),
     flight(data, go),
-    h("p", { class: "buttons" }, back("undo", "Undo", data.moves.slice(0, -1)), back("restart", "Start again", []), h("span", { class: "note" }, data.moves.join("; "))),
+    position.exceptions.map((text) => h("p", { class: "problem" }, text)),
   );
 }
 
@@ -113,6 +110,7 @@ function flight(data, go) {
     { id: "flight", tabindex: -1 },
     h("div", { class: "buttons" }, h("h3", {}, `Messages in flight: ${messages.length}`), button(data, go, "deliver all")),
     h("ul", {}, items, messages.length > MAX_LISTED ? h("li", {}, `and ${messages.length - MAX_LISTED} more`) : null),
+    messages.some(({ name }) => name.includes(".")) ? h("p", { class: "note" }, "A name that ends in .2 means the second oldest message on its link.") : null,
     possible.includes("wait") ? null : h("p", { class: "problem" }, "You have used all the moves of a game. You can still end it, or undo."),
   );
 }

@@ -13,18 +13,18 @@ const PART_WAY = 0.72;
 /**
  * @param {Position} position
  * @param {number} game which of the page's games it is
- * @param {string} [cause] a regular expression for the events to highlight
+ * @param {string} [cause] a regular expression for the events to highlight; without it, those in which a value still arrives after the end
  */
 export function diagram({ rows, arrows }, game, cause) {
   const end = rows.findIndex((row) => row.kind === "END");
   let clock = "";
   const items = rows.map((row, i) => {
     const text = [row.title, ...row.details.map((detail) => detail.text)].join(" ");
-    const isCause = cause !== undefined && new RegExp(cause).test(text);
+    const isCause = cause === undefined ? end >= 0 && i > end && row.gains.length > 0 : new RegExp(cause).test(text);
     const time = row.seconds === clock || row.seconds === "" ? null : h("span", { class: "clock" }, `${(clock = row.seconds)} s`);
     return h(
       "li",
-      { class: `is-${row.kind.toLowerCase()}${end >= 0 && i >= end ? " after-end" : ""}${isCause ? " cause" : ""}` },
+      { class: `is-${row.kind.toLowerCase()}${end >= 0 && i >= end ? " after-end" : ""}${isCause ? (cause === undefined ? " rescue" : " cause") : ""}` },
       h("p", {}, time, row.move === "" ? null : h("code", {}, row.move), " ", row.title),
       joined(row.details).map(({ kind, text: words, line }) => h("p", { class: `detail is-${kind.toLowerCase()}` }, `${words} `, lineLink(line, game))),
     );
@@ -68,8 +68,10 @@ function draw(rows, arrows, items, width, height) {
     const x2 = x1 + (x(dest) - x1) * (arrives ? 1 : PART_WAY);
     const y2 = ended < 0 ? height - 8 : ended === sent ? y1 + 14 : tops[ended];
     const kind = `${isLost ? "lost-message" : ended < 0 ? "flying" : "arrived"}${isReply ? " answer" : ""}`;
-    const turn = `translate(${x2},${y2}) rotate(${(Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI})`;
-    shapes.push(shape("path", { class: `wire ${kind}`, d: `M${x1},${y1}L${x2},${y2}` }));
+    // A straight arrow across n1's lane would often hit an event there, and seem to be relayed.
+    const [bendX, bendY] = [(x1 + x2) / 2, y1 + (y2 - y1) * ([src, dest].includes("n1") ? 0.5 : 0.1)];
+    const turn = `translate(${x2},${y2}) rotate(${(Math.atan2(y2 - bendY, x2 - bendX) * 180) / Math.PI})`;
+    shapes.push(shape("path", { class: `wire ${kind}`, d: `M${x1},${y1}Q${bendX},${bendY} ${x2},${y2}` }));
     shapes.push(isLost ? cross(x2, y2, 4) : shape("path", { class: `tip ${kind}`, d: "M-4,0l-9,-4v8z", transform: turn }));
   }
   rows.forEach(({ kind, nodes, details }, i) => {

@@ -16,36 +16,41 @@ export function linesOf(/** @type {string} */ text) {
 }
 
 /**
- * A button that shows a line in the listing; null if the line is not known.
+ * A button that quotes a line of the listing in place; null if the line is not known.
  *
  * @type {(line: Line, game: number) => HTMLElement | null}
  */
 export function lineLink(line, game) {
-  const click = () => {
-    const target = document.getElementById(idOf(line, game));
-    target?.closest("details")?.setAttribute("open", "");
-    target?.scrollIntoView({ block: "center" });
-    target?.focus({ preventScroll: true });
-  };
-  return line.line > 0 ? h("button", { class: "line-link", title: line.file, click }, `line ${line.line}`) : null;
+  const quote = h("code", { class: "quoted", hidden: true });
+  const button = h("button", { class: "line-link", title: line.file, "aria-expanded": "false" }, `line ${line.line}`);
+  button.addEventListener("click", () => {
+    quote.textContent = document.getElementById(idOf(line, game))?.textContent?.trim() ?? "";
+    button.setAttribute("aria-expanded", String(!quote.toggleAttribute("hidden")));
+  });
+  return line.line > 0 ? h("span", {}, button, quote) : null;
 }
 
 /**
  * @param {Game} game
  * @param {number} index which of the page's games it is
- * @param {string | null} marked a piece of the line to highlight
+ * @param {string[]} [methods] a piece of the first line of each method that is not folded; by default, nothing is folded
+ * @param {string} [marked] a piece of the line to highlight
  */
-export function listing({ sources, position }, index, marked) {
+export function listing({ sources, position }, index, methods, marked) {
   return sources.map(({ file, text }) => {
     const lines = linesOf(text);
+    let isInMethod = false;
     const rows = lines.slice(lines.findIndex(({ code }) => !HEADER.test(code))).map(({ code, line }) => {
       const sent = new Set(position.flight.filter((each) => each.line.file === file && each.line.line === line).map(({ src, dest }) => `${src} → ${dest}`));
-      const kind = marked !== null && code.includes(marked) ? "cause" : sent.size > 0 ? "sender" : "";
+      const begins = methods?.some((method) => code.includes(method));
+      const isShown = methods === undefined || begins || isInMethod;
+      isInMethod = isShown && code !== "  }";
+      const kind = marked !== undefined && code.includes(marked) ? "cause" : sent.size > 0 ? "sender" : isShown ? "" : "folded";
       return h(
         "div",
-        { id: idOf({ file, line }, index), class: `source-line ${kind}`, tabindex: -1 },
+        { class: `source-line ${kind}${begins ? " method" : ""}` },
         h("span", {}, String(line)),
-        h("span", {}, code, sent.size > 0 ? h("em", {}, `in flight: ${[...sent].join(", ")}`) : null),
+        h("span", {}, h("span", { id: idOf({ file, line }, index) }, code), sent.size > 0 ? h("em", {}, `in flight: ${[...sent].join(", ")}`) : null),
       );
     });
     return h("div", { class: "source" }, h("p", { class: "note" }, file), rows);

@@ -2,8 +2,8 @@
 // The page of the game. Its address holds the moves, so Back is undo, and a reload plays them against the program as it is saved.
 import { controls, nodes } from "./board.js";
 import { diagram } from "./diagram.js";
-import { h } from "./dom.js";
-import { ending, outcome } from "./ending.js";
+import { h, prose } from "./dom.js";
+import { ending, hint, outcome } from "./ending.js";
 import { listing } from "./listing.js";
 
 /** @import { Change, Data, Game } from "./types.js" */
@@ -42,14 +42,20 @@ async function load(/** @type {string} */ query, remember = () => {}) {
       remember();
       show(data);
     } else {
-      complain([await response.text()]);
+      fail(await response.text());
     }
   } catch {
-    complain(["The game's server does not answer. Start the command play again, and open the address that it prints."]);
+    fail("The game's server does not answer. Start the command play again, and open the address that it prints.");
   } finally {
     isBusy = false;
     document.documentElement.dataset.ready = "true";
   }
+}
+
+/** @param {string} error */
+function fail(error) {
+  complain([error]);
+  window.scrollTo(0, 0);
 }
 
 /** @param {string[]} errors */
@@ -57,11 +63,11 @@ function complain(errors) {
   byId("errors").replaceChildren(...errors.map((text) => h("pre", { class: "problem" }, text)));
 }
 
-/** Replaces the page's content. Within a game, the scroll position, the open folds and the focus stay. */
+/** Replaces the page's content. From move to move, the scroll position, the open folds and the focus stay. */
 function show(/** @type {Data} */ data) {
   const isSameGame = shown?.number === data.number;
   const { problem, position } = data.games[0];
-  const hasJustEnded = position.verdict !== null && isSameGame && shown.games[0].position.verdict === null;
+  const staysInPlace = isSameGame && (position.verdict === null) === (shown.games[0].position.verdict === null);
   const [focused, scrolled] = [document.activeElement?.id ?? "", window.scrollY];
   const folds = [...root.querySelectorAll("details[open]")].map((fold) => fold.id);
   shown = data;
@@ -70,12 +76,11 @@ function show(/** @type {Data} */ data) {
   }
   complain([...data.errors, ...(problem === null ? [] : [`${problem}\n\nThe game goes on with the last version that worked.`])]);
   // A page that got shorter would pull the scroll position up.
-  root.style.minHeight = isSameGame && !hasJustEnded ? `${scrolled + window.innerHeight - root.offsetTop}px` : "";
+  root.style.minHeight = staysInPlace ? `${scrolled + window.innerHeight - root.offsetTop}px` : "";
   root.replaceChildren(header(data), ...(position.verdict === null ? playing(data) : ended(data)));
   folds.filter(() => isSameGame).forEach((id) => byId(id)?.setAttribute("open", ""));
   byId("spoken").textContent = position.rows.findLast((row) => row.move !== "")?.title ?? "";
   root.querySelector(".follows")?.scrollTo(0, root.querySelector(".diagram")?.scrollHeight ?? 0);
-  const staysInPlace = isSameGame && !hasJustEnded;
   window.scrollTo(0, staysInPlace ? scrolled : 0);
   if (focused !== "") {
     ((staysInPlace && (byId(focused) ?? byId("flight"))) || byId("heading")).focus({ preventScroll: true });
@@ -86,8 +91,8 @@ function show(/** @type {Data} */ data) {
 function header({ own, titles, number }) {
   /** @type {(puzzle: number, text: string) => HTMLElement} */
   const tab = (puzzle, text) =>
-    h("button", { id: `puzzle-${puzzle}`, "aria-current": puzzle === number && "page", click: () => go({ puzzle, moves: [] }) }, text, finished.has(puzzle) ? " ✓" : "");
-  const puzzles = titles.map((title, i) => tab(i + 1, `${i + 1}. ${title}`));
+    h("button", { id: `puzzle-${puzzle}`, "aria-current": puzzle === number && "page", click: () => go({ puzzle, moves: [] }) }, text);
+  const puzzles = titles.map((title, i) => tab(i + 1, `${finished.has(i + 1) ? "✓" : `${i + 1}.`} ${title}`));
   return h("header", {}, h("h1", {}, "You are the network"), h("nav", { "aria-label": "Games" }, own === "" ? null : tab(0, own), puzzles));
 }
 
@@ -100,33 +105,39 @@ function playing(data) {
     "section",
     { class: "task" },
     h("h2", { id: "heading", tabindex: -1 }, puzzle === null ? `A free game against ${game.name}` : `Puzzle ${number}: ${puzzle.title}`),
-    h("p", {}, story),
+    h("p", {}, prose(story)),
     h("p", { class: "goal" }, h("strong", {}, "Your goal: "), puzzle?.goal ?? FREE_GOAL),
-    puzzle === null ? null : h("details", { id: "hint" }, h("summary", {}, "Show a hint"), h("p", {}, puzzle.hint)),
+    puzzle === null ? null : hint(puzzle),
   );
-  const board = h("div", { class: "board" }, task, nodes(game.position, data, go), controls(data, go));
-  const history = h("section", { class: "history follows", tabindex: 0, "aria-label": "What has happened" }, h("h2", {}, "What has happened"), diagram(game.position, 0));
-  return [h("div", { class: "columns playing" }, board, h("div", { class: "beside" }, history, code(game, null)))];
+  const history = h("div", { class: "follows", tabindex: 0, role: "region", "aria-label": "What has happened" }, diagram(game.position, 0));
+  const world = h("section", { class: "world" }, h("h2", {}, "The nodes"), nodes(game.position), history);
+  return [h("div", { class: "columns playing" }, h("div", {}, task, controls(data, go)), world, code(data))];
 }
 
 /** @param {Data} data */
 function ended(data) {
-  const [first, second] = data.games;
-  const cause = data.isFinished && data.puzzle !== null ? data.puzzle.ending : null;
-  const left = h("section", {}, h("h2", {}, `Your moves against ${first.name}`), second ? outcome(first) : null, nodes(first.position), diagram(first.position, 0, cause?.event));
+  const { puzzle, isFinished, games: [first, second] } = data;
+  /** @type {(index: number, title: string) => HTMLElement} */
+  const side = (index, title) => {
+    const { position } = data.games[index];
+    const cause = index === 0 && isFinished ? puzzle?.ending.event : undefined;
+    return h("section", { id: index === 0 ? "own" : "other", class: "side" }, h("h2", {}, title), outcome(data, index), nodes(position), diagram(position, index, cause));
+  };
+  const left = side(0, `Your moves against ${puzzle === null ? first.name : "the puzzle's program"}`);
   if (second === undefined) {
-    return [ending(data, go), h("div", { class: "columns" }, left, code(first, cause?.code ?? null))];
+    return [ending(data, go), h("div", { class: "columns alone" }, left, code(data))];
   }
-  const isCure = data.isFinished && second.name === data.puzzle?.cure;
-  const title = `The same moves against ${isCure ? "the cure, " : ""}${second.name}`;
-  const right = h("section", { id: "other" }, h("h2", {}, title), outcome(second), nodes(second.position), diagram(second.position, 1));
-  const fold = h("details", { id: "other-code" }, h("summary", {}, `Show the code of ${second.name}, which may give away a task of the book`), listing(second, 1, null));
-  return [ending(data, go), h("div", { class: "columns" }, left, right, code(first, cause?.code ?? null), fold)];
+  const right = side(1, `The same moves against ${isFinished && second.name === puzzle?.cure ? "the cure, " : ""}${second.name}`);
+  const summary = `Show the code of ${second.name}${second.isSolution ? ", which solves a task of the book" : ""}`;
+  const fold = h("details", { id: "other-code" }, h("summary", {}, summary), listing(second, 1));
+  return [ending(data, go), h("div", { class: "columns" }, left, right, code(data), fold)];
 }
 
-/** @type {(game: Game, marked: string | null) => HTMLElement} */
-function code(game, marked) {
-  return h("section", { class: "code" }, h("h2", {}, `The program on each node: ${game.name}`), listing(game, 0, marked));
+/** @param {Data} data */
+function code({ puzzle, isFinished, games: [game] }) {
+  const whole = puzzle === null ? null : h("details", { id: "whole" }, h("summary", {}, "Show the whole file"));
+  const lines = listing(game, 0, puzzle?.methods, isFinished ? puzzle?.ending.code : undefined);
+  return h("section", { class: "code" }, h("h2", {}, "The program on each node"), lines, whole);
 }
 
 window.history.scrollRestoration = "manual";

@@ -178,7 +178,7 @@ class ArgumentErrorsTest {
   void without_a_word_the_commands_are_named() throws Exception {
     assertThat(refusal())
         .startsWith(
-            "glomers: choose a command: test, simulate, compare, analyze, new, learn, bench,"
+            "glomers: choose a command: test, simulate, compare, analyze, new, learn, play, bench,"
                 + " maelstrom");
   }
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class HelpTest {
   private static final Set<String> WITHOUT_DEFAULT =
       Set.of(
-          "--bin --program --build --scenario --node --nodes-file --workload --availability --seeds --shard --svg --skip --update"
+          "--bin --program --build --scenario --node --nodes-file --workload --availability --seeds --shard --svg --skip --update --moves"
               .split(" "));
 
   @TempDir private Path directory;
@@ -49,6 +49,7 @@ class HelpTest {
         "analyze",
         "new",
         "learn",
+        "play",
         "bench",
         "maelstrom",
         "manual"
@@ -67,7 +68,8 @@ class HelpTest {
     assertThat(examples).hasSizeGreaterThanOrEqualTo(2);
     for (String example : examples) {
       String words = example.substring(example.indexOf("./glomers ") + 10).replaceAll(" -- .*", "");
-      assertThatCode(() -> all().parseArgs(words.split(" "))).doesNotThrowAnyException();
+      assertThatCode(() -> all().parseArgs(words.replaceAll("'.*'", "quoted").split(" ")))
+          .doesNotThrowAnyException();
     }
   }
 

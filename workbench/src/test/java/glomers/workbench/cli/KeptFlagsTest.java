@@ -45,6 +45,7 @@ class KeptFlagsTest {
       learn : --bin FILE --steps
       new : 3a DIR --from DIR
       new : crash DIR
+      play : DIR --puzzle 1 --moves end --open
       test simulate learn compare : --challenge crash
       bench : 3a 3b 3c --bin FILE --program DIR --growth --quick --json
       maelstrom : --leave-db-running --logging-json --dry-run

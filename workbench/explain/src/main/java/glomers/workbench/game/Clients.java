@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Makes the requests of a game's clients, and keeps what the nodes answer. Not thread-safe. */
 final class Clients {
-  private static final long FIRST_VALUE = 101;
+  static final long FIRST_VALUE = 101;
 
   private final Timeline timeline;
   private final List<Value> values = new ArrayList<>();

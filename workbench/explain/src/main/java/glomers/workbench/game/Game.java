@@ -194,6 +194,7 @@ public final class Game {
     table.makePerfect();
     table.pass(TWO_MINUTES, () -> false);
     endMove();
+    List<String> rescues = Rescues.in(timeline.rows(), links.arrows());
     List<Value> values = table.clients.values();
     boolean hadTimer = table.nodes.haveTimer();
     long sent = table.sentBetweenNodes();
@@ -204,8 +205,8 @@ public final class Game {
         hadTimer || table.nodes.haveTimer()
             ? Judge.Outlook.TIMER_LEFT
             : table.sentBetweenNodes() > sent ? Judge.Outlook.UNKNOWN : Judge.Outlook.NOTHING_LEFT;
-    verdict =
-        Optional.of(new Judge(values, table.clients::read, crashes, outlook).decide(rules.goal()));
+    Judge judge = new Judge(values, table.clients::read, crashes, outlook);
+    verdict = Optional.of(judge.decide(rules.goal(), rescues));
   }
 
   private void sendReads() {

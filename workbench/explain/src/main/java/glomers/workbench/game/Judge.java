@@ -33,12 +33,17 @@ record Judge(
     UNKNOWN
   }
 
-  Verdict decide(Rules.Goal goal) {
+  /**
+   * Judges the game.
+   *
+   * @param rescues how values still arrived after the end; told only if the player has not won
+   */
+  Verdict decide(Rules.Goal goal, List<String> rescues) {
     List<String> silent = Move.NODES.stream().filter(node -> reads.apply(node).isEmpty()).toList();
     if (!silent.isEmpty()) {
       return new Verdict(
           Result.NOT_JUDGED,
-          List.of(names(silent) + " did not answer the final read with a list of values."));
+          names(silent) + " did not answer the final read with a list of values.");
     }
     List<String> sentences = new ArrayList<>(missing());
     sentences.addAll(duplicates());
@@ -65,10 +70,22 @@ record Judge(
     } else if (isWon && goal == Rules.Goal.SURVIVORS_DISAGREE) {
       sentences.add(names(survivors()) + " did not crash, and yet they disagree.");
     }
-    if (!crashes.isEmpty()) {
-      sentences.add("You used a crash, which challenge 3c does not have.");
+    if (!isWon && goal != Rules.Goal.DUPLICATE) {
+      sentences.addAll(rescues);
     }
-    return new Verdict(isWon ? Result.WON : Result.NOT_WON, sentences);
+    return new Verdict(isWon ? Result.WON : Result.NOT_WON, sentences, caveats());
+  }
+
+  private List<String> caveats() {
+    List<String> caveats = new ArrayList<>();
+    if (outlook == Outlook.TIMER_LEFT && !missing().isEmpty()) {
+      caveats.add(
+          "The game stops here, and can't rule out that a timer could still deliver what is missing.");
+    }
+    if (!crashes.isEmpty()) {
+      caveats.add("Challenge 3c has no crashes, so a program for 3c need not survive one.");
+    }
+    return caveats;
   }
 
   private List<String> missing() {
@@ -79,18 +96,15 @@ record Judge(
         sentences.add(
             "%s acknowledged %s, but %s it after two minutes on a perfect network.%s"
                 .formatted(
-                    value.origin(), value.value(), subject(lacking, "lacks", "lack"), prospect()));
+                    value.origin(),
+                    value.value(),
+                    subject(lacking, "lacks", "lack"),
+                    outlook == Outlook.NOTHING_LEFT
+                        ? " No message and no timer is left, so it is lost."
+                        : ""));
       }
     }
     return sentences;
-  }
-
-  private String prospect() {
-    return switch (outlook) {
-      case NOTHING_LEFT -> " No message and no timer is left, so it is lost.";
-      case TIMER_LEFT -> " A timer could still deliver it.";
-      case UNKNOWN -> "";
-    };
   }
 
   private List<String> duplicates() {

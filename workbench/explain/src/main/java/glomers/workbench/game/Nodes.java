@@ -27,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 
 /**
  * The simulated nodes of a game. Reports to the timeline what their code changes, logs and throws.
@@ -41,6 +42,8 @@ final class Nodes implements NodeLog {
   private final Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
   private final Map<String, NodeFields> fields = new LinkedHashMap<>();
   private final Map<String, Life> lives = new LinkedHashMap<>();
+  private final Map<String, List<String>> stored =
+      new LinkedHashMap<>(); // the values in its fields
   private final Set<String> stale = new LinkedHashSet<>(); // they have run since their snapshot
   private final Set<String> exceptions = new LinkedHashSet<>();
   private String starting = "";
@@ -103,6 +106,7 @@ final class Nodes implements NodeLog {
   private void examine(String node, Runnable code) {
     if (timeline.isExamining() && stale.remove(node)) {
       fields.get(node).update(); // earlier events made these changes
+      updateStored(node);
     }
     code.run();
     // The fields are shown as they were before the game's own reads.
@@ -110,11 +114,26 @@ final class Nodes implements NodeLog {
       stale.add(node);
       return;
     }
-    for (NodeFields.Change change : fields.get(node).update()) {
+    List<NodeFields.Change> changes = fields.get(node).update();
+    if (!changes.isEmpty()) {
+      timeline.current().gains.addAll(updateStored(node));
+    }
+    for (NodeFields.Change change : changes) {
       timeline.add(Detail.Kind.CHANGE, change.text());
       timeline.current().matters |=
           !change.isOfCounters() && timeline.current().kind != Row.Kind.START;
     }
+  }
+
+  /** Looks for the game's values in a node's fields, and returns those that are new there. */
+  private List<String> updateStored(String node) {
+    List<String> now =
+        LongStream.range(Clients.FIRST_VALUE, Clients.FIRST_VALUE + Rules.FREE.values())
+            .filter(fields.get(node)::contain)
+            .mapToObj(Long::toString)
+            .toList();
+    List<String> before = stored.put(node, now);
+    return now.stream().filter(value -> before == null || !before.contains(value)).toList();
   }
 
   @Override
@@ -178,7 +197,9 @@ final class Nodes implements NodeLog {
                 counted.cancel();
                 timeline.begin(
                     Row.Kind.TIMER,
-                    (isTimeout ? "An RPC times out on " : "A timer fires on ") + node,
+                    isTimeout
+                        ? node + " has waited too long for a reply"
+                        : "A timer fires on " + node,
                     node);
                 examine(node, task);
               });
@@ -218,7 +239,11 @@ final class Nodes implements NodeLog {
 
     @Override
     public String stored() {
-      return delegate.stored();
+      String text = delegate.stored();
+      if (!text.isEmpty()) {
+        timeline.add(Detail.Kind.LOG, "reads " + text.lines().toList() + " from its disk");
+      }
+      return text;
     }
 
     @Override

@@ -29,6 +29,7 @@ public record Position(
    *
    * @param move the move, if this is its first row; otherwise empty
    * @param nodes the node on which the event happened, or the two ends of a link, or none
+   * @param gains the values that appear in the node's fields after the event, but not before
    */
   public record Row(
       Kind kind,
@@ -36,7 +37,8 @@ public record Position(
       List<String> nodes,
       String seconds,
       String title,
-      List<Detail> details) {
+      List<Detail> details,
+      List<String> gains) {
     /** What a row is about. */
     public enum Kind {
       START,
@@ -107,8 +109,16 @@ public record Position(
    */
   public record InFlight(String name, String src, String dest, String text, SourceLocation line) {}
 
-  /** How a game has ended, and why. */
-  public record Verdict(Result result, List<String> sentences) {}
+  /**
+   * How a game has ended, and why.
+   *
+   * @param caveats what the result does not prove about the program
+   */
+  public record Verdict(Result result, List<String> sentences, List<String> caveats) {
+    Verdict(Result result, String reason) {
+      this(result, List.of(reason), List.of());
+    }
+  }
 
   /** How a game has ended, from the player's point of view. */
   public enum Result {

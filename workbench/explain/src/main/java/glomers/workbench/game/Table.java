@@ -66,8 +66,7 @@ final class Table implements Cluster.Listener {
   }
 
   void crash(String node) {
-    timeline.begin(
-        Row.Kind.CRASH, node + " crashes, and restarts with its disk but without its memory", node);
+    timeline.begin(Row.Kind.CRASH, node + " crashes, loses its memory, and restarts", node);
     nodes.restart(node);
     setUp(node);
   }
@@ -193,7 +192,7 @@ final class Table implements Cluster.Listener {
 
   /** Ends the game early. The first reason counts. */
   void halt(Result result, String reason) {
-    halt = halt.or(() -> Optional.of(new Verdict(result, List.of(reason))));
+    halt = halt.or(() -> Optional.of(new Verdict(result, reason)));
     loop.stop();
   }
 

@@ -39,6 +39,7 @@ final class Timeline {
     private final List<String> nodes;
     private final long time;
     private final List<Detail> details = new ArrayList<>();
+    final List<String> gains = new ArrayList<>();
     String title;
     Event cause; // the event that sent the message which arrives here; otherwise null
     boolean matters; // whether it changed more than a counter, answered a client, or threw
@@ -114,7 +115,13 @@ final class Timeline {
         String seconds = Operation.seconds(event.time);
         rows.add(
             new Row(
-                event.kind, name, event.nodes, seconds, event.title, List.copyOf(event.details)));
+                event.kind,
+                name,
+                event.nodes,
+                seconds,
+                event.title,
+                List.copyOf(event.details),
+                List.copyOf(event.gains)));
         name = "";
       } else {
         markGap();
@@ -138,7 +145,14 @@ final class Timeline {
   private void markGap() {
     if (rows.isEmpty() || rows.get(rows.size() - 1).kind() != Row.Kind.OMITTED) {
       rows.add(
-          new Row(Row.Kind.OMITTED, "", List.of(), "", "Some events are not shown", List.of()));
+          new Row(
+              Row.Kind.OMITTED,
+              "",
+              List.of(),
+              "",
+              "Some events are not shown",
+              List.of(),
+              List.of()));
     }
   }
 

@@ -4,8 +4,10 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.text.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Follows the fields of a node's program, in the words of a trace, but without probes. It sees the
@@ -15,6 +17,7 @@ public final class NodeFields {
   private static final int MAX_CHARS = 400;
 
   private final NodeState state = new NodeState();
+  private final Set<String> changed = new LinkedHashSet<>(); // the fields that have ever changed
 
   /**
    * A change to one field.
@@ -35,11 +38,17 @@ public final class NodeFields {
     List<Change> changes = new ArrayList<>();
     for (Action action : state.detectChanges()) {
       if (action instanceof Action.Change it) {
+        changed.add(it.name());
         boolean isOfCounters = it.before().withoutCounters().equals(it.after().withoutCounters());
         changes.add(new Change(it.before().describeChange(it.name(), it.after()), isOfCounters));
       }
     }
     return changes;
+  }
+
+  /** Whether a number appears anywhere in the latest snapshot. */
+  public boolean contain(long number) {
+    return state.fields().values().stream().anyMatch(field -> field.has(number));
   }
 
   /** Returns the text of each field in the latest snapshot, without constants and plain locks. */
@@ -49,7 +58,10 @@ public final class NodeFields {
         .fields()
         .forEach(
             (name, field) -> {
-              boolean isConstant = field.form() == Snapshot.Form.LEAF && name.matches("[A-Z_\\d]+");
+              boolean isConstant =
+                  field.form() == Snapshot.Form.LEAF
+                      && name.matches("[A-Z_\\d]+")
+                      && !changed.contains(name);
               if (!isConstant && !field.text().equals("Object")) {
                 texts.put(name, Printable.text(field.text(), MAX_CHARS));
               }

@@ -75,14 +75,14 @@ class StormLapTest {
         }
 
         private void tell(Request<Tell> request) {
-          if (values.add(request.body().value()) && mistake.equals("all fast")) fast(request.body());
+          boolean isNew = values.add(request.body().value());
           switch (mistake) {
             case "echo" -> relay(request);
             case "reference" -> { if (request.src() != new String(next())) node.send(next(), request.body()); }
             case "more timers" -> node.every(Duration.ofMillis(200), () -> node.send(request.src(), request.body()));
             case "ring" -> node.send(next(), request.body()); case "wrong reply" -> node.reply(request, new Ask());
             case "ping-pong" -> node.send(request.src(), new Ask());
-            case "refills" -> pending.add(request.body()); default -> {}
+            case "refills" -> pending.add(request.body()); case "all fast" -> { if (isNew) fast(request.body()); } default -> {}
           }
         }
 

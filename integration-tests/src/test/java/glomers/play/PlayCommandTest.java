@@ -1,0 +1,53 @@
+package glomers.play;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.acceptance.CommandRun;
+import glomers.workbench.runner.Programs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PlayCommandTest {
+  private static final String POINTER = "The puzzles need no program of your own";
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          3b,--moves,give n0                                              | 0   | n0-n2    broadcast 101
+          3b,--moves,give n0; drop n0-n1; end                             | 1   | You win.
+          3c,--moves,give n0; drop n0-n1; deliver all,--,--relay,flood    | 0   | n2-n1    broadcast 101
+          3c,--moves,give n0; drop n0-n1; deliver all,--,--relay,origin   | 0   | flood = false
+          docs/mistakes/3b-echo,--moves,give n0; end                      | 2   | This game can't be judged.
+          3b,--moves,give n0; fly                                         | 254 | is not a move
+          --puzzle,8                                                      | 254 | --puzzle must be from 1 to 7
+          3b,--puzzle,1                                                   | 254 | either PROGRAM or --puzzle
+          docs/nodes/node.py                                              | 254 | The puzzles need no program
+          docs/exercises/src/main/java/glomers/exercises/service          | 254 | calls the service lin-kv
+          """)
+  void the_exit_status_says_how_the_game_stands(String arguments, int status, String text)
+      throws Exception {
+    CommandRun run = CommandRun.of(Programs.HOME, ("play," + arguments).split(",", -1));
+    assertThat(run.output()).contains(text);
+    assertThat(run.status()).isEqualTo(status);
+  }
+
+  @Test
+  void a_program_with_a_thread_is_refused_with_the_reason() throws Exception {
+    String source =
+        Files.readString(Programs.HOME.resolve("docs/mistakes/3c-three-tries/BroadcastNode.java"));
+    Files.writeString(
+        directory.resolve("BroadcastNode.java"),
+        source.replace("this.node = node;", "new Thread().start();"));
+    CommandRun run = CommandRun.of(directory, "play", ".");
+    assertThat(run.output()).contains("can't be simulated", "new Thread().start();", POINTER);
+    assertThat(run.status()).isEqualTo(254);
+  }
+}

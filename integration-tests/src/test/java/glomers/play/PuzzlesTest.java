@@ -1,0 +1,115 @@
+package glomers.play;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.acceptance.CommandRun;
+import glomers.workbench.play.PlayServer;
+import glomers.workbench.play.Puzzle;
+import glomers.workbench.runner.Programs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+class PuzzlesTest {
+  private static ServedGame game;
+
+  @BeforeAll
+  static void serve() throws Exception {
+    game = new ServedGame(PlayServer.start(Optional.empty()));
+  }
+
+  @AfterAll
+  static void stop() {
+    game.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, give n0; drop n0-n1, 3c-three-tries",
+    "2, give n0; cut n0-n1; wait; wait, 3c-origin",
+    "3, give n0; wait, 3c-origin",
+    "5, give n0; wait; give n0, 3c-batch",
+    "6, give n0; drop n0-n1; crash n0, 3c-flood",
+    "7, give n0; deliver all; deliver all; crash n1, crash-disk"
+  })
+  void the_shortest_win_needs_its_last_move_and_fails_against_the_cure(
+      int puzzle, String moves, String cure) throws Exception {
+    JsonNode won = game.play(moves + "; end", "&puzzle=" + puzzle);
+    assertThat(results(won)).containsExactly("WON", "NOT_WON");
+    assertThat(won.at("/games/1/name").asString()).isEqualTo(cure);
+    assertEndingFits(puzzle, won);
+    assertThat(moves.split(";", -1)).hasSize(Puzzle.ALL.get(puzzle - 1).shortest());
+    String shorter = moves.substring(0, moves.lastIndexOf(';'));
+    assertThat(results(game.play(shorter + "; end", "&puzzle=" + puzzle)))
+        .containsExactly("NOT_WON");
+  }
+
+  @Test
+  void the_puzzle_that_cannot_be_won_says_so_after_the_first_try() throws Exception {
+    assertThat(game.play("end", "&puzzle=4").get("isFinished").asBoolean()).isFalse();
+    JsonNode tried = game.play("give n0; drop n0-n1; cut n0-n2; wait; end", "&puzzle=4");
+    assertThat(results(tried)).containsExactly("NOT_WON");
+    assertEndingFits(4, tried);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1 | give n0; crash n0; end                 | 0 | Skipped, because this puzzle does not allow the move crash
+          1 | give n0; give n1                       | 0 | you may give only 1 value
+          1 | give n0; end                           | 0 | Hint:
+          1 | give n0; drop n0-n1; end               | 1 | Chapter 5 explains this
+          6 | give n0; crash n0; end                 | 0 | So the promise is broken, but the puzzle's goal is missed: n1 and n2, which did not crash, agree.
+          6 | crash n1; crash n2                     | 0 | this puzzle allows no further crash
+          7 | give n0; deliver all; crash n0; end    | 0 | this puzzle does not let the origin of a value crash
+          """)
+  void a_puzzle_has_only_its_own_moves_and_its_own_goal(
+      String puzzle, String moves, int status, String text) throws Exception {
+    CommandRun run = CommandRun.of(Programs.HOME, "play", "--puzzle", puzzle, "--moves", moves);
+    assertThat(run.output()).contains(text);
+    assertThat(run.status()).isEqualTo(status);
+  }
+
+  /** The ending quotes one line of the program, highlights an event, and names a real section. */
+  private static void assertEndingFits(int number, JsonNode data) throws Exception {
+    Puzzle.Ending ending = Puzzle.ALL.get(number - 1).ending();
+    assertThat(data.get("isFinished").asBoolean()).isTrue();
+    assertThat(data.at("/games/0/sources/0/text").asString())
+        .containsOnlyOnce(ending.code())
+        .contains(Puzzle.ALL.get(number - 1).methods());
+    assertThat(data.at("/games/0/position/rows").valueStream().map(PuzzlesTest::text))
+        .anyMatch(Pattern.compile(ending.event()).asPredicate());
+    try (Stream<Path> pages = Files.list(Programs.HOME.resolve("docs"))) {
+      String prefix = "%02d-".formatted(ending.chapter());
+      Path chapter =
+          pages
+              .filter(it -> it.getFileName().toString().startsWith(prefix))
+              .findFirst()
+              .orElseThrow();
+      assertThat(Files.readString(chapter)).contains("\n## " + ending.section() + "\n");
+    }
+  }
+
+  private static String text(JsonNode row) {
+    return row.get("title").asString()
+        + row.get("details")
+            .valueStream()
+            .map(it -> " " + it.get("text").asString())
+            .collect(Collectors.joining());
+  }
+
+  private static Stream<String> results(JsonNode data) {
+    return data.get("games").valueStream().map(it -> it.at("/position/verdict/result").asString());
+  }
+}
