@@ -105,6 +105,7 @@ class GameTest {
           retries rarely  | give n0; drop n0-n1; end           | WON        | perfect network. The game stops here, and can't rule out that a timer could still deliver
           retries rarely  | give n0; drop n0-n1; crash n0; end | WON        | so it is lost
           gossips         | give n0; drop n0-n1; end           | NOT_WON    | n2 got 101 from n0, in a message that was still in flight when you ended the game. n1 got 101 from n0, whose timer sent it at 0.100 s
+          gossips         | cut n0-n1; give n0; end            | NOT_WON    | exactly once
           answers late    | give n0; end                       | NOT_WON    | exactly once
           never answers   | give n0; drop n0-n1; end           | NOT_JUDGED | n0, n1 and n2 did not answer the final read
           forgets on read | give n0; deliver all; wait; end    | NOT_WON    | exactly once
