@@ -97,19 +97,6 @@ public record ClimbingProgram(
     return Files.createDirectories(directory().resolve("node-logs"));
   }
 
-  /** Opens the program's directory. If it has no Java source, the error names the other way. */
-  private JavaProject javaProject() throws UserException {
-    try {
-      return JavaProject.of(named.path());
-    } catch (ProgramException e) {
-      String other =
-          ". For a program in another language, name its executable file with --bin FILE. If that"
-              + " file must be built, add --build COMMAND";
-      throw UserException.badArgument(
-          e.getMessage() + (Files.isReadable(named.path()) ? other : ""));
-    }
-  }
-
   private Source javaSource(List<String> flags) throws UserException, IOException {
     List<String> args = named.args(nodeArgs);
     Optional<String> ours =
@@ -120,7 +107,7 @@ public record ClimbingProgram(
                 "This tests our %1$s program. To test your directory instead, use ./%1$s"
                     ::formatted);
     try {
-      JavaProject project = javaProject();
+      JavaProject project = JavaProject.of(named.path());
       // An edited part may accept other arguments than its jar, so the first step asks it.
       if (ours.isPresent() && !EditedPart.isEdited(named.path())) {
         Programs.checkArgs(SystemUnderTest.part(ours.get(), Path.of(""), args));
@@ -129,7 +116,10 @@ public record ClimbingProgram(
       return new ProjectSource(
           project, ProgramCompiler.ofThisJdk(), args, flags, ours, remark, logs);
     } catch (ProgramException e) {
-      throw UserException.badArgument(e.getMessage());
+      String advice =
+          ". For a program in another language, name its executable file with --bin FILE, and its build command with --build COMMAND";
+      boolean isForeign = e.getMessage().startsWith(JavaProject.NO_SOURCE);
+      throw UserException.badArgument(e.getMessage() + (isForeign ? advice : ""));
     }
   }
 }

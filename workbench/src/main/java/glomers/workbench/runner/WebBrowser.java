@@ -3,7 +3,6 @@ package glomers.workbench.runner;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -30,26 +29,19 @@ public final class WebBrowser {
     String command = command();
     int status = run(command, page);
     if (status != 0) {
-      String problem =
-          status == NOT_FOUND
-              ? "can't run '%s' to open the page".formatted(command)
-              : "'%s' exited with status %s".formatted(command, status);
-      System.err.println(
-          "glomers: %s. Open %s yourself, or set $%s to a browser."
-              .formatted(problem, page, VARIABLE));
+      String problem = status == NOT_FOUND ? "can't run '%s'" : "'%s' exited with status " + status;
+      String advice = ". Open %s yourself, or set $%s to a browser.".formatted(page, VARIABLE);
+      System.err.println("glomers: " + problem.formatted(command) + advice);
     }
   }
 
   /** Returns the command's exit status, or 0 if it is still running. */
   private static int run(String command, String page) {
     // The shell splits a command into arguments, which would break a path with spaces.
-    List<String> arguments =
-        new File(command).isFile()
-            ? List.of(command, page)
-            : List.of("/bin/sh", "-c", command + " \"$1\"", "sh", page);
+    String script = new File(command).isFile() ? "\"$0\" \"$1\"" : command + " \"$1\"";
     try {
       Process browser =
-          new ProcessBuilder(arguments)
+          new ProcessBuilder("/bin/sh", "-c", script, command, page)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();

@@ -208,10 +208,7 @@ public final class Anomalies {
 
   private void add(String node, FindingKind kind, String text, List<Read> reads) {
     List<Long> times = reads.stream().map(read -> read.invocation().time()).toList();
-    OptionalLong repeated =
-        kind == FindingKind.DUPLICATE_IN_READ
-            ? reads.get(0).completion().reading().repeated()
-            : OptionalLong.empty();
+    OptionalLong repeated = reads.get(0).completion().reading().repeated();
     Finding finding = new Finding(kind, Optional.of(node), text);
     listener.accept(finding.about(new Finding.Reads(times, repeated)));
   }

@@ -29,7 +29,7 @@ public record Finding(
    * Reads on the finding's node; none if the finding does not identify its messages.
    *
    * @param times when each read was invoked, in nanoseconds since the operations began
-   * @param repeated the value that a read lists twice, if the finding is about that
+   * @param repeated a value that the first of these reads lists twice
    */
   public record Reads(List<Long> times, OptionalLong repeated) implements Subject {}
 

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * @param directory the directory, as the user named it
  */
 public record JavaProject(Path directory) {
+  /** How the error about a directory without Java files begins. */
+  public static final String NO_SOURCE = "there is no Java source in ";
+
   private static final String SOURCES = "src/main/java";
 
   /**
@@ -103,8 +106,7 @@ public record JavaProject(Path directory) {
       found = find(directory, 1);
     }
     if (found.isEmpty()) {
-      throw new ProgramException(
-          "there is no Java source in " + sources + " or directly in " + directory);
+      throw new ProgramException(NO_SOURCE + sources + " or directly in " + directory);
     }
     return found;
   }

@@ -303,23 +303,19 @@ final class Watchers implements Cluster.Listener {
     waiting.sent(node, packet);
     phase.sent(node, packet);
     if (nodes.contains(packet.dest())) {
-      notifySentToNode(node, packet.from(node));
+      long now = loop.now();
+      Packet real = packet.from(node); // on the link that it takes, whichever src the node wrote
+      SentMessage sent = messages.sent(real, now);
+      for (int i = 0; i < added.size(); i++) {
+        added.get(i).sentToNode(node, real, sent, now);
+      }
+      storms.sentToNode(node, real, sent, now);
+      endless.sentToNode(node, real, sent, now);
+      intervals.sentToNode(node, real, sent, now);
+      phase.sentToNode(node, real, sent, now);
     } else if (NodeNames.isService(packet.dest())) {
       storms.sentToService(node, packet, loop.now());
     }
-  }
-
-  /** Counts a message on the link that it really takes, whichever {@code src} the node wrote. */
-  private void notifySentToNode(String node, Packet packet) {
-    long now = loop.now();
-    SentMessage sent = messages.sent(packet, now);
-    for (int i = 0; i < added.size(); i++) {
-      added.get(i).sentToNode(node, packet, sent, now);
-    }
-    storms.sentToNode(node, packet, sent, now);
-    endless.sentToNode(node, packet, sent, now);
-    intervals.sentToNode(node, packet, sent, now);
-    phase.sentToNode(node, packet, sent, now);
   }
 
   /** Records a finding about a node or one of its messages, and aborts the run if it is fatal. */

@@ -4,14 +4,12 @@ import glomers.workbench.guard.Orders;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * Detects a lookup that has missed because its key is compared by identity. Snapshots show only an
@@ -31,74 +29,62 @@ final class MissedKeys {
    * @param arguments the receiver, followed by the call's arguments
    */
   static Optional<Action> find(String call, Object[] arguments, Object result) {
-    if (arguments.length < 2 || !isSearchable(arguments[0]) || arguments[1] == null) {
+    if (arguments.length < 2 || arguments[1] == null) {
       return Optional.empty();
     }
     Object receiver = arguments[0];
-    Object key =
-        call.equals("removeAll") && isSearchable(arguments[1])
-            ? keysOf(arguments[1]).map(Object.class::cast).findFirst().orElse("")
-            : arguments[1];
-    boolean isKeyed = receiver instanceof Set || receiver instanceof Map;
+    Collection<?> keys = keysOf(receiver);
+    Object key = call.equals("removeAll") ? first(keysOf(arguments[1])) : arguments[1];
+    boolean isHashed = receiver instanceof Set || receiver instanceof Map;
     boolean hasMissed =
         switch (call) {
           case "contains", "containsKey", "removeAll" -> Boolean.FALSE.equals(result);
-          case "get", "remove" ->
-              receiver instanceof Map ? result == null : Boolean.FALSE.equals(result);
-          case "getOrDefault" -> result == arguments[2] && !holds(receiver, key);
-          case "indexOf" -> Objects.equals(-1, result);
+          case "get", "remove" -> Objects.equals(result, receiver instanceof Map ? null : false);
+          case "getOrDefault" -> result == arguments[2] && keys.stream().noneMatch(it -> it == key);
           // Such a call has missed an equal key if it has inserted its own.
           case "add", "put", "putIfAbsent", "compute", "computeIfAbsent", "merge" ->
-              isKeyed && holds(receiver, key);
+              isHashed && keys.stream().anyMatch(it -> it == key);
           default -> false;
         };
-    boolean isHashed = isKeyed && !(receiver instanceof CopyOnWriteArraySet);
-    List<String> inherited = hasMissed ? inherited(key.getClass(), isHashed) : List.of();
-    if (inherited.isEmpty() || !holdsTwin(receiver, key)) {
+    String methods = hasMissed ? inherited(key.getClass(), isHashed) : "";
+    if (methods.isEmpty() || !holdsTwin(keys, key)) {
       return Optional.empty();
     }
     String text = "%s uses Object's %s, so %s misses a key with equal fields";
     String type = SnapshotCopier.nameOf(key.getClass());
-    return Optional.of(
-        new Action.MissedKey(text.formatted(type, String.join(" and ", inherited), call)));
+    return Optional.of(new Action.MissedKey(text.formatted(type, methods, call)));
   }
 
-  /** Returns the methods that a lookup needs, and that a class does not override. */
-  private static List<String> inherited(Class<?> type, boolean isHashed) {
+  /** Names the methods that a lookup needs, and that a class does not override. */
+  private static String inherited(Class<?> type, boolean isHashed) {
     return Arrays.stream(type.getMethods())
         .filter(method -> BY_IDENTITY.contains(method.getDeclaringClass()))
         .map(Method::getName)
         .filter(name -> name.equals("equals") || (isHashed && name.equals("hashCode")))
         .sorted()
-        .toList();
+        .collect(Collectors.joining(" and "));
   }
 
-  /** Whether this is one of the JDK's collections or maps, and does not want identity. */
-  private static boolean isSearchable(Object receiver) {
-    return (receiver instanceof Collection || receiver instanceof Map)
-        && receiver.getClass().getClassLoader() == null
-        && !(receiver instanceof IdentityHashMap);
+  /** Returns no keys for a class of the program, because its code must not run. */
+  private static Collection<?> keysOf(Object object) {
+    Object known = object == null || object.getClass().getClassLoader() != null ? null : object;
+    return known instanceof Map<?, ?> map
+        ? map.keySet()
+        : known instanceof Collection<?> all ? all : List.of();
   }
 
-  private static Stream<?> keysOf(Object container) {
-    Collection<?> keys =
-        container instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) container;
-    return keys.stream().filter(Objects::nonNull);
-  }
-
-  private static boolean holds(Object container, Object key) {
-    return keysOf(container).anyMatch(it -> it == key);
+  private static Object first(Collection<?> keys) {
+    return keys.isEmpty() ? "" : Objects.requireNonNullElse(keys.iterator().next(), "");
   }
 
   /** Whether the keys include another object with the class and the fields of {@code key}. */
-  private static boolean holdsTwin(Object container, Object key) {
+  private static boolean holdsTwin(Collection<?> keys, Object key) {
     Snapshot wanted = snapshot(key);
     return !wanted.parts().isEmpty()
         && wanted.isComplete()
-        && keysOf(container)
+        && keys.stream()
             .limit(MAX_COMPARED)
-            .anyMatch(
-                it -> it != key && it.getClass() == key.getClass() && snapshot(it).equals(wanted));
+            .anyMatch(it -> it != key && snapshot(it).equals(wanted));
   }
 
   private static Snapshot snapshot(Object key) {

@@ -26,6 +26,9 @@ record StormLap(Effect first, List<Effect> causes, Effect last) {
   /** Messages that keep this interval are too rare for a storm. */
   private static final long CALM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  private static final List<Class<? extends Action>> ACTS =
+      List.of(Action.Change.class, Action.SetTimer.class, Action.Send.class);
+
   /**
    * Finds a lap by walking backwards from the storm's latest messages. An early lap may be a proper
    * relay. Returns empty if the message is still rare when the recording ends, because then the
@@ -149,10 +152,7 @@ record StormLap(Effect first, List<Effect> causes, Effect last) {
         .skip(run.effects().size() / 2)
         .filter(it -> it.node().equals(last.node()) && it.event().kind() == Kind.MESSAGE)
         .filter(it -> it.event().packet().orElseThrow().type().equals(last.packet().type()))
-        .anyMatch(
-            it ->
-                it.is(Action.Change.class)
-                    || it.is(Action.SetTimer.class)
-                    || (it.is(Action.Send.class) && !it.packet().isReply()));
+        .filter(it -> !it.is(Action.Send.class) || !it.packet().isReply())
+        .anyMatch(it -> ACTS.stream().anyMatch(it::is));
   }
 }

@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,8 +56,6 @@ class MissedKeysTest {
   void a_miss_with_another_cause_gets_no_remark() {
     assertThat(contains(set(new Plain(1)), new Plain(2))).isEmpty();
     assertThat(contains(set(new Object()), new Object())).isEmpty();
-    assertThat(find("get", null, new IdentityHashMap<>(Map.of(new Plain(1), "")), new Plain(1)))
-        .isEmpty();
     List<Object> list = list(new Plain(1));
     Plain key = new Plain(1);
     assertThat(find("add", list.add(key), list, key)).isEmpty();

@@ -113,10 +113,8 @@ public record StepReport(Step step, StepResult result, long millis) {
     String limit =
         "this step ran only %s of its %s seeds, because your nodes had already sent over %s messages"
             .formatted(seeds - omittedSeeds(), seeds, ScenarioCheck.MAX_MESSAGES);
-    return Stream.concat(
-            remarks().stream().map(Finding::message),
-            Stream.of(limit).filter(any -> omittedSeeds() > 0))
-        .toList();
+    Stream<String> texts = remarks().stream().map(Finding::message);
+    return (omittedSeeds() > 0 ? Stream.concat(texts, Stream.of(limit)) : texts).toList();
   }
 
   /** The same report without some remarks. */

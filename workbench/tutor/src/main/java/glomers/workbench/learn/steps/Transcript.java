@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * An excerpt of a run's messages, as lines for people. It can stop the run at a message of some
@@ -29,9 +28,7 @@ final class Transcript implements Journal {
   /** How many messages with a value are shown from clients, and how many from nodes. */
   private static final int MAX_CARRIERS = 3;
 
-  /** Limits the messages that are searched for a value, in number and in total size. */
-  private static final int MAX_SEARCHED = 10_000;
-
+  /** How much of a run is searched for a value. Each message counts as at least 100 bytes. */
   private static final long MAX_SEARCHED_BYTES = 2 << 20;
 
   private final Map<Integer, Entry> ends = new TreeMap<>(); // the first and the last, by position
@@ -83,8 +80,8 @@ final class Transcript implements Journal {
       if (count - MOST_LAST >= MOST_FIRST) {
         ends.remove(count - MOST_LAST);
       }
-      bytes += packet.heldBytes();
-      if (count < MAX_SEARCHED && bytes < MAX_SEARCHED_BYTES) {
+      bytes += Math.max(100, packet.heldBytes());
+      if (bytes < MAX_SEARCHED_BYTES) {
         searched.add(entry);
       }
       boolean isRequest = NodeNames.isClient(packet.src());
@@ -103,15 +100,11 @@ final class Transcript implements Journal {
   List<String> lines(Finding finding) {
     Map<Integer, Item> shown = new TreeMap<>();
     ends.forEach((position, entry) -> shown.put(position, item(position, entry)));
-    List<Item> named =
-        Exchange.of(finding, exchanges.values(), began)
-            .flatMap(it -> it.items.stream().limit(MOST_LAST))
-            .toList();
-    named.forEach(item -> shown.put(item.position, item));
+    Exchange.of(finding, exchanges.values(), began)
+        .flatMap(it -> it.items.stream().limit(MOST_LAST))
+        .forEach(item -> shown.put(item.position, item));
     if (finding.subject() instanceof Finding.Reads reads && reads.repeated().isPresent()) {
-      int end = named.stream().mapToInt(Item::position).max().orElse(count);
-      carriers(reads.repeated().getAsLong(), finding.node().orElseThrow(), end)
-          .forEach(item -> shown.put(item.position, item));
+      addCarriers(reads.repeated().getAsLong(), finding.node().orElse(""), shown);
     }
     Set<Long> ids = new HashSet<>();
     List<String> lines = new ArrayList<>();
@@ -126,22 +119,19 @@ final class Transcript implements Journal {
     return lines;
   }
 
-  /** Returns the first messages that brought a value to a node, before the position {@code end}. */
-  private List<Item> carriers(long value, String node, int end) {
+  /** Adds the first messages that brought a value to a node, both from clients and from nodes. */
+  private void addCarriers(long value, String node, Map<Integer, Item> shown) {
     Pattern number = Pattern.compile("(?<![\\w.-])" + value + "(?![\\w.])");
-    List<Item> ofClients = new ArrayList<>();
-    List<Item> ofNodes = new ArrayList<>();
-    for (int i = 0; i < Math.min(end, searched.size()); i++) {
-      Entry entry = searched.get(i);
-      List<Item> found = NodeNames.isClient(entry.packet().src()) ? ofClients : ofNodes;
-      if (found.size() < MAX_CARRIERS
-          && entry.packet().dest().equals(node)
-          && entry.lostBy().isEmpty()
-          && number.matcher(entry.packet().payload().toString()).find()) {
-        found.add(item(i, entry));
+    Map<Boolean, Integer> counts = new TreeMap<>();
+    for (int i = 0; i < searched.size(); i++) {
+      Packet packet = searched.get(i).packet();
+      if (packet.dest().equals(node)
+          && searched.get(i).lostBy().isEmpty()
+          && number.matcher(packet.payload().toString()).find()
+          && counts.merge(NodeNames.isClient(packet.src()), 1, Integer::sum) <= MAX_CARRIERS) {
+        shown.put(i, item(i, searched.get(i)));
       }
     }
-    return Stream.concat(ofClients.stream(), ofNodes.stream()).toList();
   }
 
   private static Item item(int position, Entry entry) {

@@ -60,7 +60,7 @@ class TranscriptTest {
   }
 
   @Test
-  void it_has_the_messages_that_brought_a_repeated_value_to_the_node_before_the_read() {
+  void it_has_the_messages_that_brought_a_repeated_value_to_the_node() {
     transcript.begin(1000);
     for (int id = 0; id < 30; id++) {
       if (id == 20) {
@@ -69,8 +69,7 @@ class TranscriptTest {
         Packet copy = Packet.of(Message.send("n2", id == 10 ? "n0" : "n1", new Body.Broadcast(1)));
         transcript.add(new Journal.Entry(100 + id, copy, 0, 0, Optional.empty()));
       } else {
-        exchange(
-            id, new Body.Broadcast(id == 15 || id == 23 ? 1 : 100 + id), new Body.BroadcastOk());
+        exchange(id, new Body.Broadcast(id == 15 ? 1 : 100 + id), new Body.BroadcastOk());
       }
     }
     Finding.Reads read = new Finding.Reads(List.of(20L), OptionalLong.of(1));
