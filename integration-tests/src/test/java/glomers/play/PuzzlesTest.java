@@ -47,7 +47,6 @@ class PuzzlesTest {
     assertThat(results(won)).containsExactly("WON", "NOT_WON");
     assertThat(won.at("/games/1/name").asString()).isEqualTo(cure);
     assertEndingFits(puzzle, won);
-    assertThat(moves.split(";", -1)).hasSize(Puzzle.ALL.get(puzzle - 1).shortest());
     String shorter = moves.substring(0, moves.lastIndexOf(';'));
     assertThat(results(game.play(shorter + "; end", "&puzzle=" + puzzle)))
         .containsExactly("NOT_WON");

@@ -8,7 +8,6 @@ import glomers.workbench.runner.UserException;
 import glomers.workbench.text.Lines;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Plays one list of moves, and prints the game for a terminal. */
 public final class GameText {
@@ -18,14 +17,8 @@ public final class GameText {
 
   /** Prints a puzzle's game, and returns the exit status. */
   public static int print(Puzzle puzzle, List<Move> moves) throws UserException {
-    say(
-        "Puzzle "
-            + (Puzzle.ALL.indexOf(puzzle) + 1)
-            + ": "
-            + puzzle.title()
-            + " ("
-            + puzzle.program()
-            + ")");
+    int number = Puzzle.ALL.indexOf(puzzle) + 1;
+    say("Puzzle %s: %s (%s)".formatted(number, puzzle.title(), puzzle.program()));
     say("Goal: " + puzzle.goal() + "\n");
     Position position = print(Opponent.ours().get(puzzle.program()), puzzle.rules(), moves);
     Puzzle.Ending ending = puzzle.ending();
@@ -55,13 +48,10 @@ public final class GameText {
     }
     lines.forEach(System.out::println);
     position.exceptions().forEach(GameText::say);
-    Optional<Position.Verdict> verdict = position.verdict();
-    say(
-        verdict
-            .map(it -> headline(it.result()))
-            .orElse("The game goes on. Add the move end to see who has won."));
-    verdict.ifPresent(it -> it.sentences().forEach(GameText::say));
-    verdict.ifPresent(it -> it.caveats().forEach(GameText::say));
+    position
+        .verdict()
+        .ifPresentOrElse(
+            GameText::say, () -> say("The game goes on. Add the move end to see who has won."));
     return position;
   }
 
@@ -96,17 +86,14 @@ public final class GameText {
     }
   }
 
-  static String headline(Result result) {
-    return switch (result) {
-      case WON -> "You win.";
-      case NOT_WON -> "You have not won.";
-      case NOT_JUDGED -> "This game can't be judged.";
-      case REFUSED -> "The game can't run this program.";
-    };
-  }
-
   private static int status(Position position) {
     return position.hasResult(Result.WON) ? 1 : position.hasResult(Result.NOT_JUDGED) ? 2 : 0;
+  }
+
+  private static void say(Position.Verdict verdict) {
+    say(verdict.result().headline);
+    verdict.sentences().forEach(GameText::say);
+    verdict.caveats().forEach(GameText::say);
   }
 
   private static void say(String text) {

@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A program to play against, which is loaded again whenever its source changes. Not thread-safe.
@@ -27,8 +26,7 @@ import java.util.stream.Stream;
 public final class Opponent {
 
   /** A game in which a program has the chance to call a service. */
-  private static final List<Move> TRIAL =
-      List.of(Move.parse("give n0").orElseThrow(), Move.parse("wait").orElseThrow());
+  private static final List<Move> TRIAL = Move.parseAll("give n0; wait");
 
   final String name;
   final String idea; // what it does, in words that follow its name
@@ -49,31 +47,15 @@ public final class Opponent {
   /** Returns the programs of the puzzles, by name and in the order of their first appearance. */
   static Map<String, Opponent> ours() {
     Map<String, Opponent> all = new LinkedHashMap<>();
-    Stream.of(
-            solution("3b", "sends once"),
-            mistake("3c-three-tries", "mistakes/3c-three-tries", "tries three times"),
-            solution("3c-origin", "tries until it gets a reply"),
-            mistake(
-                "3c-duplicate-on-retry",
-                "mistakes/3c-duplicate-on-retry",
-                "retries after a timeout"),
-            mistake("3c-outbox", "practice", "empties an outbox"),
-            solution("3c-batch", "sends batches"),
-            solution("3c-flood", "relays each new value"),
-            solution("crash-disk", "writes to a disk"))
-        .forEach(it -> all.put(it.name, it));
+    for (Puzzle.Program it : Puzzle.PROGRAMS) {
+      Path path = Programs.HOME.resolve(it.directory());
+      NamedProgram program =
+          OurProgram.named(it.name())
+              .<NamedProgram>map(NamedProgram.Ours::new)
+              .orElseGet(() -> new NamedProgram.Project(path, Optional.empty(), Optional.empty()));
+      all.put(it.name(), new Opponent(it.name(), it.idea(), program, List.of()));
+    }
     return all;
-  }
-
-  private static Opponent solution(String name, String idea) {
-    return new Opponent(
-        name, idea, new NamedProgram.Ours(OurProgram.named(name).orElseThrow()), List.of());
-  }
-
-  private static Opponent mistake(String name, String directory, String idea) {
-    Path path = Programs.HOME.resolve("docs").resolve(directory);
-    NamedProgram program = new NamedProgram.Project(path, Optional.empty(), Optional.empty());
-    return new Opponent(name, idea, program, List.of());
   }
 
   /**

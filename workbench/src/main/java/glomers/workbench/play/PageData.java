@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Answers the page's question: what is the position after these moves? {@code types.js} describes
@@ -81,16 +80,15 @@ final class PageData {
 
   /** Returns the number of the puzzle that is asked for, or 0 for the free game. */
   private int puzzleNumber(String asked, List<String> errors) {
-    int fallback = own.isPresent() ? 0 : 1;
-    int number =
-        IntStream.rangeClosed(1, Puzzle.ALL.size())
-            .filter(it -> Integer.toString(it).equals(asked))
-            .findFirst()
-            .orElse(0);
-    if (asked != null && number == 0) {
+    for (int number = 1; number <= Puzzle.ALL.size(); number++) {
+      if (Integer.toString(number).equals(asked)) {
+        return number;
+      }
+    }
+    if (asked != null) {
       errors.add("There is no puzzle '" + asked + "'.");
     }
-    return number == 0 ? fallback : number;
+    return own.isPresent() ? 0 : 1;
   }
 
   private static Map<String, Object> game(Opponent opponent, Position position) {
@@ -103,7 +101,7 @@ final class PageData {
         opponent.sources().stream()
             .map(it -> Map.of("file", it.path().getFileName().toString(), "text", it.text()))
             .toList());
-    game.put("headline", position.verdict().map(it -> GameText.headline(it.result())));
+    game.put("headline", position.verdict().map(it -> it.result().headline));
     game.put("position", position);
     return game;
   }

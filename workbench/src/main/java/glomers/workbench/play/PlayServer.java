@@ -33,22 +33,22 @@ public final class PlayServer implements AutoCloseable {
   private static final Pattern LOOPBACK =
       Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost|\\[::1])(:\\d+)?");
 
-  /** All that can be requested besides a game, as resources. The last two belong to all pages. */
-  private static final List<String> FILES =
-      List.of(
-          "play/index.html",
-          "play/play.css",
-          "play/play.js",
-          "play/board.js",
-          "play/diagram.js",
-          "play/ending.js",
-          "play/listing.js",
-          "page/dom.js",
-          "page/base.css");
+  /** The files that belong to all pages. The page's own are in this class's package. */
+  private static final List<String> SHARED = List.of("dom.js", "base.css");
+
+  private static final Map<String, String> HEADERS =
+      Map.of(
+          "Content-Security-Policy",
+          "default-src 'self'; img-src data:; frame-ancestors 'none'",
+          "X-Content-Type-Options",
+          "nosniff",
+          "Referrer-Policy",
+          "no-referrer",
+          "Cache-Control",
+          "no-store");
 
   private static final Map<String, String> TYPES =
       Map.of("html", "text/html", "css", "text/css", "js", "text/javascript");
-  private static final String TEXT = "text/plain";
 
   private final HttpServer server;
   // With the default of one thread, a connection that stalls would block all others.
@@ -58,7 +58,7 @@ public final class PlayServer implements AutoCloseable {
 
   private record Response(int status, String type, byte[] body) {
     static Response error(int status, String text) {
-      return new Response(status, TEXT, (text + "\n").getBytes(UTF_8));
+      return new Response(status, "text/plain", (text + "\n").getBytes(UTF_8));
     }
   }
 
@@ -91,14 +91,7 @@ public final class PlayServer implements AutoCloseable {
     try (exchange) {
       Response response = respond(exchange);
       exchange.getResponseHeaders().set("Content-Type", response.type + "; charset=utf-8");
-      exchange
-          .getResponseHeaders()
-          .set(
-              "Content-Security-Policy",
-              "default-src 'self'; img-src data:; frame-ancestors 'none'");
-      exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-      exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
-      exchange.getResponseHeaders().set("Cache-Control", "no-store");
+      HEADERS.forEach(exchange.getResponseHeaders()::set);
       boolean hasBody = !exchange.getRequestMethod().equals("HEAD");
       exchange.sendResponseHeaders(response.status, hasBody ? response.body.length : -1);
       exchange.getResponseBody().write(hasBody ? response.body : new byte[0]);
@@ -115,21 +108,18 @@ public final class PlayServer implements AutoCloseable {
       return Response.error(
           403,
           "Open the whole address that the command play has printed. It changes with each start.");
-    } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
-      return Response.error(405, "This server answers only GET requests.");
     }
     String name = path.equals(root) ? "index.html" : path.substring(root.length());
     return name.equals("game") ? game(exchange.getRequestURI().getRawQuery()) : file(name);
   }
 
   private static Response file(String name) throws IOException {
-    Optional<String> file = FILES.stream().filter(it -> it.endsWith("/" + name)).findFirst();
-    if (file.isEmpty()) {
-      return Response.error(404, "There is no such page.");
-    }
-    try (InputStream in =
-        PlayServer.class.getResourceAsStream("/glomers/workbench/" + file.get())) {
-      return new Response(200, TYPES.get(name.substring(name.indexOf('.') + 1)), in.readAllBytes());
+    String type = name.matches("[a-z]+\\.[a-z]+") ? TYPES.get(name.split("\\.", -1)[1]) : null;
+    String path = SHARED.contains(name) ? "/glomers/workbench/page/" + name : name;
+    try (InputStream in = type == null ? null : PlayServer.class.getResourceAsStream(path)) {
+      return in == null
+          ? Response.error(404, "There is no such page.")
+          : new Response(200, type, in.readAllBytes());
     }
   }
 

@@ -12,7 +12,6 @@ import tools.jackson.databind.json.JsonMapper;
  * @param program the name of the {@link Opponent}
  * @param story what the program does, and what is at stake
  * @param methods a piece of the first line of each method that the page shows unfolded
- * @param shortest how many moves the shortest win has before {@code end}; 0 if nobody can win
  * @param cure the name of the opponent that survives the attack; empty if nobody can win
  */
 public record Puzzle(
@@ -23,14 +22,21 @@ public record Puzzle(
     String goal,
     String hint,
     List<String> methods,
-    int shortest,
     Ending ending,
     String cure) {
   /** The puzzles in order; the first has the number 1. */
-  public static final List<Puzzle> ALL =
-      List.of(
-          JsonMapper.shared()
-              .readValue(Puzzle.class.getResourceAsStream("puzzles.json"), Puzzle[].class));
+  public static final List<Puzzle> ALL = read("puzzles.json", Puzzle[].class);
+
+  /** The programs that the page offers, in the order of their first appearance. */
+  static final List<Program> PROGRAMS = read("programs.json", Program[].class);
+
+  /**
+   * A program that the page offers.
+   *
+   * @param directory where it is in the workbook; empty for one of our solutions
+   * @param idea what it does, in words that follow its name and "which"
+   */
+  record Program(String name, String directory, String idea) {}
 
   /**
    * What the player reads after a win.
@@ -51,6 +57,10 @@ public record Puzzle(
       int chapter,
       String section,
       String next) {}
+
+  private static <T> List<T> read(String name, Class<T[]> type) {
+    return List.of(JsonMapper.shared().readValue(Puzzle.class.getResourceAsStream(name), type));
+  }
 
   /** Whether the player has earned the ending: by a win, or by a try if nobody can win. */
   boolean isFinishedBy(Position position) {

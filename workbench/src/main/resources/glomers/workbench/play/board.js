@@ -48,16 +48,16 @@ function holdings({ read }, values) {
 }
 
 /** Says what the player might do next. */
-function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, rows }) {
+function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, rows }, /** @type {string[]} */ attacks) {
   const last = rows.findLast((row) => row.move !== "");
   if (last?.kind === "SKIPPED") {
     return `${last.move}: ${last.title}.`;
   } else if (values.length === 0) {
-    return "Your move. Start by giving a value to one of the nodes.";
+    return "Your move. Start by giving 101 to one of the nodes.";
   } else if (all.some(({ read }) => read !== null && new Set(read).size < read.length)) {
-    return "A node lists a value twice. End the game to see the verdict.";
+    return "A node has a duplicate. End the game to see the verdict.";
   }
-  return messages.length > 0 ? "The messages below wait for you. When your trap is set, end the game." : "Nothing is in flight. Wait for a timer, or end the game.";
+  return messages.length > 0 ? `The messages below wait for you to deliver ${attacks.includes("drop") ? "or drop " : ""}them. When your trap is set, end the game.` : "Nothing is in flight. When your trap is set, end the game.";
 }
 
 /**
@@ -78,11 +78,11 @@ export function controls(data, go) {
   return h(
     "div",
     {},
-    h("div", { class: "prompt" }, h("strong", {}, prompt(position)), back("undo", "Undo", data.moves.slice(0, -1)), back("restart", "Start again", [])),
+    h("div", { class: "prompt" }, h("strong", {}, prompt(position, attacks)), back("undo", "Undo", data.moves.slice(0, -1)), back("restart", "Start again", [])),
     h(
       "ul",
       { class: "actions" },
-      row(each("give"), left === 0 ? "You have no value left to give." : `A client gives ${101 + position.values.length} to that node (${left} left).`),
+      row(each("give"), left === 0 ? "You have nothing left to give." : `A client gives ${101 + position.values.length} to that node (${left} left).`),
       attacks.includes("crash") ? row(each("crash"), "It restarts at once, without its memory. Messages in flight stay.") : null,
       attacks.includes("cut") ? row(links, "A cut link loses messages both ways, even those in flight.") : null,
       row(["wait"], "Time passes until a timer sends something. Messages in flight stay."),

@@ -13,18 +13,19 @@ const PART_WAY = 0.72;
 /**
  * @param {Position} position
  * @param {number} game which of the page's games it is
- * @param {string} [cause] a regular expression for the events to highlight; without it, those in which a value still arrives after the end
+ * @param {string} [cause] a regular expression for the events to highlight; without it, those in which a node gets a value after the end, or reads its disk
  */
 export function diagram({ rows, arrows }, game, cause) {
   const end = rows.findIndex((row) => row.kind === "END");
   let clock = "";
   const items = rows.map((row, i) => {
     const text = [row.title, ...row.details.map((detail) => detail.text)].join(" ");
-    const isCause = cause === undefined ? end >= 0 && i > end && row.gains.length > 0 : new RegExp(cause).test(text);
+    const isRescue = end >= 0 && ((i > end && row.gains.length > 0) || (row.kind === "CRASH" && text.includes("from its disk")));
+    const mark = cause === undefined ? isRescue && "rescue" : new RegExp(cause).test(text) && "cause";
     const time = row.seconds === clock || row.seconds === "" ? null : h("span", { class: "clock" }, `${(clock = row.seconds)} s`);
     return h(
       "li",
-      { class: `is-${row.kind.toLowerCase()}${end >= 0 && i >= end ? " after-end" : ""}${isCause ? (cause === undefined ? " rescue" : " cause") : ""}` },
+      { class: `is-${row.kind.toLowerCase()}${end >= 0 && i >= end ? " after-end" : ""} ${mark || ""}` },
       h("p", {}, time, row.move === "" ? null : h("code", {}, row.move), " ", row.title),
       joined(row.details).map(({ kind, text: words, line }) => h("p", { class: `detail is-${kind.toLowerCase()}` }, `${words} `, lineLink(line, game))),
     );
@@ -81,7 +82,7 @@ function draw(rows, arrows, items, width, height) {
     } else if (kind === "CRASH") {
       shapes.push(cross(at, y, 8));
     } else if (kind === "CUT" || kind === "HEAL") {
-      shapes.push(shape("path", { class: `link is-${kind.toLowerCase()}`, d: `M${at},${y - 5}v10m0,-5H${x(nodes[1])}m0,-5v10` }));
+      shapes.push(shape("path", { class: `link is-${kind.toLowerCase()}`, d: `M${at},${y + 5}Q${(at + x(nodes[1])) / 2},${y - 17} ${x(nodes[1])},${y + 5}` }));
     }
     if (details.some((detail) => detail.kind === "OK")) {
       shapes.push(shape("text", { class: "ok-label", x: at - 7, y: y + 4 }, "ok"));

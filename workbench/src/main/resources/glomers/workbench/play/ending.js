@@ -30,13 +30,10 @@ export function hint(puzzle) {
 /** @type {(data: Data, go: Go) => HTMLElement} */
 export function ending(data, go) {
   const { puzzle, number, moves, isFinished } = data;
-  const [game, other] = data.games;
+  const [game] = data.games;
   const { verdict } = game.position;
   const told = isFinished ? (puzzle?.ending ?? null) : null;
   const headline = told === null ? game.headline : `${verdict?.result === "WON" ? "You win. " : ""}${told.lesson}.`;
-  const others = Object.entries(data.others).map(([against, idea]) =>
-    h("button", { id: `against-${against}`, "aria-pressed": String(against === other?.name), click: () => go({ against }) }, `${against}, which ${idea}`),
-  );
   const retry = [
     h("button", { id: "undo", class: told === null && "primary", click: () => go({ moves: moves.slice(0, -1) }) }, `Undo ${moves.at(-1) ?? ""}`),
     h("button", { id: "restart", click: () => go({ moves: [] }) }, "Start again"),
@@ -44,19 +41,20 @@ export function ending(data, go) {
   return h(
     "section",
     { class: `ending ${isFinished || verdict?.result === "WON" ? "finished" : ""}` },
-    h("p", { class: "note" }, puzzle === null ? `A free game against ${game.name}` : `Puzzle ${number}: ${puzzle.title}`, ". Your moves: ", h("code", {}, moves.join("; ")), told === null ? null : par(data)),
+    h("p", { class: "note" }, puzzle === null ? `A free game against ${game.name}` : `Puzzle ${number}: ${puzzle.title}`, ". Your moves: ", h("code", {}, moves.join("; "))),
     h("h2", { id: "heading", tabindex: -1 }, headline),
     h("p", { class: "said" }, reasons(data, 0)),
     told === null ? advice(data) : lesson(data, told, go),
     h("p", { class: "buttons" }, moves.length > 0 ? retry : null),
-    h("p", { class: "buttons others" }, "Play the same moves against:", others),
   );
 }
 
-/** Compares the length of a win with that of the shortest one. */
-function par(/** @type {Data} */ { puzzle, moves }) {
-  const [own, shortest] = [moves.indexOf("end"), puzzle?.shortest ?? 0];
-  return shortest === 0 ? "" : own <= shortest ? " No win is shorter." : ` Can you win with ${shortest} moves before the end, instead of ${own}?`;
+/** A button for each program that the same moves can be played against. @type {(data: Data, go: Go) => HTMLElement} */
+export function others(data, go) {
+  const buttons = Object.entries(data.others).map(([against, idea]) =>
+    h("button", { id: `against-${against}`, "aria-pressed": String(against === data.games[1]?.name), click: () => go({ against }) }, `${against}, which ${idea}`),
+  );
+  return h("p", { class: "buttons others" }, "Play the same moves against:", buttons);
 }
 
 /** What to try after a game that did not finish a puzzle. */
@@ -76,7 +74,7 @@ function lesson({ launcher, number, titles, puzzle, games: [game] }, told, go) {
   const next =
     number < titles.length
       ? h("button", { id: "next", class: "primary", click: () => go({ puzzle: number + 1, moves: [] }) }, `Next puzzle: ${titles[number]}`)
-      : h("p", {}, "Write one in chapter 5, and then run ", h("code", {}, `${launcher} play my-3c`), ". Until then, try every weapon on the last cure: ", h("code", {}, `${launcher} play crash-disk`));
+      : h("p", {}, prose(`Write one in chapter 5, and then run \`${launcher} play my-3c\`. Until then, try every weapon on the last cure: \`${launcher} play crash-disk\``));
   const hasCure = puzzle?.cure !== "";
   return h(
     "div",
@@ -87,7 +85,7 @@ function lesson({ launcher, number, titles, puzzle, games: [game] }, told, go) {
       {},
       h("h3", {}, hasCure ? "The cure" : "What this proves"),
       h("p", {}, prose(told.remedy), hasCure ? " Below, it faces your moves." : ""),
-      h("p", { class: "note" }, `Read on in chapter ${told.chapter}, "${told.section}": `, h("code", {}, `${launcher} manual ${told.chapter}`)),
+      h("p", { class: "note" }, prose(`Read on in chapter ${told.chapter}, "${told.section}": \`${launcher} manual ${told.chapter}\``)),
     ),
     h("div", {}, h("h3", {}, "What comes next"), h("p", {}, prose(told.next)), next),
   );

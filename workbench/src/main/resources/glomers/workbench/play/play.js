@@ -3,11 +3,14 @@
 import { controls, nodes } from "./board.js";
 import { diagram } from "./diagram.js";
 import { h, prose } from "./dom.js";
-import { ending, hint, outcome } from "./ending.js";
+import { ending, hint, others, outcome } from "./ending.js";
 import { listing } from "./listing.js";
 
 /** @import { Change, Data, Game } from "./types.js" */
 
+const FREE_STORY =
+  "You decide what happens to each message between these three nodes, and when time passes. " +
+  "After you change the program, reload this page, and your moves are played against the new version.";
 const FREE_GOAL = 'Make a node lack a value for which a client has heard "ok", or list a value twice.';
 
 const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -92,7 +95,7 @@ function header({ own, titles, number }) {
   /** @type {(puzzle: number, text: string) => HTMLElement} */
   const tab = (puzzle, text) =>
     h("button", { id: `puzzle-${puzzle}`, "aria-current": puzzle === number && "page", click: () => go({ puzzle, moves: [] }) }, text);
-  const puzzles = titles.map((title, i) => tab(i + 1, `${finished.has(i + 1) ? "✓" : `${i + 1}.`} ${title}`));
+  const puzzles = titles.map((title, i) => tab(i + 1, `${i + 1}. ${title}${finished.has(i + 1) ? " ✓" : ""}`));
   return h("header", {}, h("h1", {}, "You are the network"), h("nav", { "aria-label": "Games" }, own === "" ? null : tab(0, own), puzzles));
 }
 
@@ -100,18 +103,17 @@ function header({ own, titles, number }) {
 function playing(data) {
   const { puzzle, number, games } = data;
   const [game] = games;
-  const story = puzzle?.story ?? "You decide what happens to each message between these three nodes, and when time passes. After you change the program, reload this page, and your moves are played against the new version.";
   const task = h(
     "section",
     { class: "task" },
     h("h2", { id: "heading", tabindex: -1 }, puzzle === null ? `A free game against ${game.name}` : `Puzzle ${number}: ${puzzle.title}`),
-    h("p", {}, prose(story)),
+    h("p", {}, prose(puzzle?.story ?? FREE_STORY)),
     h("p", { class: "goal" }, h("strong", {}, "Your goal: "), puzzle?.goal ?? FREE_GOAL),
     puzzle === null ? null : hint(puzzle),
   );
   const history = h("div", { class: "follows", tabindex: 0, role: "region", "aria-label": "What has happened" }, diagram(game.position, 0));
   const world = h("section", { class: "world" }, h("h2", {}, "The nodes"), nodes(game.position), history);
-  return [h("div", { class: "columns playing" }, h("div", {}, task, controls(data, go)), world, code(data))];
+  return [h("div", { class: "columns playing" }, h("div", { class: "moves" }, task, controls(data, go)), world, code(data))];
 }
 
 /** @param {Data} data */
@@ -125,12 +127,12 @@ function ended(data) {
   };
   const left = side(0, `Your moves against ${puzzle === null ? first.name : "the puzzle's program"}`);
   if (second === undefined) {
-    return [ending(data, go), h("div", { class: "columns alone" }, left, code(data))];
+    return [ending(data, go), others(data, go), h("div", { class: "columns alone" }, left, code(data))];
   }
   const right = side(1, `The same moves against ${isFinished && second.name === puzzle?.cure ? "the cure, " : ""}${second.name}`);
   const summary = `Show the code of ${second.name}${second.isSolution ? ", which solves a task of the book" : ""}`;
   const fold = h("details", { id: "other-code" }, h("summary", {}, summary), listing(second, 1));
-  return [ending(data, go), h("div", { class: "columns" }, left, right, code(data), fold)];
+  return [ending(data, go), others(data, go), h("div", { class: "columns" }, left, right, code(data), fold)];
 }
 
 /** @param {Data} data */

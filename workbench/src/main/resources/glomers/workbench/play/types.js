@@ -14,7 +14,7 @@
  *     verdict: Verdict | null}} Position
  * @typedef {{name: string, isSolution: boolean, problem: string | null, sources: {file: string, text: string}[], headline: string | null, position: Position}} Game
  * @typedef {{lesson: string, cause: string, code: string, event: string, remedy: string, chapter: number, section: string, next: string}} Ending
- * @typedef {{title: string, story: string, goal: string, hint: string, methods: string[], shortest: number, ending: Ending, cure: string}} Puzzle
+ * @typedef {{title: string, story: string, goal: string, hint: string, methods: string[], ending: Ending, cure: string}} Puzzle
  * @typedef {{launcher: string, own: string, titles: string[], number: number, puzzle: Puzzle | null, isFinished: boolean,
  *     rules: {attacks: string[], values: number}, moves: string[], errors: string[], others: Record<string, string>, games: Game[]}} Data
  * @typedef {{puzzle?: number, moves?: string[], against?: string}} Change what differs in the next address

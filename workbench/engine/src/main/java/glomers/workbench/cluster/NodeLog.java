@@ -53,6 +53,14 @@ public interface NodeLog {
     code.run();
   }
 
+  /** Runs the task of a node's timer. */
+  default void fires(String node, Runnable task) {
+    task.run();
+  }
+
+  /** The running node does something with its disk. The words follow the node's name. */
+  default void usesDisk(Supplier<String> words) {}
+
   /** A node has crashed. */
   default void crashed(String node, long now) {
     add(node, now, "(crashed)");

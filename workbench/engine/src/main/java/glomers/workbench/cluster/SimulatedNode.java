@@ -241,17 +241,23 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
 
   @Override
   public String stored() {
-    return outputs.stored();
+    String text = outputs.stored();
+    if (!text.isEmpty()) {
+      logFile.usesDisk(() -> "reads " + text.lines().toList() + " from its disk");
+    }
+    return text;
   }
 
   @Override
   public void store(String line) {
     outputs.store(line);
+    logFile.usesDisk(() -> "appends \"" + line + "\" to its disk");
   }
 
   @Override
   public void sync() {
     outputs.sync();
+    logFile.usesDisk(() -> "syncs its disk");
   }
 
   @Override
@@ -287,7 +293,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
               + MAX_TIMERS
               + " timer tasks within 1 ms. A timer that reschedules itself needs a delay");
     } else {
-      task.run();
+      logFile.fires(id, task);
     }
   }
 

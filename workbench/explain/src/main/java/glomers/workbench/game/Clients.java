@@ -13,7 +13,8 @@ import java.util.Optional;
 
 /** Makes the requests of a game's clients, and keeps what the nodes answer. Not thread-safe. */
 final class Clients {
-  static final long FIRST_VALUE = 101;
+  /** The values that the player can give, in order. */
+  static final List<Long> VALUES = List.of(101L, 102L, 103L, 104L, 105L);
 
   private final Timeline timeline;
   private final List<Value> values = new ArrayList<>();
@@ -32,7 +33,7 @@ final class Clients {
   }
 
   long nextValue() {
-    return FIRST_VALUE + values.size();
+    return VALUES.get(values.size());
   }
 
   /** Returns the request to broadcast the next value. */
@@ -48,7 +49,7 @@ final class Clients {
     Body asked = request == null ? null : request.body();
     if (asked instanceof Body.Broadcast given && reply.type().equals("broadcast_ok")) {
       Value value = new Value(Long.toString(given.message()), request.dest(), true);
-      values.set((int) (given.message() - FIRST_VALUE), value);
+      values.set(VALUES.indexOf(given.message()), value);
       timeline.add(Detail.Kind.OK, "tells the client \"ok\" for " + value.value());
     } else if (asked instanceof Body.Read && reply.values().isPresent()) {
       reads.put(request.dest(), reply.values().get().stream().map(String::valueOf).toList());

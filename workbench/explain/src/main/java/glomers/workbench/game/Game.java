@@ -29,12 +29,9 @@ public final class Game {
   private static final long PEEK_NANOS = Scenario.seconds(1);
 
   private static final List<Move> CANDIDATES =
-      Move.split(
-              "give n0; give n1; give n2; crash n0; crash n1; crash n2; cut n0-n1; cut n0-n2; cut n1-n2;"
-                  + "heal n0-n1; heal n0-n2; heal n1-n2; deliver all; wait; end")
-          .stream()
-          .map(text -> Move.parse(text).orElseThrow())
-          .toList();
+      Move.parseAll(
+          "give n0; give n1; give n2; crash n0; crash n1; crash n2; deliver all; wait; end;"
+              + "cut n0-n1; cut n0-n2; cut n1-n2; heal n0-n1; heal n0-n2; heal n1-n2");
 
   private final ProgramGuard guard = new ProgramGuard();
   private final Rules rules;
@@ -92,7 +89,7 @@ public final class Game {
   }
 
   private Position abandon(String reason) {
-    table.halt(Result.NOT_JUDGED, reason + ".");
+    table.halt(reason + ".");
     endMove();
     return position();
   }
@@ -126,31 +123,33 @@ public final class Game {
     } else if (!rules.allows(move.kind())) {
       return Optional.of("this puzzle does not allow the move " + move.kind());
     }
-    List<Value> values = table.clients.values();
-    return switch (move.kind()) {
-      case GIVE ->
-          when(
-              values.size() == rules.values(),
-              "you may give only " + Phrases.count(rules.values(), "value"));
-      case DELIVER, DROP ->
-          when(links.find(move).isEmpty(), "the message " + move.target() + " is not in flight");
-      case DELIVER_ALL -> when(links.size() == 0, "no message is in flight");
-      case CUT -> when(links.isCut(move.node(), move.peer()), "that link is already cut");
-      case HEAL -> when(!links.isCut(move.node(), move.peer()), "that link is not cut");
-      case CRASH ->
-          when(crashes.size() == rules.crashes(), "this puzzle allows no further crash")
-              .or(
-                  () ->
-                      when(
-                          rules.protectsOrigins()
-                              && values.stream().anyMatch(it -> it.origin().equals(move.node())),
-                          "this puzzle does not let the origin of a value crash"));
-      case WAIT, END -> Optional.empty();
-    };
+    return Optional.ofNullable(obstacle(move));
   }
 
-  private static Optional<String> when(boolean applies, String objection) {
-    return applies ? Optional.of(objection) : Optional.empty();
+  /** Returns what in the position rules out a move that the rules allow; otherwise null. */
+  private String obstacle(Move move) {
+    List<String> origins = table.clients.values().stream().map(Value::origin).toList();
+    return switch (move.kind()) {
+      case GIVE ->
+          origins.size() < rules.values()
+              ? null
+              : "you may give only " + Phrases.count(rules.values(), "value");
+      case DELIVER, DROP ->
+          links.find(move).isPresent()
+              ? null
+              : "the message " + move.target() + " is not in flight";
+      case DELIVER_ALL -> links.size() > 0 ? null : "no message is in flight";
+      case CUT -> links.isCut(move.node(), move.peer()) ? "that link is already cut" : null;
+      case HEAL -> links.isCut(move.node(), move.peer()) ? null : "that link is not cut";
+      case CRASH -> {
+        if (crashes.size() == rules.crashes()) {
+          yield "this puzzle allows no further crash";
+        }
+        boolean isProtected = rules.protectsOrigins() && origins.contains(move.node());
+        yield isProtected ? "this puzzle does not let the origin of a value crash" : null;
+      }
+      case WAIT, END -> null;
+    };
   }
 
   private void apply(Move move) {
@@ -196,13 +195,14 @@ public final class Game {
     endMove();
     List<String> rescues = Rescues.in(timeline.rows(), links.arrows());
     List<Value> values = table.clients.values();
-    boolean hadTimer = table.nodes.haveTimer();
+    long timers = table.nodes.firedTimers();
     long sent = table.sentBetweenNodes();
     sendReads();
     table.pass(TWO_MINUTES, table.clients::haveAllReads);
+    table.nodes.drainTimers();
     // A read may itself start a repair, which comes too late for that read.
     Judge.Outlook outlook =
-        hadTimer || table.nodes.haveTimer()
+        table.nodes.firedTimers() > timers
             ? Judge.Outlook.TIMER_LEFT
             : table.sentBetweenNodes() > sent ? Judge.Outlook.UNKNOWN : Judge.Outlook.NOTHING_LEFT;
     Judge judge = new Judge(values, table.clients::read, crashes, outlook);

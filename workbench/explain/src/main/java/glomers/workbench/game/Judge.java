@@ -58,7 +58,7 @@ record Judge(
     if (values.isEmpty() && !isBroken) {
       sentences.add("You gave no value, so there was no promise to break.");
     } else if (!isBroken && values.stream().anyMatch(Value::isAcknowledged)) {
-      sentences.add("Every node lists each acknowledged value exactly once.");
+      sentences.add("In the end, every node lists each acknowledged value exactly once.");
     }
     values.stream()
         .filter(it -> !it.isAcknowledged())
@@ -71,7 +71,7 @@ record Judge(
       sentences.add(names(survivors()) + " did not crash, and yet they disagree.");
     }
     if (!isWon && goal != Rules.Goal.DUPLICATE) {
-      sentences.addAll(rescues);
+      sentences.addAll(isBroken ? sentences.size() : 0, rescues);
     }
     return new Verdict(isWon ? Result.WON : Result.NOT_WON, sentences, caveats());
   }

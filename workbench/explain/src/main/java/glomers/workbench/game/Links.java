@@ -76,13 +76,8 @@ final class Links {
     Packet packet = message.packet;
     Event event = timeline.begin(Row.Kind.ARRIVAL, "", packet.dest());
     if (timeline.isExamining()) {
-      event.title =
-          packet.dest()
-              + " receives "
-              + content(packet)
-              + " from "
-              + packet.src()
-              + answered(packet);
+      String what = content(packet) + " from " + packet.src() + answered(packet);
+      event.title = packet.dest() + " receives " + what;
       event.cause = message.sent;
     }
     end(message, false);

@@ -4,8 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * One move of the player, such as {@code drop n0-n1.2}. A message is named by its link and its
@@ -19,7 +17,6 @@ public record Move(Kind kind, String node, String peer, int position) {
   /** The nodes of every game. */
   public static final List<String> NODES = List.of("n0", "n1", "n2");
 
-  private static final Pattern TARGET = Pattern.compile(" (n\\d)(?:-(n\\d)(?:\\.(\\d+))?)?");
   private static final String NODE = " n[0-2]";
   private static final String LINK = " (n[0-2])-(?!\\1)n[0-2]";
   private static final String MESSAGE = LINK + "(\\.[1-9]\\d{0,5})?";
@@ -64,16 +61,23 @@ public record Move(Kind kind, String node, String peer, int position) {
     return Arrays.stream(Kind.values())
         .filter(kind -> text.matches(kind.syntax))
         .findFirst()
-        .map(kind -> of(kind, TARGET.matcher(text)));
+        .map(kind -> of(kind, text.substring(kind.word.length()).strip().split("[-.]", -1)));
   }
 
-  private static Move of(Kind kind, Matcher target) {
-    if (!target.find()) {
-      return new Move(kind, "", "", 1);
-    }
-    String peer = target.group(2) == null ? "" : target.group(2);
-    int position = target.group(3) == null ? 1 : Integer.parseInt(target.group(3));
-    return new Move(kind, target.group(1), peer, position);
+  private static Move of(Kind kind, String[] target) {
+    int position = target.length > 2 ? Integer.parseInt(target[2]) : 1;
+    return new Move(kind, target[0], target.length > 1 ? target[1] : "", position);
+  }
+
+  /**
+   * Parses a list of moves.
+   *
+   * @throws IllegalArgumentException with a message for the user, if a piece is not a move
+   */
+  public static List<Move> parseAll(String moves) {
+    return split(moves).stream()
+        .map(it -> parse(it).orElseThrow(() -> new IllegalArgumentException(unknown(it))))
+        .toList();
   }
 
   /** Returns the error message for a piece that is not a move. */

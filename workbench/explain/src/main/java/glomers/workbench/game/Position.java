@@ -122,11 +122,17 @@ public record Position(
 
   /** How a game has ended, from the player's point of view. */
   public enum Result {
-    WON,
-    NOT_WON,
-    NOT_JUDGED,
+    WON("You win."),
+    NOT_WON("You have not won."),
+    NOT_JUDGED("This game can't be judged."),
     /** The program needs something that the game does not offer. */
-    REFUSED
+    REFUSED("The game can't run this program.");
+
+    public final String headline;
+
+    Result(String headline) {
+      this.headline = headline;
+    }
   }
 
   Position with(List<Node> read, List<String> thrown, Optional<Verdict> end) {

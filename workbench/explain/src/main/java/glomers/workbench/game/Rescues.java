@@ -1,14 +1,16 @@
 package glomers.workbench.game;
 
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
+
 import glomers.workbench.game.Position.Arrow;
 import glomers.workbench.game.Position.Row;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Says how values reached nodes after the move {@code end}, which is why most attacks fail. */
 final class Rescues {
-  private static final int MAX_SENTENCES = 4;
+  private static final int MAX_SENTENCES = 3;
 
   private Rescues() {}
 
@@ -16,21 +18,15 @@ final class Rescues {
   static List<String> in(List<Row> rows, List<Arrow> arrows) {
     int end = rows.stream().map(Row::kind).toList().indexOf(Row.Kind.END);
     List<String> sentences = new ArrayList<>();
-    for (Arrow arrow : arrows) {
+    // What the program sent by itself after the end comes first, because the player did not see it.
+    for (Arrow arrow : arrows.stream().sorted(comparing(it -> it.sent() < end)).toList()) {
       if (arrow.ended() > end) {
         Row arrival = rows.get(arrow.ended());
-        List<String> values =
-            arrival.gains().stream()
-                .filter(it -> Pattern.compile("\\b" + it + "\\b").matcher(arrival.title()).find())
-                .toList();
+        List<String> words = List.of(arrival.title().split("\\W+", -1));
+        String values = arrival.gains().stream().filter(words::contains).collect(joining(" and "));
         if (!values.isEmpty()) {
-          sentences.add(
-              "%s got %s from %s, %s."
-                  .formatted(
-                      arrow.dest(),
-                      String.join(" and ", values),
-                      arrow.src(),
-                      how(rows.get(arrow.sent()), arrow.sent() < end)));
+          String how = how(rows.get(arrow.sent()), arrow.sent() < end);
+          sentences.add("%s got %s from %s, %s.".formatted(arrow.dest(), values, arrow.src(), how));
         }
       }
     }
@@ -41,8 +37,7 @@ final class Rescues {
     if (wasInFlight) {
       return "in a message that was still in flight when you ended the game";
     }
-    return sent.kind() == Row.Kind.TIMER
-        ? "whose timer sent it at " + sent.seconds() + " s, on the perfect network"
-        : "which sent it on the perfect network";
+    String who = sent.kind() == Row.Kind.TIMER ? "whose timer" : "which";
+    return who + " sent it after you had ended the game";
   }
 }

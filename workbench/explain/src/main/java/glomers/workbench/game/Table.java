@@ -108,7 +108,7 @@ final class Table implements Cluster.Listener {
       if (due.isEmpty()) {
         return;
       } else if (count > 2 * MAX_MESSAGES) {
-        halt(Result.NOT_JUDGED, ENDLESS);
+        halt(ENDLESS);
       }
       deliver(due);
     }
@@ -152,10 +152,13 @@ final class Table implements Cluster.Listener {
       clients.receive(packet);
     } else if (NodeNames.isService(packet.dest())) {
       halt(
-          Result.REFUSED,
-          "The program calls the service " + packet.dest() + ", but the game has no services.");
+          new Verdict(
+              Result.REFUSED,
+              "The program calls the service "
+                  + packet.dest()
+                  + ", but the game has no services."));
     } else if (!Move.NODES.contains(packet.dest())) {
-      halt(Result.NOT_JUDGED, ProtocolMonitor.ofUnknown(node, packet.dest(), packet.text()));
+      halt(ProtocolMonitor.ofUnknown(node, packet.dest(), packet.text()));
     } else {
       betweenNodes++;
       // One huge body uses up the whole allowance, before its successors can fill the heap.
@@ -169,30 +172,29 @@ final class Table implements Cluster.Listener {
 
   private void checkSize() {
     if (links.size() > MAX_MESSAGES) {
-      halt(
-          Result.NOT_JUDGED,
-          "More than " + MAX_MESSAGES + " messages are in flight, which is the game's limit.");
+      halt("More than " + MAX_MESSAGES + " messages are in flight, which is the game's limit.");
     } else if (bytes > MAX_BYTES) {
-      halt(Result.NOT_JUDGED, "The program's messages have grown too large for the game.");
+      halt("The program's messages have grown too large for the game.");
     } else if (loop.events() + sent > MAX_EVENTS) {
-      halt(
-          Result.NOT_JUDGED,
-          "The program has used more than "
-              + MAX_EVENTS
-              + " messages and timers, which is the game's limit.");
+      halt("The program has used more messages and timers than the game allows.");
     }
   }
 
   @Override
   public void add(String node, FindingKind kind, String message) {
     if (kind.has(FindingKind.Trait.ENDS)) {
-      halt(Result.NOT_JUDGED, message + ".");
+      halt(message + ".");
     }
   }
 
-  /** Ends the game early. The first reason counts. */
-  void halt(Result result, String reason) {
-    halt = halt.or(() -> Optional.of(new Verdict(result, reason)));
+  /** Ends the game without a winner. */
+  void halt(String reason) {
+    halt(new Verdict(Result.NOT_JUDGED, reason));
+  }
+
+  /** Ends the game early. The first verdict counts. */
+  private void halt(Verdict verdict) {
+    halt = halt.or(() -> Optional.of(verdict));
     loop.stop();
   }
 

@@ -27,6 +27,10 @@ final class Timeline {
   private static final Set<Detail.Kind> ROUTINE =
       Set.of(Detail.Kind.CHANGE, Detail.Kind.SEND, Detail.Kind.LOSS, Detail.Kind.LOG);
 
+  private static final Row GAP =
+      new Row(
+          Row.Kind.OMITTED, "", List.of(), "", "Some events are not shown", List.of(), List.of());
+
   private final EventLoop loop;
   private final List<Row> rows = new ArrayList<>();
   private final List<Event> events = new ArrayList<>(); // of the current move
@@ -51,6 +55,19 @@ final class Timeline {
       this.nodes = nodes;
       this.time = time;
       this.title = title;
+    }
+
+    /** Returns its row, in which the changes come first. */
+    private Row toRow(String move) {
+      details.sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
+      return new Row(
+          kind,
+          move,
+          nodes,
+          Operation.seconds(time),
+          title,
+          List.copyOf(details),
+          List.copyOf(gains));
     }
 
     /** Whether nobody caused it, and it did nothing worth a row. */
@@ -111,17 +128,7 @@ final class Timeline {
     for (Event event : events) {
       if (event.isShown) {
         event.row = rows.size();
-        event.details.sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
-        String seconds = Operation.seconds(event.time);
-        rows.add(
-            new Row(
-                event.kind,
-                name,
-                event.nodes,
-                seconds,
-                event.title,
-                List.copyOf(event.details),
-                List.copyOf(event.gains)));
+        rows.add(event.toRow(name));
         name = "";
       } else {
         markGap();
@@ -143,16 +150,8 @@ final class Timeline {
   }
 
   private void markGap() {
-    if (rows.isEmpty() || rows.get(rows.size() - 1).kind() != Row.Kind.OMITTED) {
-      rows.add(
-          new Row(
-              Row.Kind.OMITTED,
-              "",
-              List.of(),
-              "",
-              "Some events are not shown",
-              List.of(),
-              List.of()));
+    if (rows.isEmpty() || rows.get(rows.size() - 1).kind() != GAP.kind()) {
+      rows.add(GAP);
     }
   }
 

@@ -93,7 +93,7 @@ class GameTest {
       delimiter = '|',
       textBlock =
           """
-          none            | give n0; end                       | NOT_WON    | Every node lists each acknowledged value exactly once.
+          none            | give n0; end                       | NOT_WON    | every node lists each acknowledged value exactly once.
           none            | end                                | NOT_WON    | You gave no value
           none            | give n0; drop n0-n1; end           | WON        | n1 lacks it after two minutes on a perfect network. No message and no timer is left, so it is lost.
           none            | give n0; cut n1-n0; heal n0-n1; end | WON       | n1 lacks it
@@ -104,7 +104,7 @@ class GameTest {
           invents         | end                                | WON        | n0 lists 7, which nobody gave.
           retries rarely  | give n0; drop n0-n1; end           | WON        | perfect network. The game stops here, and can't rule out that a timer could still deliver
           retries rarely  | give n0; drop n0-n1; crash n0; end | WON        | so it is lost
-          gossips         | give n0; drop n0-n1; end           | NOT_WON    | n2 got 101 from n0, in a message that was still in flight when you ended the game. n1 got 101 from n0, whose timer sent it at 0.100 s
+          gossips         | give n0; drop n0-n1; end           | NOT_WON    | n1 got 101 from n0, whose timer sent it after you had ended the game. n2 got 101 from n0, in a message that was still in flight
           gossips         | cut n0-n1; give n0; end            | NOT_WON    | exactly once
           answers late    | give n0; end                       | NOT_WON    | exactly once
           never answers   | give n0; drop n0-n1; end           | NOT_JUDGED | n0, n1 and n2 did not answer the final read
@@ -239,8 +239,7 @@ class GameTest {
   }
 
   private static Position play(String habit, String moves) {
-    List<Move> parsed = Move.split(moves).stream().map(it -> Move.parse(it).orElseThrow()).toList();
-    return Game.play(program, List.of(habit), Rules.FREE, parsed);
+    return Game.play(program, List.of(habit), Rules.FREE, Move.parseAll(moves));
   }
 
   private static String reasons(Position end) {
