@@ -26,9 +26,10 @@ export function nodes(/** @type {Position} */ position) {
       "div",
       { class: "node-card" },
       h("h3", {}, node.name, " ", holdings(node, position.values)),
-      node.fields.map(({ name, text, before }) =>
-        position.verdict === null && text !== before ? h("p", { class: "field changed" }, `${name} = ${text}`, h("small", {}, `was ${before}`)) : h("p", { class: "field" }, `${name} = ${text}`),
-      ),
+      node.fields.map(({ name, text, before }) => {
+        const isChanged = position.verdict === null && text !== before;
+        return h("p", { class: isChanged ? "field changed" : "field" }, `${name} = ${text}`, isChanged ? h("small", {}, `was ${before}`) : null);
+      }),
     ),
   );
   return h("div", { class: "node-cards" }, cards);
@@ -48,7 +49,7 @@ function holdings({ read }, values) {
 }
 
 /** Says what the player might do next. */
-function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, rows }, /** @type {string[]} */ attacks) {
+function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, rows }) {
   const last = rows.findLast((row) => row.move !== "");
   if (last?.kind === "SKIPPED") {
     return `${last.move}: ${last.title}.`;
@@ -57,7 +58,7 @@ function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, 
   } else if (all.some(({ read }) => read !== null && new Set(read).size < read.length)) {
     return "A node has a duplicate. End the game to see the verdict.";
   }
-  return messages.length > 0 ? `The messages below wait for you to deliver ${attacks.includes("drop") ? "or drop " : ""}them. When your trap is set, end the game.` : "Nothing is in flight. When your trap is set, end the game.";
+  return `${messages.length > 0 ? "The messages below wait for you." : "Nothing is in flight."} When your trap is set, end the game.`;
 }
 
 /**
@@ -78,7 +79,7 @@ export function controls(data, go) {
   return h(
     "div",
     {},
-    h("div", { class: "prompt" }, h("strong", {}, prompt(position, attacks)), back("undo", "Undo", data.moves.slice(0, -1)), back("restart", "Start again", [])),
+    h("div", { class: "prompt" }, h("strong", {}, prompt(position)), back("undo", "Undo", data.moves.slice(0, -1)), back("restart", "Start again", [])),
     h(
       "ul",
       { class: "actions" },
