@@ -56,9 +56,9 @@ public final class PlayServer implements AutoCloseable {
   private final PageData data;
   private final String root;
 
-  private record Response(int status, String type, byte[] body) {
+  private record Response(int status, String type, String body) {
     static Response error(int status, String text) {
-      return new Response(status, "text/plain", (text + "\n").getBytes(UTF_8));
+      return new Response(status, "text/plain", text + "\n");
     }
   }
 
@@ -92,9 +92,10 @@ public final class PlayServer implements AutoCloseable {
       Response response = respond(exchange);
       exchange.getResponseHeaders().set("Content-Type", response.type + "; charset=utf-8");
       HEADERS.forEach(exchange.getResponseHeaders()::set);
-      boolean hasBody = !exchange.getRequestMethod().equals("HEAD");
-      exchange.sendResponseHeaders(response.status, hasBody ? response.body.length : -1);
-      exchange.getResponseBody().write(hasBody ? response.body : new byte[0]);
+      byte[] body = response.body.getBytes(UTF_8);
+      boolean isHead = exchange.getRequestMethod().equals("HEAD");
+      exchange.sendResponseHeaders(response.status, isHead ? -1 : body.length);
+      exchange.getResponseBody().write(body, 0, isHead ? 0 : body.length);
     }
   }
 
@@ -119,7 +120,7 @@ public final class PlayServer implements AutoCloseable {
     try (InputStream in = type == null ? null : PlayServer.class.getResourceAsStream(path)) {
       return in == null
           ? Response.error(404, "There is no such page.")
-          : new Response(200, type, in.readAllBytes());
+          : new Response(200, type, new String(in.readAllBytes(), UTF_8));
     }
   }
 
@@ -131,7 +132,7 @@ public final class PlayServer implements AutoCloseable {
     }
     try {
       return new Response(
-          200, "application/json", JsonMapper.shared().writeValueAsBytes(data.of(parameters)));
+          200, "application/json", JsonMapper.shared().writeValueAsString(data.of(parameters)));
     } catch (UserException e) {
       return Response.error(500, e.getMessage());
     } catch (RuntimeException | OutOfMemoryError e) {

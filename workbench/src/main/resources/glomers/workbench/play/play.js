@@ -95,7 +95,7 @@ function header({ own, titles, number }) {
   /** @type {(puzzle: number, text: string) => HTMLElement} */
   const tab = (puzzle, text) =>
     h("button", { id: `puzzle-${puzzle}`, "aria-current": puzzle === number && "page", click: () => go({ puzzle, moves: [] }) }, text);
-  const puzzles = titles.map((title, i) => tab(i + 1, `${i + 1}. ${title}${finished.has(i + 1) ? " ✓" : ""}`));
+  const puzzles = titles.map((title, i) => tab(i + 1, `${finished.has(i + 1) ? "✓" : ""}${i + 1}. ${title}`));
   return h("header", {}, h("h1", {}, "You are the network"), h("nav", { "aria-label": "Games" }, own === "" ? null : tab(0, own), puzzles));
 }
 

@@ -32,7 +32,7 @@ public record Position(
    * @param gains the values that appear in the node's fields after the event, but not before
    */
   public record Row(
-      Kind kind,
+      Row.Kind kind,
       String move,
       List<String> nodes,
       String seconds,
@@ -62,7 +62,7 @@ public record Position(
    *
    * @param line the line of the program that did it, if that is known
    */
-  public record Detail(Kind kind, String text, SourceLocation line) {
+  public record Detail(Detail.Kind kind, String text, SourceLocation line) {
     /** What a detail is about. */
     public enum Kind {
       CHANGE,
