@@ -119,7 +119,9 @@ public final class Opponent {
       tried = List.of();
       tried = new JavaProject(program.path()).read();
     } catch (ProgramException e) {
-      throw refusal(e.getMessage() + ". The game can run only Java programs.");
+      throw e.getMessage().startsWith(JavaProject.NO_SOURCE)
+          ? refusal(e.getMessage() + ". The game can run only Java programs.")
+          : UserException.badArgument(e.getMessage());
     }
     if (system == null || !tried.equals(before)) {
       system = program.load(args, NamedProgram.Use.SIMULATION);

@@ -29,7 +29,10 @@ public final class WebBrowser {
     String command = command();
     int status = run(command, page);
     if (status != 0) {
-      String problem = status == NOT_FOUND ? "can't run '%s'" : "'%s' exited with status " + status;
+      String problem =
+          status == NOT_FOUND
+              ? "can't run '%s' to open the page"
+              : "'%s' exited with status " + status;
       String advice = ". Open %s yourself, or set $%s to a browser.".formatted(page, VARIABLE);
       System.err.println("glomers: " + problem.formatted(command) + advice);
     }

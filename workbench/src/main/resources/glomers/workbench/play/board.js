@@ -44,7 +44,7 @@ function holdings({ read }, values) {
   }
   return values.map(({ value }) => {
     const times = read.filter((each) => each === value).length;
-    return times === 0 ? chip("absent", `lacks ${value}`) : times === 1 ? chip("present", `has ${value}`) : chip("absent", `has ${value} × ${times}`);
+    return times === 0 ? chip("absent", `lacks ${value}`) : times === 1 ? chip("present", `has ${value}`) : chip("repeated", `has ${value} × ${times}`);
   });
 }
 

@@ -43,6 +43,7 @@ public final class Game {
   private Optional<Verdict> verdict = Optional.empty();
   private String playing = ""; // the move whose events have no rows yet
   private int moves;
+  private Position present; // null until the game waits for late answers to its own reads
 
   private Game(Supplier<NodeProgram> program, List<String> args, Rules rules) {
     this.rules = rules;
@@ -80,18 +81,21 @@ public final class Game {
     // A read can change a node, so the nodes are read only when all else has been recorded.
     Position position = position();
     sendReads();
+    table.settle();
     List<Position.Node> asked = Move.NODES.stream().map(this::node).toList();
+    // A late answer counts, but whatever else happens meanwhile is in the game's future.
+    present = position.with(asked, table.nodes.exceptions(), table.halted());
     table.pass(PEEK_NANOS, table.clients::haveAllReads);
     List<Position.Node> nodes = new ArrayList<>();
     asked.forEach(
         it -> nodes.add(new Position.Node(it.name(), table.clients.read(it.name()), it.fields())));
-    return position.with(nodes, table.nodes.exceptions(), table.halted());
+    return present.with(nodes, present.exceptions(), present.verdict());
   }
 
   private Position abandon(String reason) {
     table.halt(reason + ".");
     endMove();
-    return position();
+    return present == null ? position() : present;
   }
 
   private void play(Move move) {
@@ -199,12 +203,12 @@ public final class Game {
     long sent = table.sentBetweenNodes();
     sendReads();
     table.pass(TWO_MINUTES, table.clients::haveAllReads);
-    table.nodes.drainTimers();
     // A read may itself start a repair, which comes too late for that read.
+    boolean wasBusy = table.sentBetweenNodes() > sent || table.nodes.firedTimers() > timers;
     Judge.Outlook outlook =
-        table.nodes.firedTimers() > timers
+        table.nodes.drainTimers()
             ? Judge.Outlook.TIMER_LEFT
-            : table.sentBetweenNodes() > sent ? Judge.Outlook.UNKNOWN : Judge.Outlook.NOTHING_LEFT;
+            : wasBusy ? Judge.Outlook.UNKNOWN : Judge.Outlook.NOTHING_LEFT;
     Judge judge = new Judge(values, table.clients::read, crashes, outlook);
     verdict = Optional.of(judge.decide(rules.goal(), rescues));
   }

@@ -131,7 +131,7 @@ record Judge(
 
   private String unacknowledged(Value value) {
     List<String> holders = whose(read -> read.contains(value.value()));
-    return "%s never acknowledged %s, so that value wins you nothing. %s it."
+    return "%s never acknowledged %s before the final reads, so that value wins you nothing. %s it."
         .formatted(
             value.origin(),
             value.value(),
@@ -169,7 +169,7 @@ record Judge(
     return names(nodes) + " " + (nodes.size() == 1 ? singular : plural);
   }
 
-  private static String names(List<String> nodes) {
-    return String.join(", ", nodes).replaceFirst(", (n\\d)$", " and $1");
+  static String names(List<String> nodes) {
+    return String.join(", ", nodes).replaceFirst(", (\\w+)$", " and $1");
   }
 }

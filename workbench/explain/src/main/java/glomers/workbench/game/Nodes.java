@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The simulated nodes of a game. Reports to the timeline what their code changes, logs and throws.
@@ -37,6 +38,8 @@ final class Nodes implements NodeLog {
   private final SimulatedCluster cluster;
   private final Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
   private final Map<String, NodeFields> fields = new LinkedHashMap<>();
+  private final Map<String, Set<Long>> seen =
+      new LinkedHashMap<>(); // in its fields, since its start
   private final Set<String> stale = new LinkedHashSet<>(); // they have run since their snapshot
   private final Set<String> exceptions = new LinkedHashSet<>();
   private String starting = "";
@@ -75,10 +78,12 @@ final class Nodes implements NodeLog {
     return timers;
   }
 
-  /** Lets all pending timers fire without running their tasks. The nodes are useless afterwards. */
-  void drainTimers() {
+  /** Fires all pending timers without running their tasks, and returns whether there were any. */
+  boolean drainTimers() {
+    long before = timers;
     isOver = true;
     loop.runUntil(Long.MAX_VALUE - 1);
+    return timers > before;
   }
 
   /** Returns the text of each field, as of the node's last examined event. */
@@ -93,6 +98,7 @@ final class Nodes implements NodeLog {
   @Override
   public Environment starts(String node, Environment environment) {
     starting = node;
+    seen.put(node, new LinkedHashSet<>());
     return environment;
   }
 
@@ -120,6 +126,7 @@ final class Nodes implements NodeLog {
     NodeFields own = fields.get(node);
     if (timeline.isExamining() && stale.remove(node)) {
       own.update(); // earlier events made these changes
+      gains(node);
     }
     // The fields are shown as they were before the game's own reads.
     if (!timeline.isExamining() || event.kind == Row.Kind.READ) {
@@ -127,13 +134,18 @@ final class Nodes implements NodeLog {
       stale.add(node);
       return;
     }
-    List<Long> lacking = Clients.VALUES.stream().filter(value -> !own.contain(value)).toList();
     code.run();
     for (NodeFields.Change change : own.update()) {
       timeline.add(Detail.Kind.CHANGE, change.text());
       event.matters |= !change.isOfCounters() && event.kind != Row.Kind.START;
     }
-    lacking.stream().filter(own::contain).map(String::valueOf).forEach(event.gains::add);
+    event.gains.addAll(gains(node));
+  }
+
+  /** Returns the values that are in a node's latest snapshot for the first time since its start. */
+  private List<String> gains(String node) {
+    Stream<Long> present = Clients.VALUES.stream().filter(fields.get(node)::contain);
+    return present.filter(seen.get(node)::add).map(String::valueOf).toList();
   }
 
   @Override
@@ -156,7 +168,7 @@ final class Nodes implements NodeLog {
       }
     }
     if (all.isEmpty()) {
-      timeline.add(Detail.Kind.LOG, "logs \"" + text.replace('\n', ' ') + "\"");
+      timeline.add(Detail.Kind.LOG, "logs \"" + text.replaceFirst("(?s)\\R.*", " …") + "\"");
     }
   }
 

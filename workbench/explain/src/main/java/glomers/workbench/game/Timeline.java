@@ -60,14 +60,8 @@ final class Timeline {
     /** Returns its row, in which the changes come first. */
     private Row toRow(String move) {
       details.sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
-      return new Row(
-          kind,
-          move,
-          nodes,
-          Operation.seconds(time),
-          title,
-          List.copyOf(details),
-          List.copyOf(gains));
+      String seconds = kind == Row.Kind.SKIPPED ? "" : Operation.seconds(time);
+      return new Row(kind, move, nodes, seconds, title, List.copyOf(details), List.copyOf(gains));
     }
 
     /** Whether nobody caused it, and it did nothing worth a row. */

@@ -39,6 +39,7 @@ class GameTest {
           this.node = node;
           String habit = args.get(0);
           node.disk().records().forEach(record -> values.add(Long.valueOf(record)));
+          if (habit.equals("empties its list")) node.runLater(SOON, () -> values.removeIf(any -> node.id().equals("n1")));
           node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
           node.on(Ask.class, request -> node.send(request.src(), habit.equals("chatters") ? new Ask() : tell()));
           node.on(Tell.class, request -> request.body().values().stream()
@@ -46,7 +47,7 @@ class GameTest {
           node.on(Read.class, request -> {
             Runnable answer = () -> node.reply(request, new ReadOk(List.copyOf(values)));
             switch (habit) {
-              case "answers late" -> node.runLater(SOON, answer);
+              case "answers late", "answers late, throws sooner" -> node.runLater(SOON, answer);
               case "never answers" -> {}
               case "invents" -> node.reply(request, new ReadOk(List.of(7L)));
               case "repairs on read" -> { answer.run(); node.peers().forEach(peer -> node.send(peer, new Ask())); }
@@ -59,6 +60,7 @@ class GameTest {
             values.add(request.body().message());
             node.peers().forEach(peer -> node.send(peer, tell())); // the send
             switch (habit) {
+              case "answers late, throws sooner" -> node.runLater(SOON.dividedBy(2), () -> values.get(9));
               case "throws" -> throw new IllegalStateException();
               case "loops" -> { while (true) requests++; }
               case "chatters" -> node.send("n1", new Ask());
@@ -104,7 +106,7 @@ class GameTest {
           invents         | end                                | WON        | n0 lists 7, which nobody gave.
           retries rarely  | give n0; drop n0-n1; end           | WON        | perfect network. The game stops here, and can't rule out that a timer could still deliver
           retries rarely  | give n0; drop n0-n1; crash n0; end | WON        | so it is lost
-          gossips         | give n0; drop n0-n1; end           | NOT_WON    | n1 got 101 from n0, whose timer sent it after you had ended the game. n2 got 101 from n0, in a message that was still in flight
+          gossips         | give n0; drop n0-n1; end           | NOT_WON    | n2 got 101 from n0, in a message that was still in flight when you ended the game. n1 got 101 from n0, in a message that a timer sent
           gossips         | cut n0-n1; give n0; end            | NOT_WON    | exactly once
           answers late    | give n0; end                       | NOT_WON    | exactly once
           never answers   | give n0; drop n0-n1; end           | NOT_JUDGED | n0, n1 and n2 did not answer the final read
@@ -123,7 +125,8 @@ class GameTest {
     Position end = play("throws", "give n0; drop n0-n1; deliver all; end");
     assertThat(end.hasResult(Result.NOT_WON)).isTrue();
     assertThat(reasons(end))
-        .isEqualTo("n0 never acknowledged 101, so that value wins you nothing. n0 and n2 have it.");
+        .isEqualTo(
+            "n0 never acknowledged 101 before the final reads, so that value wins you nothing. n0 and n2 have it.");
     assertThat(end.exceptions())
         .singleElement()
         .asString()
@@ -135,6 +138,34 @@ class GameTest {
     assertThat(reasons(play("repairs on read", "give n0; drop n0-n1; end")))
         .contains("n1 lacks it")
         .doesNotContain("lost", "timer");
+  }
+
+  @Test
+  void a_timer_that_has_answered_the_final_read_is_not_left() {
+    assertThat(reasons(play("answers late", "give n0; drop n0-n1; end")))
+        .contains("n1 lacks it")
+        .doesNotContain("timer");
+  }
+
+  @Test
+  void the_wait_for_a_late_answer_reports_no_exception_from_the_future() {
+    Position position = play("answers late, throws sooner", "give n0");
+
+    assertThat(position.nodes().get(0).read()).hasValue(List.of("101"));
+    assertThat(position.exceptions()).isEmpty();
+    assertThat(play("answers late, throws sooner", "give n0; wait").exceptions()).hasSize(1);
+  }
+
+  @Test
+  void a_value_that_comes_back_into_a_field_is_no_rescue() {
+    assertThat(reasons(play("empties its list", "give n0; give n0; deliver n0-n1; wait; end")))
+        .contains("n1 got 102 from")
+        .doesNotContain("n1 got 101");
+  }
+
+  @Test
+  void a_move_after_the_end_has_no_time() {
+    assertThat(play("none", "end; wait").rows()).last().extracting(Row::seconds).isEqualTo("");
   }
 
   @Tag("slow")
