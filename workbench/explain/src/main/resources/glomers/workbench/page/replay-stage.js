@@ -125,6 +125,7 @@ export class Stage {
     const stopped = new Map(stops.sort(([, one], [, next]) => (one < next ? 1 : -1))); // a crash also ends a pause
     const tags = new Map();
     const gains = new Map();
+    const wiped = new Set(); // the nodes that a later crash has robbed of their gains
     recent(state, (k) => {
       if (events.kind[k] === KIND.INVOKE || events.kind[k] === KIND.COMPLETE) {
         const node = run.operations.node(events.ref[k]);
@@ -133,7 +134,9 @@ export class Stage {
         }
       }
       for (let g = events.firstGain[k]; g < events.firstGain[k + 1]; g++) {
-        if (events.gainSign[g] > 0) {
+        if (events.gainSign[g] < 0) {
+          wiped.add(events.gainNode[g]);
+        } else if (!wiped.has(events.gainNode[g])) {
           gains.set(events.gainNode[g], [events.gainValue[g], ...(gains.get(events.gainNode[g]) ?? [])]);
         }
       }
