@@ -119,15 +119,8 @@ public record StepReport(Step step, StepResult result, long millis) {
 
   /** The same report without some remarks. */
   public StepReport withoutRemarks(Predicate<Finding> which) {
-    return remarks().isEmpty()
-        ? this
-        : new StepReport(
-            step,
-            new StepResult.Passed(
-                remarks().stream().filter(which.negate()).toList(),
-                measured(),
-                costs(),
-                omittedSeeds()),
-            millis);
+    List<Finding> kept = remarks().stream().filter(which.negate()).toList();
+    StepResult rest = new StepResult.Passed(kept, measured(), costs(), omittedSeeds());
+    return remarks().isEmpty() ? this : new StepReport(step, rest, millis);
   }
 }
