@@ -49,3 +49,10 @@ function tree(nodes, links) {
   root.each((place) => (places[place.data.n] = [place.x, place.y]));
   return places;
 }
+
+/** The smallest distance between two places. */
+export function nearest(places) {
+  let least = Infinity;
+  places.forEach((a, i) => places.slice(0, i).forEach((b) => (least = Math.min(least, Math.hypot(a[0] - b[0], a[1] - b[1])))));
+  return least === Infinity ? 60 : least;
+}

@@ -1,6 +1,6 @@
 // The picture of the replay: the nodes with what they have, their links, and the cuts. What moves is drawn by replay-flight.js.
 import { h, tooltip } from "glomers/dom";
-import { circle, inTopology } from "glomers/replay-layout";
+import { circle, inTopology, nearest } from "glomers/replay-layout";
 import { KIND } from "glomers/replay-events";
 import { flight, recent } from "glomers/replay-flight";
 import { tag } from "glomers/replay-words";
@@ -191,11 +191,4 @@ export function cutLinks(faults) {
     .map((link) => link.split(" ").map(Number))
     .map(([src, dest]) => ({ src, dest, both: cut.has(`${dest} ${src}`) }))
     .filter(({ src, dest, both }) => src >= 0 && dest >= 0 && (!both || src < dest));
-}
-
-/** The smallest distance between two places. */
-function nearest(places) {
-  let least = Infinity;
-  places.forEach((a, i) => places.slice(0, i).forEach((b) => (least = Math.min(least, Math.hypot(a[0] - b[0], a[1] - b[1])))));
-  return least === Infinity ? 60 : least;
 }
