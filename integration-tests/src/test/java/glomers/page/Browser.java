@@ -35,9 +35,11 @@ final class Browser implements AutoCloseable {
   private static final Queue<ChromeDriver> IDLE = new ConcurrentLinkedQueue<>();
 
   private final ChromeDriver driver;
+  private final String directory; // of the page; a served page may request what is in there
 
-  private Browser(ChromeDriver driver) {
+  private Browser(ChromeDriver driver, String page) {
     this.driver = driver;
+    directory = page.substring(0, page.lastIndexOf('/') + 1);
   }
 
   /** Opens a file, and waits until it is drawn. Skips the test if this machine has no Chromium. */
@@ -47,7 +49,7 @@ final class Browser implements AutoCloseable {
 
   /** Opens an address in the same way. */
   static Browser open(String page) {
-    Browser browser = new Browser(Optional.ofNullable(IDLE.poll()).orElseGet(Browser::start));
+    Browser browser = new Browser(Optional.ofNullable(IDLE.poll()).orElseGet(Browser::start), page);
     browser.size(1280, 1000);
     browser.driver.get(page);
     try {
@@ -221,9 +223,8 @@ final class Browser implements AutoCloseable {
             driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream()
                 .map(LogEntry::getMessage)
                 .filter(message -> message.contains("\"Network.requestWillBeSent\""))
-                .filter(
-                    message ->
-                        !message.matches(".*\"url\":\"(file:|data:|http://127\\.0\\.0\\.1:).*")))
+                .filter(message -> !message.matches(".*\"url\":\"(file|data):.*"))
+                .filter(message -> !message.contains("\"url\":\"" + directory)))
         .toList();
   }
 
