@@ -95,9 +95,11 @@ final class PlayCommand implements Callable<Integer> {
   }
 
   private static List<Move> parse(String moves) {
-    return Move.split(moves).stream()
-        .map(piece -> Move.parse(piece).orElseThrow(() -> new UsageException(Move.unknown(piece))))
-        .toList();
+    try {
+      return Move.parseAll(moves);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(e.getMessage());
+    }
   }
 
   private Opponent opponent(String name) throws UserException {

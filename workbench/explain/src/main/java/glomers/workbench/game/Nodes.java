@@ -38,8 +38,8 @@ final class Nodes implements NodeLog {
   private final SimulatedCluster cluster;
   private final Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
   private final Map<String, NodeFields> fields = new LinkedHashMap<>();
-  private final Map<String, Set<Long>> seen =
-      new LinkedHashMap<>(); // in its fields, since its start
+  // The values that have appeared in each node's fields since its latest start.
+  private final Map<String, Set<Long>> seen = new LinkedHashMap<>();
   private final Set<String> stale = new LinkedHashSet<>(); // they have run since their snapshot
   private final Set<String> exceptions = new LinkedHashSet<>();
   private String starting = "";

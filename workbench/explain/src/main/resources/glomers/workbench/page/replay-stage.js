@@ -125,7 +125,7 @@ export class Stage {
     const stopped = new Map(stops.sort(([, one], [, next]) => (one < next ? 1 : -1))); // a crash also ends a pause
     const tags = new Map();
     const gains = new Map();
-    const wiped = new Set(); // the nodes that a later crash has robbed of their gains
+    const wiped = new Set(); // the nodes that have crashed since, and so lost what they gained
     recent(state, (k) => {
       if (events.kind[k] === KIND.INVOKE || events.kind[k] === KIND.COMPLETE) {
         const node = run.operations.node(events.ref[k]);
