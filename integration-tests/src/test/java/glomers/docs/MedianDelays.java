@@ -53,7 +53,7 @@ record MedianDelays(List<Run> runs) {
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 700 270" width="700" height="270" role="img" aria-label="The median delay of each of thirty runs, with and without flooding.">
     <title>Thirty runs, with and without flooding</title>
     %s<rect class="paper" width="700" height="270"/>
-    %s<text class="small note" x="350" y="258">Each dot is one run, placed at its median delay. The orange runs are those that flooding brings to zero.</text>
+    %s<text class="small note" x="350" y="258">Each dot is one run, placed at its median delay. Flooding brings the blue runs to zero.</text>
     </svg>
     """
         .formatted(style, marks);
@@ -72,7 +72,7 @@ record MedianDelays(List<Run> runs) {
       boolean isClose = i > zeros && x(delays.get(i)) - x(delays.get(i - 1)) < DOT;
       level = i < zeros ? i / 4 : isClose ? level + 1 : 0;
       int x = x(delays.get(i)) - (i < zeros ? (3 - i % 4) * DOT : 0);
-      String colour = sorted.get(i).isHelped() ? "cut" : "head";
+      String colour = sorted.get(i).isHelped() ? "head" : "node";
       row.append(
           "<circle class=\"%s\" r=\"4\" cx=\"%s\" cy=\"%s\"/>\n"
               .formatted(colour, x, axis - 7 - level * DOT));

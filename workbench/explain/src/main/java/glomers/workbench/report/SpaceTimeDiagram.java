@@ -143,7 +143,7 @@ public final class SpaceTimeDiagram {
   }
 
   private String draw(String about, String title) {
-    int height = bottom + (replies.isEmpty() ? 54 : 70);
+    int height = bottom + (replies.isEmpty() ? 70 : 86);
     svg.append(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %s %s\" width=\"%s\" height=\"%s\""
             .formatted(width, height, width, height));
@@ -165,15 +165,12 @@ public final class SpaceTimeDiagram {
       svg.append("<g class=\"reply\">\n");
       replies.forEach(this::message);
       svg.append("</g>\n");
-      text("note", 16, bottom + 56, "Lighter lines are replies.");
+      text("note", 16, bottom + 72, "Lighter lines are replies.");
     }
     calls.forEach(this::call);
-    text(
-        "note",
-        16,
-        bottom + 24,
-        "Time runs downwards (not to scale). A node's line is thick while it has the value.");
-    text("note", 16, bottom + 40, note());
+    text("note", 16, bottom + 24, "Time runs downwards (not to scale).");
+    text("note", 16, bottom + 40, "A node's line is thick while it has the value.");
+    text("note", 16, bottom + 56, note());
     return svg.append("</svg>\n").toString();
   }
 
