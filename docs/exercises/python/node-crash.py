@@ -1,9 +1,12 @@
 #!/usr/bin/env python3
-import contextlib, json, os, sys, tempfile, threading, time
+import contextlib, itertools, json, os, sys, tempfile, threading, time
 
 lock = threading.Lock()
 node_id, peers = None, []
 unacked = set()  # pairs of a peer and a value that it may lack
+tries = {}  # the pair that each msg_id stands for
+# The ids start at the current time in microseconds, so a reply from before a crash matches no try.
+ids = itertools.count(time.time_ns() // 1000)
 
 # On macOS, fsync does not empty the drive's own cache, so a power failure can take even synced values.
 directory = os.environ.get("GLOMERS_DISK")
@@ -33,15 +36,18 @@ def send(dest, body):
 
 def offer(peer, value):
     unacked.add((peer, value))
-    # The value is the id, so even a late reply to a process that crashed says what the peer has.
-    # A retry repeats the id, which does no harm here: an id always means the same value.
-    send(peer, {"type": "broadcast", "message": value, "msg_id": value})
+    msg_id = next(ids)
+    tries[msg_id] = (peer, value)
+    send(peer, {"type": "broadcast", "message": value, "msg_id": msg_id})
 
 
 def retry():
     while True:
         time.sleep(0.5)
         with lock:
+            for msg_id, pair in list(tries.items()):
+                if pair not in unacked:
+                    del tries[msg_id]
             for peer, value in list(unacked):
                 offer(peer, value)
 
@@ -52,7 +58,7 @@ for line in sys.stdin:
     node_id, src, body = request["dest"], request["src"], request["body"]
     with lock:
         if "in_reply_to" in body:
-            unacked.discard((src, body["in_reply_to"]))
+            unacked.discard(tries.get(body["in_reply_to"]))
             continue
         reply = {"type": body["type"] + "_ok", "in_reply_to": body.get("msg_id")}
         if body["type"] == "init":
