@@ -54,6 +54,15 @@ class RetryStormTest {
     assertTrue(queue.isEmpty(), "n1 has not caught up");
     ReadOk read = (ReadOk) n1.ask("c2", new Read());
     assertEquals(VALUES, read.messages().size(), "the number of values that reached n1");
+    assertTrue(retriesSoon(), "a new value still waits as long as during the pause");
+  }
+
+  /** Gives n0 another value, loses what n0 sends at once, and waits two seconds for a retry. */
+  private boolean retriesSoon() {
+    n0.request("c1", new Broadcast(VALUES));
+    n0.takeSent();
+    n0.advance(Duration.ofSeconds(2));
+    return !takeSent(n0, "n1").isEmpty();
   }
 
   private void runPeerForOneTick() {

@@ -25,9 +25,9 @@ public final class BroadcastNode implements NodeProgram {
   private final Map<String, List<Long>> outbox = new TreeMap<>();
   private Node node;
 
-  record Gossip(List<Long> values) implements Body {}
+  record Batch(List<Long> values) implements Body {}
 
-  record GossipOk() implements Body {}
+  record BatchOk() implements Body {}
 
   public static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
@@ -44,7 +44,7 @@ public final class BroadcastNode implements NodeProgram {
     node.on(Broadcast.class, this::broadcast);
     node.on(Read.class, this::read);
     node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
-    node.on(Gossip.class, this::gossip);
+    node.on(Batch.class, this::batch);
     node.every(Duration.ofMillis(200), this::flush);
   }
 
@@ -62,16 +62,16 @@ public final class BroadcastNode implements NodeProgram {
     node.reply(request, new ReadOk(List.copyOf(values)));
   }
 
-  private synchronized void gossip(Request<Gossip> request) {
+  private synchronized void batch(Request<Batch> request) {
     values.addAll(request.body().values());
-    node.reply(request, new GossipOk());
+    node.reply(request, new BatchOk());
   }
 
   private synchronized void flush() {
     for (String peer : outbox.keySet()) {
       List<Long> batch = List.copyOf(outbox.get(peer));
       if (!batch.isEmpty()) {
-        node.rpc(peer, new Gossip(batch), GossipOk.class, Duration.ofSeconds(10))
+        node.rpc(peer, new Batch(batch), BatchOk.class, Duration.ofSeconds(10))
             .thenAccept(ok -> acknowledged(peer));
       }
     }

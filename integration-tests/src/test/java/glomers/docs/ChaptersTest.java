@@ -2,12 +2,14 @@ package glomers.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.play.Puzzle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +26,8 @@ class ChaptersTest {
   private static final Pattern MESSAGE = Pattern.compile("`glomers: ([^`]+)`");
 
   private static final Pattern INSTALL = Pattern.compile("(sudo apt|brew) [^`\n]+");
+
+  private static final Pattern PUZZLE = Pattern.compile("--puzzle (\\d+)");
 
   private record Chapter(int number, String title, String file) {
     String link() {
@@ -100,6 +104,22 @@ class ChaptersTest {
     List<String> commands = installCommands(pages().get(0));
     assertThat(commands).hasSize(2);
     assertThat(installCommands(Page.of(PagesTest.HOME.resolve("README.md")))).isEqualTo(commands);
+  }
+
+  @Test
+  void a_chapter_sends_its_reader_to_a_puzzle_whose_ending_leads_back_to_it() throws IOException {
+    List<Page> pages = pages();
+    List<Integer> puzzles = new ArrayList<>();
+    for (Page page : pages) {
+      for (MatchResult flag : PUZZLE.matcher(page.text()).results().toList()) {
+        int number = Integer.parseInt(flag.group(1));
+        assertThat(Puzzle.ALL.get(number - 1).ending().chapter())
+            .as(page.place(page.lineAt(flag.start())))
+            .isEqualTo(pages.indexOf(page) + 1);
+        puzzles.add(number);
+      }
+    }
+    assertThat(puzzles).isNotEmpty();
   }
 
   private static List<String> installCommands(Page page) {

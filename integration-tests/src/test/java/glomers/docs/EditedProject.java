@@ -1,7 +1,7 @@
 package glomers.docs;
 
 import glomers.workbench.program.RepeatCommand;
-import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The project that a section of a page makes, and edits with blocks of the kind {@code diff
@@ -39,17 +39,32 @@ final class EditedProject {
     return "\"$(find " + project + "/src/main -name BroadcastNode.java)\"";
   }
 
-  /** The commands fail unless the program has the diff's first line. A second line replaces it. */
+  /** Returns the lines that a diff expects to find. */
+  static String before(Fence diff) {
+    return linesWithout("+", diff);
+  }
+
+  /** Returns the lines that a diff leaves in their place. */
+  static String after(Fence diff) {
+    return linesWithout("-", diff);
+  }
+
+  private static String linesWithout(String sign, Fence diff) {
+    return diff.text()
+        .lines()
+        .filter(line -> !line.startsWith(sign))
+        .map(line -> line.substring(1) + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /** The commands fail unless the program has the lines that the diff expects. */
   private static String edit(String project, Fence diff) {
-    List<String> lines = diff.text().lines().map(line -> line.substring(1) + "\n").toList();
     return """
     file=%s old=%s new=%s
     source=$(<"$file") && [[ $source == *"$old"* ]] || { echo "$file lacks $old"; exit 1; }
     echo "${source%%%%"$old"*}$new${source#*"$old"}" >"$file"
     """
         .formatted(
-            source(project),
-            RepeatCommand.quoted(lines.get(0)),
-            lines.size() > 1 ? RepeatCommand.quoted(lines.get(1)) : "");
+            source(project), RepeatCommand.quoted(before(diff)), RepeatCommand.quoted(after(diff)));
   }
 }

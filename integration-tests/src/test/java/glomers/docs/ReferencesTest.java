@@ -39,7 +39,7 @@ class ReferencesTest {
           "text storm [\\w-]+", // what the retry storm's test prints for a program: RetryStormIT
           "text measured", // figures of one run on one machine, not checked
           "diff", // how a page breaks a part: BreakItTest
-          "diff project", // one line that a page replaces or removes in a new project: OutputsTest
+          "diff project", // lines that a page changes in a new project: OutputsTest
           "diff parts", // from one part to the next: SideBySideTest
           "java numbered my-[a-z]+", // lines of a project that the page makes: NumberedListingsTest
           "(java|python)( [\\w./-]+)?", // a piece of any source file, or of the one named:

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class RetryStormIT {
   private static final String KIND = "text storm ";
+  private static final String PROGRAM = "main/java/broadcast/BroadcastNode.java";
   private static final Pattern QUEUE = Pattern.compile("(\\d+) messages in n1's queue");
 
   @TempDir Path directory;
@@ -51,6 +52,24 @@ class RetryStormIT {
   }
 
   @Test
+  void backoff_with_one_interval_for_all_values_fails_although_the_peer_catches_up()
+      throws Exception {
+    copy("3c-backoff");
+    replace(PROGRAM, "private Node node;", "private Node node; long shared = 500;");
+    replace(PROGRAM, "long wait =", "intervalMillis = shared; long wait =");
+    replace(PROGRAM, "long next =", "long next = shared =");
+    assertThat(runTest()).contains("30 s:     0 messages", "a new value still waits");
+  }
+
+  @Test
+  void backoff_without_a_cap_fails_a_step() throws Exception {
+    copy("3c-backoff");
+    replace(PROGRAM, "MAX_INTERVAL_MILLIS = 8_000", "MAX_INTERVAL_MILLIS = Integer.MAX_VALUE");
+    assertThat(shell.run("./glomers learn my-backoff --once"))
+        .containsPattern("fails +survives a partition");
+  }
+
+  @Test
   void with_batches_the_peer_wakes_up_to_few_messages() throws Exception {
     copy("3c-batch");
     assertThat(queue(runTest())).containsExactly(4, 9, 14, 0, 0, 0);
@@ -61,7 +80,7 @@ class RetryStormIT {
   void a_timeout_of_a_minute_only_moves_the_limit(int frozen, int total, boolean isStorm)
       throws Exception {
     copy("3c");
-    replace("main/java/broadcast/BroadcastNode.java", "ofSeconds(10)", "ofSeconds(60)");
+    replace(PROGRAM, "ofSeconds(10)", "ofSeconds(60)");
     String test = "test/java/broadcast/RetryStormTest.java";
     replace(test, "FROZEN_SECONDS = 15", "FROZEN_SECONDS = " + frozen);
     replace(test, "TOTAL_SECONDS = 30", "TOTAL_SECONDS = " + total);

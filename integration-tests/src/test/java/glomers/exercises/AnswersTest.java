@@ -214,6 +214,19 @@ class AnswersTest {
     assertThat(run("simulate 3c --scenario cut-off.json")).contains("0 failed, 0 unknown");
   }
 
+  /** With several values in doubt, a node must not answer reads as soon as one is settled. */
+  @ParameterizedTest
+  @CsvSource({"inDoubt.remove(value), true", "inDoubt.clear(), false"})
+  void no_value_is_stale_if_reads_wait_until_no_value_is_in_doubt(String settle, boolean isRight)
+      throws Exception {
+    startFrom(EXERCISES.resolve("linearizable/LinearizableBroadcast.java"));
+    replace("inDoubt.remove(value)", settle);
+    String network = "--latency 50 --latency-dist exponential --nemesis loss --nemesis-interval 2";
+    String output = run("simulate . --challenge 3b --concurrency 4n --seed 1 --brief " + network);
+    assertThat(output).contains("Everything looks good");
+    assertThat(output.contains("(0 of them stale)")).as(output).isEqualTo(isRight);
+  }
+
   private String run(String command) throws Exception {
     return CommandRun.of(directory, command.split(" ", -1)).output();
   }

@@ -116,6 +116,7 @@ class ExercisesTest {
     "batchtree, 3e",
     "disk, crash",
     "group, crash",
+    "linearizable, 3b",
     "patient, 3b",
     "service, crash"
   })

@@ -87,13 +87,13 @@ class SelectionTest {
     try (Browser page = Browser.open(directory.resolve("target/learn/index.html"))) {
       assertThat(page.texts("#smallest .what"))
           .containsSubsequence(
-              "n1 sends gossip 100 to n0, n2",
-              "n0 → n1 gossip_ok arrives",
+              "n1 sends batch 100 to n0, n2",
+              "n0 → n1 batch_ok arrives",
               "client to n1: broadcast 101, acknowledged",
-              "n2 → n1 gossip_ok arrives");
+              "n2 → n1 batch_ok arrives");
       page.one(".all-about a").click();
       assertThat(replaySteps(page, 15))
-          .contains("n1 receives gossip_ok from n2.")
+          .contains("n1 receives batch_ok from n2.")
           .noneMatch(text -> text.contains("already has value 101"));
     }
   }

@@ -28,9 +28,9 @@ public final class AntiEntropyBroadcast implements NodeProgram {
   private Node node;
 
   /** All values of the sender. */
-  record Sync(List<Long> values) implements Body {}
+  record Have(List<Long> values) implements Body {}
 
-  /** Values that the sender of the sync lacks. */
+  /** Values that the sender of a {@code Have} lacks. */
   record Missing(List<Long> values) implements Body {}
 
   public static void main(String[] args) {
@@ -51,7 +51,7 @@ public final class AntiEntropyBroadcast implements NodeProgram {
     node.on(Broadcast.class, this::broadcast);
     node.on(Read.class, this::read);
     node.on(Topology.class, this::topology);
-    node.on(Sync.class, this::sync);
+    node.on(Have.class, this::have);
     node.on(Missing.class, this::missing);
   }
 
@@ -73,17 +73,17 @@ public final class AntiEntropyBroadcast implements NodeProgram {
   private synchronized void topology(Request<Topology> request) {
     if (!started && !node.peers().isEmpty()) {
       started = true;
-      node.every(INTERVAL, this::syncWithSomePeer);
+      node.every(INTERVAL, this::compareWithSomePeer);
     }
     node.reply(request, new TopologyOk());
   }
 
-  private synchronized void syncWithSomePeer() {
+  private synchronized void compareWithSomePeer() {
     List<String> peers = node.peers();
-    node.send(peers.get(node.random().nextInt(peers.size())), new Sync(List.copyOf(values)));
+    node.send(peers.get(node.random().nextInt(peers.size())), new Have(List.copyOf(values)));
   }
 
-  private synchronized void sync(Request<Sync> request) {
+  private synchronized void have(Request<Have> request) {
     Set<Long> missing = new LinkedHashSet<>(values);
     request.body().values().forEach(missing::remove);
     values.addAll(request.body().values());

@@ -42,7 +42,7 @@ public record OurProgram(
           exercise(C3B, "topology", "relay once to each neighbour"),
           exercise(C3B, "patient", "acknowledge when every peer has it"),
           exercise(C3C, "backoff", "retry less and less often"),
-          exercise(C3C, "antientropy", "sync values with a random peer"),
+          exercise(C3C, "antientropy", "compare values with a random peer"),
           exercise(C3C, "batch", "retry in batches"),
           exercise(C3E, "batchtree", "relay batches along a tree"),
           exercise(CRASH, "disk", "retry, and keep values on a disk"),
