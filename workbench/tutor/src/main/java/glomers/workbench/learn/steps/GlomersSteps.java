@@ -273,8 +273,8 @@ final class GlomersSteps {
               Challenge.C3D,
               new Guide(
                   "There are 25 nodes, and each message takes 100 ms. Send fewer than 30 messages"
-                      + " per operation. Half of the values must reach every node within 400 ms,"
-                      + " and all values within 600 ms."
+                      + " per operation. The median delay must be under 400 ms, and the longest"
+                      + " delay under 600 ms."
                       + TARGETS_TASK,
                   List.of(
                       "Each value must reach 24 other nodes. How many messages does that take?",
@@ -286,8 +286,8 @@ final class GlomersSteps {
               Challenge.C3E,
               new Guide(
                       "There are 25 nodes, and each message takes 100 ms. Send fewer than 20"
-                          + " messages per operation. Half of the values must reach every node"
-                          + " within 1 s, and all values within 2 s."
+                          + " messages per operation. The median delay must be under 1 s, and the"
+                          + " longest delay under 2 s."
                           + TARGETS_TASK,
                       List.of(
                           "Does each value need its own message to each node, or can one message"
