@@ -35,10 +35,10 @@ public final class BatchingGossip implements NodeProgram {
   private Node node;
 
   /** Values of the sender that the receiver may not have. */
-  record Gossip(List<Long> messages) implements Body {}
+  record Batch(List<Long> messages) implements Body {}
 
   /** The number of these values that the receiver did not have. */
-  record GossipOk(int fresh) implements Body {}
+  record BatchOk(int fresh) implements Body {}
 
   public static void main(String[] args) {
     StdioNode.main(BatchingGossip::new, args);
@@ -52,7 +52,7 @@ public final class BatchingGossip implements NodeProgram {
   @Override
   public void start(Node node, List<String> args) {
     this.node = node;
-    node.on(Gossip.class, this::gossip);
+    node.on(Batch.class, this::batch);
     node.on(Broadcast.class, this::broadcast);
     node.on(Read.class, this::read);
     node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
@@ -63,9 +63,9 @@ public final class BatchingGossip implements NodeProgram {
     node.reply(request, new BroadcastOk());
   }
 
-  private void gossip(Request<Gossip> request) {
+  private void batch(Request<Batch> request) {
     int fresh = add(request.body().messages(), request.src());
-    node.reply(request, new GossipOk(fresh));
+    node.reply(request, new BatchOk(fresh));
   }
 
   private void read(Request<Read> request) {
@@ -112,7 +112,7 @@ public final class BatchingGossip implements NodeProgram {
 
   private void send(String peer, Set<Long> values) {
     List<Long> batch = List.copyOf(values);
-    node.rpc(peer, new Gossip(batch), GossipOk.class, RPC_TIMEOUT)
+    node.rpc(peer, new Batch(batch), BatchOk.class, RPC_TIMEOUT)
         .whenComplete(
             (ok, failure) -> {
               if (failure != null) {

@@ -17,8 +17,8 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.explore.Exploration;
 import glomers.workbench.explore.ExplorationResult;
 import glomers.workbench.lines.LineProcess;
-import glomers.workbench.ownmessages.BatchingGossip.Gossip;
-import glomers.workbench.ownmessages.BatchingGossip.GossipOk;
+import glomers.workbench.ownmessages.BatchingGossip.Batch;
+import glomers.workbench.ownmessages.BatchingGossip.BatchOk;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
@@ -43,20 +43,20 @@ class BatchingGossipTest {
   void in_a_fake_environment_its_batches_are_records() {
     TestNode node = TestNode.start(new BatchingGossip(), "n0", List.of("n0", "n1", "n2"));
     assertThat(node.ask("c1", new Broadcast(1))).isEqualTo(new BroadcastOk());
-    assertThat(node.ask("n1", new Gossip(List.of(1L, 2L, 3L)))).isEqualTo(new GossipOk(2));
+    assertThat(node.ask("n1", new Batch(List.of(1L, 2L, 3L)))).isEqualTo(new BatchOk(2));
     node.advance(Duration.ofMillis(100));
     List<Message> batches = node.takeSent();
     assertThat(batches)
         .extracting(Message::dest, Message::body)
         .containsExactly(
-            tuple("n1", new Gossip(List.of(1L))), tuple("n2", new Gossip(List.of(1L, 2L, 3L))));
+            tuple("n1", new Batch(List.of(1L))), tuple("n2", new Batch(List.of(1L, 2L, 3L))));
 
-    node.answer(batches.get(0), new GossipOk(0));
+    node.answer(batches.get(0), new BatchOk(0));
     node.answer(batches.get(1), new Body.Error(11, "busy"));
     node.advance(Duration.ofMillis(100));
     assertThat(node.takeSent())
         .extracting(Message::dest, Message::body)
-        .containsExactly(tuple("n2", new Gossip(List.of(1L, 2L, 3L))));
+        .containsExactly(tuple("n2", new Batch(List.of(1L, 2L, 3L))));
     assertThat(node.ask("c1", new Read())).isEqualTo(new ReadOk(List.of(1L, 2L, 3L)));
   }
 
@@ -70,7 +70,7 @@ class BatchingGossipTest {
         4,
         number -> {
           for (long value = number; value < 400; value += 4) {
-            runtime.receive(Message.send("n1", "n0", new Gossip(List.of(value))));
+            runtime.receive(Message.send("n1", "n0", new Batch(List.of(value))));
           }
         });
     environment.takeSent();
@@ -78,7 +78,7 @@ class BatchingGossipTest {
     assertThat(environment.takeSent())
         .singleElement()
         .extracting(Message::body)
-        .isEqualTo(new Gossip(LongStream.range(0, 400).boxed().toList()));
+        .isEqualTo(new Batch(LongStream.range(0, 400).boxed().toList()));
   }
 
   @Test
