@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs your program as two nodes, in virtual time. n0 gets many values while n1 is frozen. Then n1
- * wakes up, and works off its queue at a limited speed. Copy this file into the directory {@code
- * src/test/java/broadcast} of your project. It can't run a program that starts threads.
+ * wakes up, and works off its queue at a limited speed. Two more tests check the intervals.
+ * Copy this file into the directory {@code src/test/java/broadcast} of your project. It can't run a
+ * program that starts threads.
  */
 class RetryStormTest {
   private static final int VALUES = 1_000;
@@ -36,9 +37,7 @@ class RetryStormTest {
 
   @Test
   void a_peer_catches_up_after_a_pause() {
-    for (int value = 0; value < VALUES; value++) {
-      n0.request("c1", new Broadcast(value));
-    }
+    broadcastAll();
     for (int second = 1; second <= TOTAL_SECONDS; second++) {
       for (int tick = 0; tick < TICKS_PER_SECOND; tick++) {
         queue.addAll(takeSent(n0, "n1"));
@@ -54,15 +53,37 @@ class RetryStormTest {
     assertTrue(queue.isEmpty(), "n1 has not caught up");
     ReadOk read = (ReadOk) n1.ask("c2", new Read());
     assertEquals(VALUES, read.messages().size(), "the number of values that reached n1");
-    assertTrue(retriesSoon(), "a new value still waits as long as during the pause");
+    n0.request("c1", new Broadcast(VALUES));
+    assertTrue(triesAfter(0, 2) > 0, "after the pause, a new value is not retried within 2 s");
   }
 
-  /** Gives n0 another value, loses what n0 sends at once, and waits two seconds for a retry. */
-  private boolean retriesSoon() {
-    n0.request("c1", new Broadcast(VALUES));
+  @Test
+  void a_long_silence_costs_few_messages() {
+    broadcastAll();
+    int sent = triesAfter(60, 10);
+    assertTrue(
+        sent <= 4 * VALUES,
+        "after a minute of silence, n0 still sends too often: " + sent + " messages in 10 s");
+  }
+
+  @Test
+  void a_long_silence_does_not_make_the_tries_too_rare() {
+    n0.request("c1", new Broadcast(0));
+    assertTrue(triesAfter(3600, 10) > 0, "after an hour of silence, n0 did not try for 10 s");
+  }
+
+  private void broadcastAll() {
+    for (int value = 0; value < VALUES; value++) {
+      n0.request("c1", new Broadcast(value));
+    }
+  }
+
+  /** Loses every message from n0, and counts those that it sends in a period after a silence. */
+  private int triesAfter(int silentSeconds, int countedSeconds) {
+    n0.advance(Duration.ofSeconds(silentSeconds));
     n0.takeSent();
-    n0.advance(Duration.ofSeconds(2));
-    return !takeSent(n0, "n1").isEmpty();
+    n0.advance(Duration.ofSeconds(countedSeconds));
+    return takeSent(n0, "n1").size();
   }
 
   private void runPeerForOneTick() {

@@ -58,21 +58,27 @@ class RetryStormIT {
     replace(PROGRAM, "private Node node;", "private Node node; long shared = 500;");
     replace(PROGRAM, "long wait =", "intervalMillis = shared; long wait =");
     replace(PROGRAM, "long next =", "long next = shared =");
-    assertThat(runTest()).contains("30 s:     0 messages", "a new value still waits");
+    assertThat(runTest()).contains("30 s:     0 messages", "a new value is not retried");
   }
 
-  @Test
-  void backoff_without_a_cap_fails_a_step() throws Exception {
-    copy("3c-backoff");
-    replace(PROGRAM, "MAX_INTERVAL_MILLIS = 8_000", "MAX_INTERVAL_MILLIS = Integer.MAX_VALUE");
-    assertThat(shell.run("./glomers learn my-backoff --once"))
-        .containsPattern("fails +survives a partition");
+  @ParameterizedTest
+  @CsvSource({
+    "3c-backoff, = 8_000, = Integer.MAX_VALUE, n0 did not try for 10 s",
+    "3c, ofMillis(500), ofMillis(2000), n0 still sends too often"
+  })
+  void an_interval_without_a_cap_or_without_growth_fails_although_the_peer_catches_up(
+      String program, String right, String wrong, String message) throws Exception {
+    copy(program);
+    replace(PROGRAM, right, wrong);
+    assertThat(runTest()).contains("30 s:     0 messages", message);
   }
 
   @Test
   void with_batches_the_peer_wakes_up_to_few_messages() throws Exception {
     copy("3c-batch");
-    assertThat(queue(runTest())).containsExactly(4, 9, 14, 0, 0, 0);
+    String printed = runTest();
+    assertThat(queue(printed)).containsExactly(4, 9, 14, 0, 0, 0);
+    assertThat(printed).doesNotContain("ERROR");
   }
 
   @ParameterizedTest

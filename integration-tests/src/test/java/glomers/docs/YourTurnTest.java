@@ -108,6 +108,12 @@ class YourTurnTest {
             "0 unknown"),
         new Mistake(
             Task.MAJORITY, "forgets itself", HALF_LEFT, "waiting.peers.size() == 1", "2 unknown"),
+        new Mistake(
+            Task.MAJORITY,
+            "counts three replies",
+            CROSS_OFF + HALF_LEFT,
+            countsReplies(3),
+            "0 unknown"),
         new Mistake(Task.MAJORITY, "waits for everybody", HALF_LEFT, ALL_PEERS, "2 unknown"),
         new Mistake(
             Task.TREE, "waits a second", "ofMillis(250)", "ofMillis(1000)", "fails +meets the"),

@@ -202,6 +202,14 @@ class AnswersTest {
         .containsPattern("targets +" + targets);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3c-antientropy, met", "3c-batch, met", "3c-backoff, missed"})
+  void two_programs_of_chapter_9_meet_the_targets_of_3e(String program, String targets)
+      throws Exception {
+    assertThat(run("simulate " + program + " --challenge 3e --seed 1 --brief --no-report"))
+        .containsPattern("targets +" + targets);
+  }
+
   @Test
   void the_timer_for_batches_ends_so_every_schedule_can_be_explored() throws Exception {
     assertThat(run("simulate 3c-batch --exhaustive --node-count 2")).contains("looks good");

@@ -74,7 +74,7 @@ function lesson({ launcher, number, titles, puzzle, games: [game] }, told, go) {
   const next =
     number < titles.length
       ? h("button", { id: "next", class: "primary", click: () => go({ puzzle: number + 1, moves: [] }) }, `Next puzzle: ${titles[number]}`)
-      : h("p", {}, prose(`Write one in chapter 5, and then run \`${launcher} play my-3c\`. Until then, try every weapon on the last cure: \`${launcher} play crash-disk\``));
+      : h("p", {}, prose(`Once you have solved chapter 5, run \`${launcher} play my-3c\`. Or try every weapon on the last cure: \`${launcher} play crash-disk\``));
   const hasCure = puzzle?.cure !== "";
   return h(
     "div",
