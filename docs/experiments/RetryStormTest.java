@@ -54,13 +54,15 @@ class RetryStormTest {
     ReadOk read = (ReadOk) n1.ask("c2", new Read());
     assertEquals(VALUES, read.messages().size(), "the number of values that reached n1");
     n0.request("c1", new Broadcast(VALUES));
-    assertTrue(triesAfter(0, 2) > 0, "after the pause, a new value is not retried within 2 s");
+    n0.advance(Duration.ofSeconds(2));
+    int tries = takeSent(n0, "n1").size();
+    assertTrue(tries >= 2, "after the pause, a new value is not retried within 2 s");
   }
 
   @Test
   void a_long_silence_costs_few_messages() {
     broadcastAll();
-    int sent = triesAfter(60, 10);
+    int sent = triesAfter(Duration.ofMinutes(1));
     assertTrue(
         sent <= 4 * VALUES,
         "after a minute of silence, n0 still sends too often: " + sent + " messages in 10 s");
@@ -69,7 +71,8 @@ class RetryStormTest {
   @Test
   void a_long_silence_does_not_make_the_tries_too_rare() {
     n0.request("c1", new Broadcast(0));
-    assertTrue(triesAfter(3600, 10) > 0, "after an hour of silence, n0 did not try for 10 s");
+    int sent = triesAfter(Duration.ofHours(1));
+    assertTrue(sent > 0, "after an hour of silence, n0 did not try for 10 s");
   }
 
   private void broadcastAll() {
@@ -78,11 +81,11 @@ class RetryStormTest {
     }
   }
 
-  /** Loses every message from n0, and counts those that it sends in a period after a silence. */
-  private int triesAfter(int silentSeconds, int countedSeconds) {
-    n0.advance(Duration.ofSeconds(silentSeconds));
+  /** Loses every message from n0, and counts those that it sends in ten seconds after a silence. */
+  private int triesAfter(Duration silence) {
+    n0.advance(silence);
     n0.takeSent();
-    n0.advance(Duration.ofSeconds(countedSeconds));
+    n0.advance(Duration.ofSeconds(10));
     return takeSent(n0, "n1").size();
   }
 

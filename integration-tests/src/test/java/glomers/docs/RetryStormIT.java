@@ -61,6 +61,13 @@ class RetryStormIT {
     assertThat(runTest()).contains("30 s:     0 messages", "a new value is not retried");
   }
 
+  @Test
+  void a_first_try_that_waits_for_a_timer_does_not_count_as_a_retry() throws Exception {
+    copy("3c-batch");
+    replace(PROGRAM, "ofSeconds(1);", "ofSeconds(2);");
+    assertThat(runTest()).contains("30 s:     0 messages", "a new value is not retried");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "3c-backoff, = 8_000, = Integer.MAX_VALUE, n0 did not try for 10 s",

@@ -114,6 +114,12 @@ class YourTurnTest {
             CROSS_OFF + HALF_LEFT,
             countsReplies(3),
             "0 unknown"),
+        new Mistake(
+            Task.MAJORITY,
+            "stops after its ok",
+            "if (waiting.peers.contains(peer)",
+            "if (waiting.peers.size() > 2 && waiting.peers.contains(peer)",
+            "Analysis invalid"),
         new Mistake(Task.MAJORITY, "waits for everybody", HALF_LEFT, ALL_PEERS, "2 unknown"),
         new Mistake(
             Task.TREE, "waits a second", "ofMillis(250)", "ofMillis(1000)", "fails +meets the"),
@@ -161,6 +167,17 @@ class YourTurnTest {
     List<CommandRun> runs = check(mistake.task);
     assertThat(output(runs)).containsPattern(mistake.symptom);
     assertThat(meetsGoal(mistake.task, runs)).as(output(runs)).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PATIENT", "MAJORITY"})
+  void a_program_whose_first_try_waits_for_a_timer_meets_the_goal(Task task) throws Exception {
+    solve(task);
+    replace(
+        "peer -> sendUntilAcked(waiting, peer)",
+        "peer -> node.runLater(RETRY_INTERVAL, () -> sendUntilAcked(waiting, peer))");
+    List<CommandRun> runs = check(task);
+    assertThat(meetsGoal(task, runs)).as(output(runs)).isTrue();
   }
 
   @Test
