@@ -54,9 +54,9 @@ class RetryStormTest {
     ReadOk read = (ReadOk) n1.ask("c2", new Read());
     assertEquals(VALUES, read.messages().size(), "the number of values that reached n1");
     n0.request("c1", new Broadcast(VALUES));
-    n0.advance(Duration.ofSeconds(2));
+    n0.advance(Duration.ofSeconds(4));
     int tries = takeSent(n0, "n1").size();
-    assertTrue(tries >= 2, "after the pause, a new value is not retried within 2 s");
+    assertTrue(tries >= 3, "after the pause, a new value is not retried twice within 4 s");
   }
 
   @Test

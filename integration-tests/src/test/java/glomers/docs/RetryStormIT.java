@@ -62,6 +62,13 @@ class RetryStormIT {
   }
 
   @Test
+  void a_single_quick_retry_is_not_enough() throws Exception {
+    copy("3c-backoff");
+    replace(PROGRAM, "2 * intervalMillis,", "16 * intervalMillis,");
+    assertThat(runTest()).contains("30 s:     0 messages", "a new value is not retried twice");
+  }
+
+  @Test
   void a_first_try_that_waits_for_a_timer_does_not_count_as_a_retry() throws Exception {
     copy("3c-batch");
     replace(PROGRAM, "ofSeconds(1);", "ofSeconds(2);");
