@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +25,7 @@ class ManualIT {
   private static final Pattern COMMAND = Pattern.compile("<kbd>(.*?)</kbd>");
   private static final Pattern BLOCK = Pattern.compile("(?s)<pre class=\"console\">(.*?)</pre>");
   private static final Pattern COPY =
-      Pattern.compile("(glomers new \\w+ my-\\w+ --from (?!my-)[\\w/-]+)");
+      Pattern.compile("(glomers new \\w+ (?:my|our)-\\w+ --from (?!my-|NAME)[\\w/-]+)");
   private static final Pattern FILE = Pattern.compile("(?<= )(docs|part-3.)(/[\\w./-]+)?");
 
   @TempDir private static Path directory;
@@ -92,6 +93,13 @@ class ManualIT {
     List<String> commands = new ArrayList<>();
     found(BLOCK, page).stream().limit(2).forEach(block -> commands.addAll(found(COMMAND, block)));
     assertThat(commands).isNotEmpty();
+    for (String copy : copyCommands(page)) {
+      String project = copy.split(" ", -1)[3];
+      Optional<String> firstUse = commands.stream().filter(it -> it.contains(project)).findFirst();
+      if (firstUse.isPresent() && !firstUse.get().startsWith("glomers new ")) {
+        run(copy); // the page makes this project outside those blocks
+      }
+    }
     for (String command : commands) {
       run(command);
     }
@@ -143,7 +151,7 @@ class ManualIT {
       found(BLOCK, page).forEach(block -> commands.addAll(found(COMMAND, block)));
     }
     commands.removeIf(command -> !command.contains("docs/experiments/"));
-    assertThat(commands).hasSize(10);
+    assertThat(commands).hasSize(9);
     for (String command : commands) {
       run(command);
     }
