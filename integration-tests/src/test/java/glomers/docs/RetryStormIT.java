@@ -61,27 +61,15 @@ class RetryStormIT {
     assertThat(runTest()).contains("30 s:     0 messages", "a new value is not retried");
   }
 
-  @Test
-  void a_single_quick_retry_is_not_enough() throws Exception {
-    copy("3c-backoff");
-    replace(PROGRAM, "2 * intervalMillis,", "16 * intervalMillis,");
-    assertThat(runTest()).contains("30 s:     0 messages", "a new value is not retried twice");
-  }
-
-  @Test
-  void a_first_try_that_waits_for_a_timer_does_not_count_as_a_retry() throws Exception {
-    copy("3c-batch");
-    replace(PROGRAM, "ofSeconds(1);", "ofSeconds(2);");
-    assertThat(runTest()).contains("30 s:     0 messages", "a new value is not retried");
-  }
-
-  @ParameterizedTest
+  @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "3c-backoff, = 8_000, = Integer.MAX_VALUE, n0 did not try for 10 s",
-    "3c, ofMillis(500), ofMillis(2000), n0 still sends too often"
+    "no cap, 3c-backoff, = 8_000, = Integer.MAX_VALUE, n0 did not try for 10 s",
+    "no growth, 3c, ofMillis(500), ofMillis(2000), n0 still sends too often",
+    "one quick retry, 3c-backoff, 2 * interval, 16 * interval, a new value is not retried twice",
+    "a late first try, 3c-batch, ofSeconds(1);, ofSeconds(2);, a new value is not retried"
   })
-  void an_interval_without_a_cap_or_without_growth_fails_although_the_peer_catches_up(
-      String program, String right, String wrong, String message) throws Exception {
+  void wrong_intervals_fail_although_the_peer_catches_up(
+      String mistake, String program, String right, String wrong, String message) throws Exception {
     copy(program);
     replace(PROGRAM, right, wrong);
     assertThat(runTest()).contains("30 s:     0 messages", message);

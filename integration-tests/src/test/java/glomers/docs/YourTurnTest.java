@@ -161,7 +161,7 @@ class YourTurnTest {
   void a_program_with_a_usual_mistake_misses_the_goal(Mistake mistake) throws Exception {
     solve(mistake.task);
     replace(mistake.right, mistake.wrong);
-    String node = "  private Node node;";
+    String node = "  private Node node;"; // the field after it is for countsReplies
     replace(
         node, node + " final java.util.Map<Long, Integer> replies = new java.util.HashMap<>();");
     List<CommandRun> runs = check(mistake.task);
@@ -191,8 +191,8 @@ class YourTurnTest {
   /** Makes the project {@code mine} from our program, and applies the diffs of the section. */
   private void solve(Task task) throws Exception {
     assertThat(run("new " + task.challenge + " mine --from " + task.program).status()).isZero();
-    for (Fence diff : task.blocks("diff project")) {
-      if (task != Task.PATIENT) { // whose diff belongs to an aside, about a deadlock
+    if (task != Task.PATIENT) { // whose diff belongs to an aside, about a deadlock
+      for (Fence diff : task.blocks("diff project")) {
         replace(EditedProject.before(diff), EditedProject.after(diff));
       }
     }
