@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs your program as two nodes, in virtual time. n0 gets many values while n1 is frozen. Then n1
- * wakes up, and works off its queue at a limited speed. Two more tests check the intervals.
- * Copy this file into the directory {@code src/test/java/broadcast} of your project. It can't run a
+ * wakes up, and works off its queue at a limited speed. Two more tests check the intervals. Copy
+ * this file into the directory {@code src/test/java/broadcast} of your project. It can't run a
  * program that starts threads.
  */
 class RetryStormTest {
@@ -53,6 +53,7 @@ class RetryStormTest {
     assertTrue(queue.isEmpty(), "n1 has not caught up");
     ReadOk read = (ReadOk) n1.ask("c2", new Read());
     assertEquals(VALUES, read.messages().size(), "the number of values that reached n1");
+    // The pause must not slow down later values. This one gets no reply, so n0 has to retry.
     n0.request("c1", new Broadcast(VALUES));
     n0.advance(Duration.ofSeconds(4));
     int tries = takeSent(n0, "n1").size();
