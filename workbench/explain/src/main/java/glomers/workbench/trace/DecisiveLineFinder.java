@@ -118,8 +118,7 @@ final class DecisiveLineFinder {
             && effect.action() instanceof Action.Change change
             && change.after().has(lost.value())
             && !change.before().has(lost.value())) {
-          Optional<DecisiveEffect> found =
-              checkRecovery(appends.get(0), change.name(), lost.value());
+          Optional<DecisiveEffect> found = checkRecovery(appends.get(0), change.name(), lost);
           if (found.isPresent()) {
             return found;
           }
@@ -130,10 +129,11 @@ final class DecisiveLineFinder {
   }
 
   /**
-   * Finds why {@code value} was not restored after a crash. Either the appended record was lost, or
-   * the node rebuilt the given field without the value. Returns empty if neither can be shown.
+   * Finds why the value was not restored after a crash. Either the appended record was lost, or the
+   * node rebuilt the given field without the value. Returns empty if neither can be shown.
    */
-  private Optional<DecisiveEffect> checkRecovery(Effect append, String field, long value) {
+  private Optional<DecisiveEffect> checkRecovery(Effect append, String field, LostValue lost) {
+    long value = lost.value();
     String record = ((Action.Append) append.action()).record();
     Optional<Effect> read =
         first(
@@ -146,7 +146,13 @@ final class DecisiveLineFinder {
     }
     if (!((Action.ReadDisk) read.get().action()).records().contains(record)) {
       String sentence = "The node crashed before this record was synced, so the record was lost.";
-      return Optional.of(new DecisiveEffect(append, Trace.Rule.DISK, sentence));
+      String early = "This line promised value %s before its record was synced.".formatted(value);
+      // If another event replied, the one that appended the record did right to wait.
+      return lost.promiseIn(run)
+          .filter(reply -> reply.follows(append) && read.get().follows(reply))
+          .filter(reply -> !reply.event().equals(append.event()) && reply.location().isKnown())
+          .map(reply -> new DecisiveEffect(reply, Trace.Rule.DISK, early))
+          .or(() -> Optional.of(new DecisiveEffect(append, Trace.Rule.DISK, sentence)));
     }
     List<Effect> filling =
         effects.stream()

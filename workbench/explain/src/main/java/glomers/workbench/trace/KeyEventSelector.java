@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Selects the few events, across all nodes, that explain a failure: where the lost value travelled,
@@ -141,17 +142,14 @@ final class KeyEventSelector {
         first(
             -1,
             candidate -> deliversValue(candidate) && Descriptions.isClient(candidate.event.peer()));
-    Optional<Execution> delivery =
-        first(
-            -1,
-            candidate ->
-                deliversValue(candidate) && isFromPeer(candidate) && isOnLackingNode(candidate));
+    Optional<Execution> delivery = first(-1, this::deliversToLackingNode);
     Optional<Effect> attempt =
         delivery.flatMap(this::causingSend).or(() -> last(run.effects(), lost::isDeliveryAttempt));
     delivery.ifPresent(candidate -> add(candidate, true, ""));
     attempt.ifPresent(send -> add(send, false));
     origin.ifPresent(
         candidate -> add(candidate, attempt.isEmpty() || isOnLackingNode(candidate), ""));
+    addAcknowledgements(lost);
     addCrashes(origin.map(candidate -> candidate.event.id()).orElse(-1));
     Optional<Execution> holder = attempt.map(this::executionOf).or(() -> origin);
     Optional<Execution> last = delivery.or(() -> holder);
@@ -172,6 +170,21 @@ final class KeyEventSelector {
           .ifPresent(candidate -> add(candidate, true, ""));
     }
     holder.ifPresent(candidate -> addSetup(candidate.event.node(), lost));
+  }
+
+  /**
+   * Selects the events in which the value was acknowledged: to a client, and to a peer by a node
+   * that lacks it at the end. They need not be the events in which it first arrived.
+   */
+  private void addAcknowledgements(LostValue lost) {
+    Optional<Effect> toPeer =
+        run.effects().stream()
+            .filter(it -> it.is(Action.Send.class) && it.packet().dest().equals(it.event().peer()))
+            .filter(it -> deliversToLackingNode(executionOf(it)))
+            .findFirst();
+    Stream.concat(lost.promiseIn(run).stream(), toPeer.stream())
+        .filter(reply -> !selections.containsKey(executionOf(reply)))
+        .forEach(reply -> add(reply, false));
   }
 
   /** Selects the timeout of the given RPC, if it helps to show how the sender reacted. */
@@ -381,6 +394,10 @@ final class KeyEventSelector {
 
   private boolean deliversValue(Execution execution) {
     return execution.event.packet().filter(loss.orElseThrow()::isIn).isPresent();
+  }
+
+  private boolean deliversToLackingNode(Execution execution) {
+    return deliversValue(execution) && isFromPeer(execution) && isOnLackingNode(execution);
   }
 
   private boolean isOnLackingNode(Execution execution) {

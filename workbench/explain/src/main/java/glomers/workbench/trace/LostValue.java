@@ -70,6 +70,36 @@ record LostValue(long value, List<String> nodes, SortedSet<Long> expected) {
     return Snapshot.mentions(Descriptions.fields(packet), value);
   }
 
+  /**
+   * Returns the reply that promised the value to a client: the first acknowledgement, or else the
+   * first read that showed it.
+   */
+  Optional<Effect> promiseIn(EffectRecorder run) {
+    List<Packet> requests =
+        run.executions().stream()
+            .flatMap(it -> it.event.packet().stream())
+            .filter(this::isIn)
+            .toList();
+    List<Effect> replies =
+        run.effects().stream()
+            .filter(it -> it.is(Action.Send.class) && Descriptions.isClient(it.packet().dest()))
+            .toList();
+    return replies.stream()
+        .filter(it -> requests.stream().anyMatch(request -> acknowledges(it.packet(), request)))
+        .findFirst()
+        .or(
+            () ->
+                replies.stream()
+                    .filter(it -> it.packet().type().equals("read_ok") && isIn(it.packet()))
+                    .findFirst());
+  }
+
+  private static boolean acknowledges(Packet reply, Packet request) {
+    return reply.type().equals("broadcast_ok")
+        && reply.dest().equals(request.src())
+        && reply.isReplyTo(request);
+  }
+
   /** Whether an effect sends the value to a node that lacks it at the end. */
   boolean isDeliveryAttempt(Effect effect) {
     return effect.action() instanceof Action.Send send

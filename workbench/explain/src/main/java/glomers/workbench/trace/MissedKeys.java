@@ -39,7 +39,9 @@ final class MissedKeys {
     boolean hasMissed =
         switch (call) {
           case "contains", "containsKey", "removeAll" -> Boolean.FALSE.equals(result);
-          case "get", "remove" -> Objects.equals(result, receiver instanceof Map ? null : false);
+          // The result may be an object of the program, whose equals must not run.
+          case "get", "remove" ->
+              receiver instanceof Map ? result == null : Boolean.FALSE.equals(result);
           case "getOrDefault" -> result == arguments[2] && keys.stream().noneMatch(it -> it == key);
           // Such a call has missed an equal key if it has inserted its own.
           case "add", "put", "putIfAbsent", "compute", "computeIfAbsent", "merge" ->

@@ -37,7 +37,9 @@ public record Trace(
     EXCEPTION,
     /** The line made a blocking call. */
     BLOCKING,
-    /** The line appended a record that was lost in a crash, or failed to restore a saved value. */
+    /**
+     * The line appended or promised what a crash then erased, or failed to restore a saved value.
+     */
     DISK,
     /** No value is lost if the line is skipped once, or its condition is reversed once. */
     ONCE,
