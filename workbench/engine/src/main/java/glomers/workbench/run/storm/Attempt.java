@@ -3,7 +3,10 @@ package glomers.workbench.run.storm;
 import glomers.workbench.message.Answer;
 import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessage;
+import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One transmission of a message that a node keeps repeating, and what the receiving peer sent back
@@ -11,6 +14,9 @@ import java.util.Locale;
  */
 final class Attempt {
   private static final long NEVER = Long.MAX_VALUE;
+
+  /** A reply that takes longer has probably missed a timeout, even if no retry overtook it. */
+  private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final String RELAY_ADVICE =
       ". %s also received the repeated message itself, so check whether a node passes on a value that it already had";
@@ -23,7 +29,9 @@ final class Attempt {
   private long replyArrived = NEVER;
   private long delivered = NEVER;
   private boolean isIdResent;
-  private boolean mayBeRelayed; // whether the sender has since received the same body
+  // The nodes from which the sender has since received the same body, and those it has sent it to.
+  private final Set<String> sources = new LinkedHashSet<>();
+  private final Set<String> targets = new LinkedHashSet<>();
   private Packet back; // the peer's message that looks most like an answer; null if it sent none
   private Answer rank = Answer.SAME_TYPE; // of that message
 
@@ -37,6 +45,9 @@ final class Attempt {
 
   /** Records a message that is sent by or to this attempt's sender. */
   void sent(Packet other, long now) {
+    if (other.src().equals(packet.src()) && hasSameBody(other)) {
+      targets.add(other.dest());
+    }
     if (isCopy(other) && now > sent) {
       resent = Math.min(resent, now);
       isIdResent |= id.equals(other.anyMsgId());
@@ -54,7 +65,9 @@ final class Attempt {
     if (isCopy(other) && id.equals(other.anyMsgId())) {
       delivered = Math.min(delivered, now);
     }
-    mayBeRelayed |= other.dest().equals(packet.src()) && hasSameBody(other);
+    if (other.dest().equals(packet.src()) && hasSameBody(other)) {
+      sources.add(other.src());
+    }
     if (isFromPeer(other) && other.isReplyTo(packet)) {
       replyArrived = Math.min(replyArrived, now);
     }
@@ -82,17 +95,30 @@ final class Attempt {
     String meanwhile = ". Meanwhile, %s sent %s %s".formatted(peer, packet.src(), back.bodyText());
     return packet.hasMsgId() && isOverdue && rank != Answer.REPLY && !isIdResent
         ? ". The test ended without a reply to the first message's msg_id" + meanwhile
-        : meanwhile + causes(rank.isAbove(Answer.ECHO) && mayBeRelayed ? "this answer" : "");
+        : meanwhile + causes(rank.isAbove(Answer.ECHO) && mayBeRelayed() ? "this answer" : "");
   }
 
-  /** A reply is late if it arrived after the next attempt, and still did not end the attempts. */
+  /** A reply is late if it was slow or followed the next attempt, and did not end the attempts. */
   private String adviceOnReply() {
     // If the copies share an id, nobody knows which of them a reply belongs to.
-    boolean isLate = resent < replyArrived && replyArrived < message.last() && !isIdResent;
+    boolean isLate =
+        (resent < replyArrived || isSlow()) && replyArrived < message.last() && !isIdResent;
     return isLate
         ? String.format(Locale.ROOT, " after %.2f s", (replyArrived - sent) / 1e9)
             + causes("replies that arrive this late")
-        : causes(mayBeRelayed ? "this reply" : "");
+        : causes(mayBeRelayed() ? "this reply" : "");
+  }
+
+  private boolean isSlow() {
+    return replyArrived != NEVER && replyArrived - sent > SLOW_NANOS && !isIdResent;
+  }
+
+  /**
+   * Whether the sender received the body that it repeats. Slow replies make both ends of a link
+   * retry, so then only a copy from another direction suggests a relay.
+   */
+  private boolean mayBeRelayed() {
+    return isSlow() ? !targets.containsAll(sources) : !sources.isEmpty();
   }
 
   /**
@@ -102,7 +128,7 @@ final class Attempt {
    */
   private String causes(String ignored) {
     return (ignored.isEmpty() ? "" : ". Check whether your code ignores " + ignored)
-        + (mayBeRelayed ? RELAY_ADVICE.formatted(packet.src()) : "");
+        + (mayBeRelayed() ? RELAY_ADVICE.formatted(packet.src()) : "");
   }
 
   private boolean isFromPeer(Packet other) {
