@@ -1,7 +1,9 @@
 package glomers.workbench.program;
 
+import glomers.common.node.Disk;
 import glomers.workbench.text.FileError;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,6 +54,13 @@ public sealed interface Compilation {
     /** The same program with rewritten classes. */
     public Compiled with(SortedMap<String, byte[]> rewritten) {
       return new Compiled(project, rewritten, notSimulated, sources, warnings, words);
+    }
+
+    /** Whether a class refers to the library's {@link Disk}, which keeps only what is synced. */
+    public boolean usesDisk() {
+      String name = Disk.class.getName().replace('.', '/');
+      return classes.values().stream()
+          .anyMatch(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).contains(name));
     }
 
     /**

@@ -12,6 +12,7 @@ import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.report.Results;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
@@ -124,7 +125,7 @@ public final class PrintedClimb implements Climb.Listener {
     int passedSteps = (int) reports.stream().filter(StepReport::passed).count();
     progress.climbed(passedSteps);
     if (isTop(reports)) {
-      successLines(reports.stream().anyMatch(StepReport::isSkipped)).forEach(out::println);
+      successLines(subject, reports.stream().anyMatch(StepReport::isSkipped)).forEach(out::println);
       page.showSolved(reports, next);
       source.solved();
       passed = Optional.of(subject);
@@ -237,17 +238,17 @@ public final class PrintedClimb implements Climb.Listener {
     }
   }
 
-  private List<String> successLines(boolean isSkipping) {
+  private List<String> successLines(Subject subject, boolean isSkipping) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "All steps pass%s. Attempts so far: %s."
             .formatted(isSkipping ? " or are skipped" : "", progress.saves()));
     source.raceAdvice().map(Lines::wrapped).ifPresent(lines::add);
-    if (ladder.missesSyncs()) {
+    if (ladder.missesSyncs() && subject.program().compiled().filter(Compiled::usesDisk).isEmpty()) {
       lines.add(
           Lines.wrapped(
-              "These steps can't detect a missing fsync. Unsynced writes survive when a process is"
-                  + " killed, but a power failure could lose them."));
+              "If your program writes its own files, these steps can't detect a missing fsync. Such writes"
+                  + " survive when a process is killed, but a power failure could lose them."));
     }
     return lines;
   }
