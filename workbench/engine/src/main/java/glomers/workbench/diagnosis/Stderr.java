@@ -10,11 +10,11 @@ import glomers.workbench.program.language.Language;
 import glomers.workbench.program.language.Languages;
 import glomers.workbench.program.language.Trait.Line;
 import glomers.workbench.program.language.Trait.Quirk;
+import glomers.workbench.text.JvmOptionsFilter;
 import glomers.workbench.text.Printable;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -139,7 +139,7 @@ public record Stderr(List<String> lines, List<Language> languages) {
   private static Stderr read(Path log, long from, int bytes) {
     try (InputStream in = new FileInputStream(log.toFile())) {
       in.skipNBytes(from);
-      return of(new String(in.readNBytes(bytes), StandardCharsets.UTF_8).lines().toList());
+      return of(JvmOptionsFilter.text(in.readNBytes(bytes)).lines().toList());
     } catch (IOException e) {
       return of(List.of()); // a node that never started has no log, so treat the log as empty
     }

@@ -4,7 +4,9 @@ import glomers.workbench.history.MalformedReply;
 import glomers.workbench.maelstrom.LogEntries.Entry;
 import glomers.workbench.program.language.Languages;
 import glomers.workbench.program.language.Trait;
+import glomers.workbench.text.JvmOptionsFilter;
 import glomers.workbench.text.Printable;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +120,7 @@ final class JepsenLog {
   /** Quotes the first error in a crash report's STDERR section, or else its last line. */
   private static String quoteStderr(String entry) {
     List<String> written =
-        entry
+        JvmOptionsFilter.text(entry.getBytes(StandardCharsets.UTF_8))
             .lines()
             .takeWhile(line -> !line.startsWith(STDERR_END))
             .dropWhile(line -> !line.equals(STDERR_BEGIN))

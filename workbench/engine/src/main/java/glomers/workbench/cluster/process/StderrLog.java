@@ -1,5 +1,6 @@
 package glomers.workbench.cluster.process;
 
+import glomers.workbench.text.JvmOptionsFilter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -52,8 +53,10 @@ final class StderrLog {
   private static void copy(InputStream stderr, OutputStream log, StampedLines lines) {
     byte[] buffer = new byte[BUFFER_BYTES];
     boolean isWritable = true;
+    JvmOptionsFilter filter = new JvmOptionsFilter();
     try (log) {
-      for (int count = stderr.read(buffer); count >= 0; count = stderr.read(buffer)) {
+      for (int read = stderr.read(buffer); read >= 0; read = stderr.read(buffer)) {
+        int count = filter.apply(buffer, read);
         lines.add(buffer, count);
         if (isWritable) {
           isWritable = write(log, buffer, count);

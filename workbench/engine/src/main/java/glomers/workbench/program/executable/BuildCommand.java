@@ -3,6 +3,7 @@ package glomers.workbench.program.executable;
 import glomers.workbench.machine.Daemon;
 import glomers.workbench.machine.ProcessTree;
 import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.text.JvmOptionsFilter;
 import glomers.workbench.text.Printable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -149,7 +150,7 @@ public record BuildCommand(String line, Path directory, Path store) {
 
   private static String read(Process process) throws IOException {
     try (InputStream in = process.getInputStream()) {
-      String start = new String(in.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
+      String start = JvmOptionsFilter.text(in.readNBytes(MAX_OUTPUT_BYTES));
       // A full pipe would block the build, so read and discard the remaining output.
       in.transferTo(OutputStream.nullOutputStream());
       return start;
