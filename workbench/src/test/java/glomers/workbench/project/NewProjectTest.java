@@ -21,8 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,44 @@ class NewProjectTest {
     assertThat(environment.log()).isEmpty();
     String source = Files.readString(project.resolve(files.get(0)));
     assertThat(source).contains("Challenge " + challenge + ": ", "// TODO: store the value");
+  }
+
+  @Test
+  void an_update_leaves_another_maven_project_alone() throws Exception {
+    Files.writeString(directory.resolve("pom.xml"), "<project/>");
+    Path theirs = Files.createDirectory(directory.resolve("lib")).resolve("common.jar");
+    Files.writeString(theirs, "theirs");
+    assertThatThrownBy(() -> new NewProject("", directory, WORKBOOK).update())
+        .hasMessageContaining("can't be updated");
+    assertThat(theirs).content(StandardCharsets.UTF_8).isEqualTo("theirs");
+  }
+
+  @Tag("slow")
+  @Test
+  void a_project_is_whole_when_it_appears() throws Exception {
+    Path project = directory.resolve("mine");
+    FutureTask<List<Path>> making = new FutureTask<>(new NewProject("3a", project, WORKBOOK)::make);
+    new Thread(making).start();
+    while (!Files.exists(project) && !making.isDone()) {
+      Thread.onSpinWait();
+    }
+    long atFirst = countFiles(project);
+    making.get();
+    assertThat(atFirst).isEqualTo(countFiles(project));
+  }
+
+  @Test
+  void the_draft_of_a_killed_process_is_no_obstacle_and_is_deleted() throws Exception {
+    Path draft = Files.createDirectories(directory.resolve(".glomers-draft-999999999-1/project"));
+    new NewProject("3a", directory, WORKBOOK).make();
+    assertThat(directory.resolve("pom.xml")).exists();
+    assertThat(draft.getParent()).doesNotExist();
+  }
+
+  private static long countFiles(Path project) throws Exception {
+    try (Stream<Path> all = Files.walk(project)) {
+      return all.count();
+    }
   }
 
   @Test
@@ -320,7 +360,8 @@ class NewProjectTest {
         .hasSameBinaryContentAs(project.resolve("lib/common.jar"));
     assertThatThrownBy(() -> new NewProject("", release, WORKBOOK).update())
         .hasMessage(
-            release + " can't be updated: expected a project with a pom.xml and a lib directory");
+            release
+                + " can't be updated: expected a project made by `new`, with a pom.xml and lib/glomers");
   }
 
   private static String group(String pattern, String text) {

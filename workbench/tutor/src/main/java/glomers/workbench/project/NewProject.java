@@ -135,13 +135,13 @@ public final class NewProject {
     return usersFiles(original).filter(Files::isRegularFile).filter(Files::isReadable).toList();
   }
 
-  /** Copies the user's files, and returns them, relative to the directory. */
-  private List<Path> copyUsersFiles(JavaProject original) throws IOException {
+  /** Copies the user's files to the draft, and returns them, relative to the directory. */
+  private List<Path> copyUsersFiles(JavaProject original, Path draft) throws IOException {
     List<Path> names =
         copiedFiles(original).stream().map(original.directory()::relativize).toList();
     for (Path name : names) {
       Path file = original.directory().resolve(name);
-      Path copy = directory.resolve(name);
+      Path copy = draft.resolve(name);
       Files.createDirectories(copy.getParent());
       Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
       copy.toFile().setWritable(true);
@@ -206,16 +206,18 @@ public final class NewProject {
     files.put(Path.of("README.md"), fill("README.md", values));
     files.put(Path.of(".gitignore"), template("gitignore"));
     files.put(Path.of(".mvn", "maven.config"), OFFLINE);
-    try {
+    try (Draft draft = Draft.of(directory)) {
       for (Map.Entry<Path, String> file : files.entrySet()) {
-        Path path = directory.resolve(file.getKey());
+        Path path = draft.path().resolve(file.getKey());
         Files.createDirectories(path.getParent());
         Files.writeString(path, file.getValue());
       }
       Files.setPosixFilePermissions(
-          directory.resolve("node"), PosixFilePermissions.fromString("rwxr-xr-x"));
-      library.write(directory.resolve(LIBRARY));
-      List<Path> copied = original.isPresent() ? copyUsersFiles(original.get()) : List.of();
+          draft.path().resolve("node"), PosixFilePermissions.fromString("rwxr-xr-x"));
+      library.write(draft.path().resolve(LIBRARY));
+      List<Path> copied =
+          original.isPresent() ? copyUsersFiles(original.get(), draft.path()) : List.of();
+      draft.publish();
       return Stream.of(copied, files.keySet(), List.of(LIBRARY))
           .flatMap(Collection::stream)
           .distinct()
@@ -233,9 +235,10 @@ public final class NewProject {
    */
   public String update() throws ProgramException {
     Path pom = directory.resolve("pom.xml");
-    if (!Files.isRegularFile(pom) || !Files.isDirectory(directory.resolve(LIBRARY))) {
+    if (!new JavaProject(directory).hasLibrary()) {
       throw new ProgramException(
-          directory + " can't be updated: expected a project with a pom.xml and a lib directory");
+          directory
+              + " can't be updated: expected a project made by `new`, with a pom.xml and lib/glomers");
     }
     Library library = library();
     try {
@@ -282,7 +285,9 @@ public final class NewProject {
         Files.exists(directory) ? Files.list(directory) : Stream.<Path>empty()) {
       Optional<Path> entry =
           entries
-              .filter(path -> !path.getFileName().toString().matches(IGNORED_ENTRIES))
+              .filter(
+                  path ->
+                      !path.getFileName().toString().matches(IGNORED_ENTRIES + "|" + Draft.NAME))
               .sorted()
               .findFirst();
       if (entry.isPresent()) {
