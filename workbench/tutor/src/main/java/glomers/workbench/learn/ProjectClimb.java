@@ -21,6 +21,7 @@ import glomers.workbench.scenario.file.MalformedScenarioException;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -121,8 +122,12 @@ public final class ProjectClimb {
     if (attempt instanceof Attempt.Broken broken) {
       throw new AssertionError(withCommand(broken.lines(), broken.needsProcesses()));
     }
-    List<StepReport> reports =
-        new Climb(ladder, files()).run(((Attempt.Ready) attempt).subject(), Climb.Listener.NONE);
+    List<StepReport> reports;
+    FileChannel lock = DirectoryLock.acquire(directory());
+    try (lock) {
+      reports =
+          new Climb(ladder, files()).run(((Attempt.Ready) attempt).subject(), Climb.Listener.NONE);
+    }
     if (reports.stream().noneMatch(StepReport::stops)) {
       reports.stream()
           .flatMap(report -> report.remarkTexts().stream())
@@ -191,7 +196,11 @@ public final class ProjectClimb {
   }
 
   private CounterexampleFiles files() {
-    return new CounterexampleFiles(project.directory().resolve("target").resolve("learn"));
+    return new CounterexampleFiles(directory());
+  }
+
+  private Path directory() {
+    return project.directory().resolve("target").resolve("learn");
   }
 
   private String failure(List<StepReport> reports, Source source, String method) {

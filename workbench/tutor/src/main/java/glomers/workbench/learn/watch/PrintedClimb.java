@@ -3,6 +3,7 @@ package glomers.workbench.learn.watch;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.learn.Attempt;
 import glomers.workbench.learn.Climb;
+import glomers.workbench.learn.DirectoryLock;
 import glomers.workbench.learn.LadderText;
 import glomers.workbench.learn.Source;
 import glomers.workbench.learn.steps.CounterexampleFiles;
@@ -17,6 +18,7 @@ import glomers.workbench.report.Results;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +91,14 @@ public final class PrintedClimb implements Climb.Listener {
    * @return the reports of the steps that were reached; empty if the program could not be run
    */
   public Optional<List<StepReport>> run(long sinceMillis, String timeSuffix)
+      throws IOException, InterruptedException {
+    FileChannel lock = DirectoryLock.acquire(directory);
+    try (lock) {
+      return runLocked(sinceMillis, timeSuffix);
+    }
+  }
+
+  private Optional<List<StepReport>> runLocked(long sinceMillis, String timeSuffix)
       throws IOException, InterruptedException {
     passed = Optional.empty();
     out.println(text.title(source.title()));
