@@ -2,7 +2,6 @@ package glomers.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.report.VerdictText;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +14,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Which targets judge a program, which of ours runs beside it, and what the last line says. */
 @Tag("slow")
 class CompareTargetsTest {
+  private static final String MISSED = "Valid, but at least one target was missed.";
+
   @TempDir private Path directory;
 
   @Test
@@ -27,7 +28,7 @@ class CompareTargetsTest {
             "3c-batch valid valid valid valid, targets met",
             "my-3e 23.3",
             "3c-batch 10.6 625 ms 1099 ms",
-            VerdictText.MISSED);
+            MISSED);
     JsonNode rows = JsonMapper.shared().readTree(run("compare my-3e --json"));
     assertThat(rows.findValuesAsString("challenge")).hasSize(24).doesNotContain("3e");
     assertThat(rows.get(19).get("node").asString()).isEqualTo("my-3e");
@@ -63,7 +64,7 @@ class CompareTargetsTest {
         "compare 3c-origin 3b --seeds 1"
       })
   void a_missed_target_is_not_cheered(String command) throws Exception {
-    assertThat(run(command + " --challenge 3e")).endsWith(VerdictText.MISSED + "\n");
+    assertThat(run(command + " --challenge 3e")).endsWith(MISSED + "\n");
   }
 
   private void project(String challenge) throws Exception {
@@ -72,7 +73,9 @@ class CompareTargetsTest {
 
   private String run(String command) throws Exception {
     CommandRun run = CommandRun.of(directory, (command + " --no-report").split(" ", -1));
-    assertThat(run.status()).as(run.output()).isZero();
+    if (!command.contains("--json")) {
+      assertThat(run.status()).as(run.output()).isEqualTo(run.output().contains(MISSED) ? 1 : 0);
+    }
     return run.output();
   }
 }

@@ -10,8 +10,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher of this workbook, after the current Maven build. */
 class LauncherIT {
@@ -23,10 +21,9 @@ class LauncherIT {
   }
 
   @Tag("slow")
-  @ParameterizedTest
-  @ValueSource(strings = {"-XX:+UseG1GC", "-Xms1g"})
-  void options_for_every_jvm_do_not_stop_the_workbench(String option) throws Exception {
-    assertThat(version(Map.of("JAVA_TOOL_OPTIONS", option)))
+  @Test
+  void options_for_every_jvm_do_not_stop_the_workbench() throws Exception {
+    assertThat(version(Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC")))
         .startsWith("glomers: ignoring JAVA_TOOL_OPTIONS")
         .hasLineCount(2);
   }

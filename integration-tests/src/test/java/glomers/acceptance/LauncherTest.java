@@ -172,6 +172,16 @@ class LauncherTest {
   }
 
   @Test
+  void the_heap_grows_with_the_machine_except_in_learn() throws Exception {
+    script("jdk/bin/java", "echo \"$@\"\n");
+    assertThat(start("env", "GLOMERS_HEAP=", "bash", "glomers", "simulate").output())
+        .contains("MaxRAMPercentage")
+        .doesNotContain("-Xmx");
+    assertThat(start("env", "GLOMERS_HEAP=", "bash", "glomers", "learn").output())
+        .contains("-Xmx600m");
+  }
+
+  @Test
   void a_locale_is_replaced_only_if_it_is_not_installed() throws Exception {
     script("jdk/bin/java", "echo \"[$LC_ALL]\"\n");
     String[] command = {"env", "LC_ALL=", "LC_CTYPE=", "LANG=xx_XX.UTF-8", "bash", "glomers"};

@@ -73,7 +73,7 @@ class MissingValuesTest {
     CommandRun run = run("simulate mine --challenge 3b --seed 1 --no-report");
 
     assertThat(run.output()).contains("unexpected-value").doesNotContain("not-everywhere");
-    assertThat(run.status()).isZero();
+    assertThat(run.status()).isOne();
   }
 
   @Test
@@ -144,7 +144,7 @@ class MissingValuesTest {
 
     assertThat(run("compare mine 3a --no-report").output())
         .containsIgnoringWhitespaces(
-            "(not valid: mine in 3b, mine in 3c)",
+            "(not valid: mine in 3b, mine in 3c, mine in \"25 nodes, no faults\")",
             "checker would have passed mine in challenge 3b");
   }
 
@@ -177,13 +177,13 @@ class MissingValuesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"count", "attempt-count", "stale-count", "valid?"}) // the last damages the file
-  void results_that_do_not_fit_the_history_are_ignored(String key) throws Exception {
+  void results_that_do_not_fit_the_history_leave_the_verdict_unknown(String key) throws Exception {
     run(LUCKY);
     Path results = stored("results.json");
     Files.writeString(
         results, Files.readString(results).replace('"' + key + "\" : ", '"' + key + "\" : 1"));
 
-    assertThat(run("analyze store/latest --no-report").status()).isZero();
+    assertThat(run("analyze store/latest --no-report").status()).isEqualTo(2);
   }
 
   @Test

@@ -105,7 +105,7 @@ class ProgramWordsIT {
   void a_word_brings_its_challenge_unless_a_flag_names_another() throws Exception {
     assertThat(run("simulate mine --seed 1 --no-report").output())
         .startsWith("mine: 5 nodes, 20 s, rate 10, partition ");
-    assertThat(succeeds("maelstrom --program mine --dry-run")).contains("--time-limit 10 ");
+    assertThat(succeeds("maelstrom --program mine --dry-run")).contains("--nemesis partition ");
     assertThat(run("maelstrom crash-disk --dry-run").output()).contains("no disk there");
     project("odd", "3x");
     assertThat(run("simulate odd").output()).contains("odd/pom.xml: there is no challenge '3x'");

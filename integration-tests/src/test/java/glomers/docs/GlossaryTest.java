@@ -36,7 +36,9 @@ class GlossaryTest {
   @Test
   void every_kind_of_finding_has_its_entry_which_says_what_follows() throws IOException {
     Stream<FindingKind> kinds =
-        Arrays.stream(FindingKind.values()).filter(kind -> !kind.has(Trait.STEP_ONLY));
+        Arrays.stream(FindingKind.values())
+            .filter(kind -> !kind.has(Trait.STEP_ONLY))
+            .filter(kind -> kind != FindingKind.DUPLICATE_IN_READ); // shares its entry
     assertThat(FINDING.matcher(section("Findings")).results())
         .extracting(entry -> entry.group(1) + ": " + entry.group(2))
         .containsExactlyElementsOf(

@@ -56,7 +56,10 @@ class LimitsTableTest {
                 DeepJson.MAX_DEPTH,
                 DeepJson.ofRecords().build().streamReadConstraints().getMaxNestingDepth(),
                 StreamReadConstraints.DEFAULT_MAX_DEPTH),
-            row("memory, including simulated nodes", defaultHeapBytes()));
+            row(
+                "memory, including simulated nodes",
+                heapSize("ErgoHeapSizeLimit=([0-9]+)g") << 30,
+                heapSize("-Xmx([0-9]+)m") << 20));
   }
 
   private static Row row(String subject, Number... limits) {
@@ -94,10 +97,9 @@ class LimitsTableTest {
     return (Number) field.get(null);
   }
 
-  private static long defaultHeapBytes() throws IOException {
-    Matcher heap =
-        Pattern.compile("GLOMERS_HEAP:-([0-9]+)m").matcher(Files.readString(Path.of("../glomers")));
+  private static long heapSize(String pattern) throws IOException {
+    Matcher heap = Pattern.compile(pattern).matcher(Files.readString(Path.of("../glomers")));
     assertThat(heap.find()).as("the launcher has a default heap size").isTrue();
-    return Long.parseLong(heap.group(1)) << 20;
+    return Long.parseLong(heap.group(1));
   }
 }

@@ -5,7 +5,6 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
@@ -61,7 +60,8 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
   /** Analyzes the run, and returns the exit status. */
   public int run() throws UserException {
     String test = RepeatCommand.launcher() + " test --bin FILE";
-    return VerdictText.exitStatus(show(test, VerdictText.STRICT).verdict());
+    AnalyzedRun run = show(test, VerdictText.STRICT);
+    return VerdictText.exitStatus(run.objection().isPresent() ? Verdict.INVALID : run.verdict());
   }
 
   /**
@@ -93,7 +93,7 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
     long finalReads = readHistory(history);
     try {
       Analyzer analyzer = new Analyzer(file, history, finalReads);
-      analyzer.warning().map(Lines::wrapped).ifPresent(output::say);
+
       Optional<Path> storedPage = analyzer.storedPage();
       boolean writes = output.wantsPage() && storedPage.isEmpty() && !history.isEmpty();
       Optional<Store> directory =
@@ -198,23 +198,13 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
       System.out.println(Row.exact("", test));
     }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
-    boolean missesTargets = withTargets(run).filter(Outcome::missesTargets).isPresent();
-    System.out.println(
-        luck(run).map(Lines::wrapped).orElse(paint.lastLine(verdict, missesTargets)));
+    Verdict targets = withTargets(run).map(Outcome::targetsVerdict).orElse(Verdict.VALID);
+    System.out.println(luck(run).map(Lines::wrapped).orElse(paint.lastLine(verdict, targets)));
   }
 
-  /**
-   * Says why the workbench would fail a run that Maelstrom passed; empty if it would not. Missing
-   * values don't count if they may be due to a fault that has no such effect in the workbench.
-   */
+  /** Says why the workbench would fail a run that Maelstrom passed; empty if it would not. */
   private static Optional<String> luck(AnalyzedRun run) {
-    List<FindingKind> excuses = List.of(FindingKind.UNKNOWN_FAULT, FindingKind.SILENCED_BY_FAULT);
-    boolean isExcused = run.findings().stream().map(Finding::what).anyMatch(excuses::contains);
-    return run.findings().stream()
-        .filter(it -> !(isExcused && it.is(FindingKind.NOT_EVERYWHERE)))
-        .filter(
-            it -> run.verdict() == Verdict.VALID && (it.has(Trait.INVALID) || it.has(Trait.ENDS)))
-        .findFirst()
+    return run.objection()
         .map(
             it ->
                 LUCK.formatted(RepeatCommand.launcher(), it.kind())

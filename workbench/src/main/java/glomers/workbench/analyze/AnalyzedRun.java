@@ -13,6 +13,7 @@ import java.util.Optional;
  * What the {@link Analyzer} found in a stored run. Immutable.
  *
  * @param recording the run and its messages, if Maelstrom's journal could be read
+ * @param objection a finding for which {@code test} would fail the run, if its verdict is valid
  * @param missing the number of missing values; a history alone does not show it
  * @param lacksCause whether a Maelstrom run is missing replies, and no cause was found
  * @param quotesError whether a finding quotes an error from a node's log
@@ -24,6 +25,7 @@ record AnalyzedRun(
     Optional<Recording> recording,
     List<Finding> findings,
     Verdict verdict,
+    Optional<Finding> objection,
     Optional<Integer> missing,
     List<Explanation> explanations,
     boolean lacksCause,

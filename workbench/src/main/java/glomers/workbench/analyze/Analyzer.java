@@ -8,6 +8,7 @@ import glomers.workbench.explain.Explainer;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.HistoryReader;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Checks and explains a run that the workbench or Maelstrom has stored. Not thread-safe. */
 final class Analyzer {
@@ -58,19 +60,20 @@ final class Analyzer {
   }
 
   /**
-   * Returns a warning if a run of the workbench has no usable results. The history of an invalid
-   * run can be valid.
+   * Reports a run of the workbench that has no usable results. The history of an invalid run can be
+   * valid, so such a run is at best unknown.
    */
-  Optional<String> warning() {
+  private Optional<Finding> missingResults() {
     Path results = source.resolveSibling("results.json");
     boolean exists = Files.exists(results);
     boolean isInStore = exists || Files.exists(source.resolveSibling("messages.jsonl"));
     if (isMaelstromRun() || stored.isPresent() || !isInStore) {
       return Optional.empty();
     }
+    String text = "%s is %s, and the history alone can't show that the run was valid";
     return Optional.of(
-        "warning: %s is %s, so only the history was checked. The original verdict may differ."
-            .formatted(results, exists ? "unusable" : "missing"));
+        new Finding(
+            FindingKind.UNFINISHED, text.formatted(results, exists ? "unusable" : "missing")));
   }
 
   /**
@@ -110,15 +113,21 @@ final class Analyzer {
     Optional<MaelstromStore.Failure> failure = store.failure(!history.isEmpty());
     String quotes = has(findings, FindingKind.NO_ANSWER) ? "" : errors;
     failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text() + quotes)));
+    missingResults().ifPresent(findings::add);
     List<Finding> storedFindings = stored.map(StoredResults::findings).orElse(List.of());
+    // Kinds may share a stored identifier, so the new findings are judged before they are replaced.
+    Optional<Finding> objection =
+        objection(Stream.concat(storedFindings.stream(), findings.stream()).toList(), silent);
     findings.removeIf(finding -> has(storedFindings, finding.what()));
     findings.addAll(0, storedFindings);
+    Verdict verdict = verdict(findings, failure, strict);
     return new AnalyzedRun(
         history,
         checked,
         run,
         List.copyOf(findings),
-        verdict(findings, failure, strict),
+        verdict,
+        objection.filter(any -> verdict == Verdict.VALID),
         outcome
             .map(it -> MissingValues.of(it).size())
             .or(() -> stored.flatMap(StoredResults::missing)),
@@ -204,6 +213,24 @@ final class Analyzer {
     return stored
         .map(StoredResults::verdict)
         .orElse(checked.verdict().and(isUnfinished ? Verdict.UNKNOWN : Verdict.VALID));
+  }
+
+  /**
+   * Returns a finding for which {@code test} would fail the run. Missing values and replies don't
+   * count if they may be due to a fault that has no such effect in the workbench.
+   */
+  private Optional<Finding> objection(List<Finding> findings, Reasons.SilentEnd silent) {
+    boolean isExcused =
+        has(findings, FindingKind.UNKNOWN_FAULT) || has(findings, FindingKind.SILENCED_BY_FAULT);
+    Optional<Finding> unread =
+        silent
+            .text()
+            .filter(any -> isMaelstromRun() && !isExcused)
+            .map(text -> new Finding(FindingKind.NO_FINAL_READ, text));
+    return Stream.concat(findings.stream(), unread.stream())
+        .filter(it -> !(isExcused && it.is(FindingKind.NOT_EVERYWHERE)))
+        .filter(it -> it.has(Trait.INVALID) || it.has(Trait.ENDS))
+        .findFirst();
   }
 
   private boolean lacksReplies(List<Finding> findings) {

@@ -1,7 +1,6 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.compare.Comparison;
-import glomers.workbench.program.JavaProject;
 import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NamedProgram.Executable;
 import glomers.workbench.runner.NamedProgram.Ours;
@@ -126,9 +125,7 @@ final class CompareCommand implements Callable<Integer> {
     boolean hasOwn = !given.stream().allMatch(Ours.class::isInstance);
     return given.stream()
         .filter(program -> !(hasOwn && program instanceof Ours))
-        // A project that --program names has its challenge only in its POM.
-        .map(program -> program.challenge().or(new JavaProject(program.path())::challenge))
-        .map(id -> id.flatMap(Challenge::of).orElse(Challenge.DEFAULT))
+        .map(program -> program.challenge().flatMap(Challenge::of).orElse(Challenge.DEFAULT))
         .max(Challenge::compareTo)
         .orElse(Challenge.DEFAULT);
   }

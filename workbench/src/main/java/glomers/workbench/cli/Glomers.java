@@ -4,6 +4,7 @@ import glomers.workbench.guard.StandardStreams;
 import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.machine.Daemon;
 import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.run.SeedOutOfMemoryError;
 import glomers.workbench.runner.StopSignal;
 import glomers.workbench.runner.Terminal;
 import glomers.workbench.runner.UsageException;
@@ -90,12 +91,29 @@ public final class Glomers implements Runnable {
     end(isCutOff(out) ? explain(CUT_OFF, err) : status, stop);
   }
 
-  /** Ends the process after an uncaught exception, even if no memory is left to explain it. */
+  /**
+   * Ends the process after an uncaught exception, even if no memory is left to explain it. If the
+   * process is ending already, it waits for its shutdown hooks, so their threads must not wait for
+   * it.
+   */
   private static void crash(Throwable e, PrintWriter err, StopSignal stop) {
+    if (isShuttingDown()) {
+      stop.ended();
+      return;
+    }
     try {
       end(explain(e, err), stop);
     } finally {
       Runtime.getRuntime().halt(UserException.INTERNAL_ERROR);
+    }
+  }
+
+  private static boolean isShuttingDown() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread()); // the JDK has no query
+      return false;
+    } catch (IllegalStateException e) {
+      return true;
     }
   }
 
@@ -247,9 +265,11 @@ public final class Glomers implements Runnable {
       err.println("glomers: " + printable(e.getMessage()));
       return user.status();
     }
-    if (isOutOfMemory(e)) {
+    if (HeapWatch.isCauseOf(e)) {
       err.println(
-          "glomers: out of memory: the workbench's heap is limited to "
+          "glomers: out of memory"
+              + SeedOutOfMemoryError.seedOf(e).map(seed -> " with seed " + seed).orElse("")
+              + ": the workbench's heap is limited to "
               + (Runtime.getRuntime().maxMemory() >> 20)
               + " MB.\n"
               + "Try fewer nodes, a lower --rate or a shorter --time-limit. "
@@ -263,14 +283,6 @@ public final class Glomers implements Runnable {
   /** A message may quote a file or an argument. */
   private static String printable(String message) {
     return Printable.text(String.valueOf(message), Integer.MAX_VALUE);
-  }
-
-  private static boolean isOutOfMemory(Throwable e) {
-    Throwable cause = e;
-    while (cause != null && !(cause instanceof OutOfMemoryError)) {
-      cause = cause.getCause();
-    }
-    return cause != null;
   }
 
   private static String helpFor(CommandLine command) {

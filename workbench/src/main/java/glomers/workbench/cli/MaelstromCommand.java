@@ -82,7 +82,7 @@ final class MaelstromCommand implements Callable<Integer> {
           "the real Maelstrom can't run challenge crash, because a restarted node has no disk there."
               + " To test the program without crashes, use --challenge 3c");
     }
-    own.warnIfNoFaults(scenario, flags);
+
     SystemUnderTest system = named.load(args, Use.MAELSTROM);
     Optional<Path> maelstrom = Maelstrom.find(System.getenv());
     if (maelstrom.isEmpty() && !dryRun) {

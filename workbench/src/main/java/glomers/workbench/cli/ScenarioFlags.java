@@ -59,7 +59,6 @@ final class ScenarioFlags {
   private String workload = WORKLOAD;
 
   private long chosenSeed = new SecureRandom().nextInt(1_000_000);
-  private boolean hasWarned; // a command may build several scenarios
 
   /** The options of some settings. */
   static CommandSpec options(List<Setting<?>> settings) {
@@ -124,7 +123,7 @@ final class ScenarioFlags {
     names.addAll(single);
     if (!names.isEmpty()) {
       scenario.nodes(names);
-      warnIfCount(names);
+      refuseCount(names);
     }
     apply(Settings.NODE_COUNT, scenario); // overrides the names
     try {
@@ -134,13 +133,12 @@ final class ScenarioFlags {
     }
   }
 
-  /** Warns if the only name is a number, because many wrong programs pass with one node. */
-  private void warnIfCount(List<String> names) {
-    boolean isCount = names.size() == 1 && names.get(0).matches("[1-9][0-9]*");
-    if (isCount && value(Settings.NODE_COUNT).isEmpty() && !hasWarned) {
-      hasWarned = true;
-      System.err.println(
-          "warning: this runs a single node named '%s'. Did you mean --node-count %<s?"
+  /** Refuses a number as the only name, because many wrong programs pass with one node. */
+  private void refuseCount(List<String> names) {
+    boolean isCount = names.size() == 1 && names.get(0).matches("[0-9]+");
+    if (isCount && value(Settings.NODE_COUNT).isEmpty()) {
+      throw new UsageException(
+          "this would run a single node named '%s'. Did you mean --node-count %<s?"
               .formatted(names.get(0)));
     }
   }

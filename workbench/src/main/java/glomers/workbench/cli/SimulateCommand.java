@@ -123,9 +123,7 @@ final class SimulateCommand implements Callable<Integer> {
         read.map(given -> flags.over(given.scenario()))
             .or(() -> named.map(flags::scenario))
             .orElseGet(() -> flags.scenario(word));
-    if (read.isEmpty()) {
-      own.warnIfNoFaults(scenario, flags);
-    }
+
     ScenarioArguments arguments = file.arguments(flags);
     Optional<SeedRange> seeds = sweep.seeds(flags);
     if (seeds.isPresent()) {

@@ -73,9 +73,7 @@ final class TestCommand implements Callable<Integer> {
       brief.refuse("--json");
     }
     store.check(count > 1 ? Optional.of("--test-count") : Optional.empty());
-    if (!file.isGiven()) {
-      own.warnIfNoFaults(scenario, flags);
-    }
+
     SystemUnderTest system = named.load(args, Use.PROCESSES);
     return new ProcessTest(system, output, logs.logs(), glomers.stop())
         .repeat(named, scenario, count, file.arguments(flags), brief.isGiven());

@@ -33,6 +33,9 @@ public record ComparedRun(
     }
     Outcome outcome = row.outcome().judgedAs(ScenarioBuilder.of(own).challenge(challenge).build());
     return new ComparedRun(
-        new Row(row.settings(), row.name(), outcome, row.retries()), json, traffic, journal);
+        new Row(row.settings(), row.name(), outcome, row.retries(), row.mayLackOnlyTime()),
+        json,
+        traffic,
+        journal);
   }
 }

@@ -10,6 +10,7 @@ import glomers.workbench.report.CostTable;
 import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Store;
+import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NamedProgram.Executable;
@@ -125,7 +126,7 @@ public record Comparison(
       printVerdict(lineup, ran, status, page);
     }
     output.open(page);
-    return status.code();
+    return VerdictText.exitStatus(status.verdict().and(targetsVerdict(lineup, ran)));
   }
 
   /**
@@ -293,21 +294,21 @@ public record Comparison(
       failed.first(Verdict.INVALID).ifPresent(it -> System.out.print(SweepTable.failure(name, it)));
     }
     printEnd(page, ran.sweeps.isEmpty(), status.verdict());
-    System.out.println(
-        paint.lastLine(status.verdict(), missesTargets(lineup, ran.lessons(lineup))));
+    System.out.println(paint.lastLine(status.verdict(), targetsVerdict(lineup, ran)));
   }
 
-  private boolean missesTargets(Lineup lineup, List<Lesson> lessons) {
-    return lessons.stream()
-        .anyMatch(
+  /** Judges the targets of the programs that must meet them. */
+  private Verdict targetsVerdict(Lineup lineup, Ran ran) {
+    return ran.lessons(lineup).stream()
+        .flatMap(
             lesson ->
-                lesson
-                    .runWithTargets()
-                    .filter(Outcome::missesTargets)
+                lesson.runWithTargets().stream()
                     .filter(
                         run ->
-                            lineup.mustMeetTargets(lesson.program(), run.scenario(), isOneScenario))
-                    .isPresent());
+                            lineup.mustMeetTargets(
+                                lesson.program(), run.scenario(), isOneScenario)))
+        .map(Outcome::targetsVerdict)
+        .reduce(Verdict.VALID, Verdict::and);
   }
 
   private void printEnd(Optional<Path> page, boolean isOneSeed, Verdict verdict) {

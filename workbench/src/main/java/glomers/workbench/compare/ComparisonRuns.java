@@ -2,6 +2,7 @@ package glomers.workbench.compare;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.explain.LateValues;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.Journal;
@@ -20,6 +21,7 @@ import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.StopSignal;
 import glomers.workbench.runner.StoreDirectory;
 import glomers.workbench.runner.UserException;
+import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,7 +121,14 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
 
   private static ComparedRun compared(
       Entry entry, Outcome outcome, RetransmissionCounter messages, Optional<Path> journal) {
-    Row row = new Row(entry.settings, entry.system().label(), outcome, messages.counts());
+    boolean mayLackOnlyTime =
+        entry.settings.equals(Challenge.C3D.id())
+            && outcome.failsOnlyByFinalReads()
+            && (!outcome.isSimulated()
+                || LateValues.mayAllArrive(entry.system(), outcome.scenario()));
+    Row row =
+        new Row(
+            entry.settings, entry.system().label(), outcome, messages.counts(), mayLackOnlyTime);
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("challenge", entry.settings);
     map.put("node", entry.system().label());

@@ -56,9 +56,14 @@ public final class ComparisonTable {
    * @param settings the name of the scenario
    * @param name the system under test
    * @param retries counts of retransmitted messages, and of messages that faults stopped
+   * @param mayLackOnlyTime whether the run fails only by its final reads, which more time may mend
    */
   public record Row(
-      String settings, String name, Outcome outcome, RetransmissionCounter.Counts retries) {}
+      String settings,
+      String name,
+      Outcome outcome,
+      RetransmissionCounter.Counts retries,
+      boolean mayLackOnlyTime) {}
 
   /** The width of a column with these names. */
   public static int nameWidth(Stream<String> names) {

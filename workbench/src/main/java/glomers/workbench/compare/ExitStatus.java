@@ -5,7 +5,6 @@ import glomers.workbench.compare.ComparisonRuns.Entry;
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.report.ProgramSweep;
-import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.scenario.Challenge;
 import java.util.ArrayList;
@@ -22,9 +21,6 @@ import java.util.stream.Stream;
  * @param text says which runs the verdict covers, and how many of them were valid
  */
 record ExitStatus(Verdict verdict, String text) {
-  int code() {
-    return VerdictText.exitStatus(verdict);
-  }
 
   /**
    * Whether a run counts in a comparison with one seed. Those of the user's own programs count, or

@@ -45,7 +45,7 @@ record Lesson(ComparedProgram program, List<Row> rows) {
 
   private static final String EXCUSED =
       "%s is missing values in \"%s\". The verdict ignores that run, because even a correct"
-          + " program may not get every value to all 25 nodes in time. To include the run, add --challenge 3d.";
+          + " program may not get every value to all 25 nodes in time.";
 
   /**
    * Formats each program's result in a single scenario, followed by any {@link #notes}.
@@ -190,14 +190,14 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   }
 
   /**
-   * Whether a run fails only because its final reads differ, in the default scenario for 3d, and
-   * the program is not written for that.
+   * Whether a run only lacks time, in the default scenario for 3d, and the program is not written
+   * for that.
    */
   private boolean isExcused(Row row) {
     return rows.size() > 1
         && row.settings().equals(Challenge.C3D.id())
         && program.aim().isEmpty()
-        && row.outcome().failsOnlyByFinalReads();
+        && row.mayLackOnlyTime();
   }
 
   /**
@@ -227,11 +227,12 @@ record Lesson(ComparedProgram program, List<Row> rows) {
     List<String> failed = uncountedFailures();
     String all = Series.of(failed.stream().map(id -> column("", id)).toList(), "and");
     String text =
-        "%s fails in %s. The verdict ignores this, because the program's pom.xml is set to challenge"
-            + " %s. For a verdict on %s, add --challenge %4$s.";
+        "%s fails in %s. The verdict ignores this, because the program's pom.xml is set to challenge %s.";
+    String advice = " For a verdict on %1$s, add --challenge %1$s.";
     return failed.stream()
         .findFirst()
-        .map(id -> text.formatted(label(), all, challenge().id(), id));
+        .map(id -> id.equals(Challenge.C3D.id()) ? "" : advice.formatted(id)) // 3d adds targets
+        .map(more -> text.formatted(label(), all, challenge().id()) + more);
   }
 
   /** Returns the scenarios that the user's program fails, but need not pass. */

@@ -97,11 +97,12 @@ final class SweepComparison {
       output.say("The report is in " + page);
       output.open(Optional.of(page));
     }
-    boolean missesTargets =
+    Verdict targets =
         lineup.all().stream()
             .filter(it -> lineup.mustMeetTargets(it, first.scenario(), isOneScenario))
-            .anyMatch(it -> sweeps.get(it).summary().missesTargets());
-    return runner.conclude(status.verdict(), missesTargets, stopped);
+            .map(it -> sweeps.get(it).summary().targetsVerdict())
+            .reduce(Verdict.VALID, Verdict::and);
+    return runner.conclude(status.verdict(), targets, stopped);
   }
 
   private List<Measured> simulate(long seed) {

@@ -1,5 +1,6 @@
 package glomers.workbench.runner;
 
+import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
@@ -106,7 +107,8 @@ public sealed interface NamedProgram {
   record Project(Path path, Optional<String> challenge, Optional<String> flag)
       implements NamedProgram {
     public static Project ofFlag(Path directory, Optional<String> challenge) {
-      return new Project(directory, challenge, Optional.of("--program"));
+      return new Project(
+          directory, challenge.or(new JavaProject(directory)::challenge), Optional.of("--program"));
     }
 
     @Override

@@ -28,11 +28,11 @@ public record Paint(Ansi ansi) {
     return paint(VerdictText.lastLine(verdict), colour(verdict), Style.bold);
   }
 
-  /** The same, but a missed target takes the place of the cheer. */
-  public String lastLine(Verdict verdict, boolean missesTargets) {
-    return verdict == Verdict.VALID && missesTargets
-        ? paint(VerdictText.MISSED, Style.fg_yellow, Style.bold)
-        : lastLine(verdict);
+  /** The same, unless the verdict on the targets is worse. */
+  public String lastLine(Verdict verdict, Verdict targets) {
+    return verdict.and(targets) == verdict
+        ? lastLine(verdict)
+        : paint(VerdictText.lastLine(verdict, targets), colour(targets), Style.bold);
   }
 
   /** The last line of a run that the user stopped. */

@@ -64,9 +64,9 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
       System.out.println(
           stop.isRequested()
               ? paint.stopped()
-              : paint.lastLine(all.verdict(), all.missesTargets()));
+              : paint.lastLine(all.verdict(), all.targetsVerdict()));
     }
-    return VerdictText.exitStatus(all.verdict());
+    return VerdictText.exitStatus(all.verdict().and(all.targetsVerdict()));
   }
 
   /**

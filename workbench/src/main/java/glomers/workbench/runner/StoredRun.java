@@ -114,7 +114,7 @@ public record StoredRun(
       System.out.println(Row.repeating((String) results.get("command")));
     }
     System.out.println(
-        outcome.stopped() ? paint.stopped() : paint.lastLine(verdict, outcome.missesTargets()));
+        outcome.stopped() ? paint.stopped() : paint.lastLine(verdict, outcome.targetsVerdict()));
   }
 
   /** A test in a line. */

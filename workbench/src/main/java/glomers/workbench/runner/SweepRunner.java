@@ -69,14 +69,14 @@ public record SweepRunner(SeedRange seeds, Output output, StopSignal stop) {
    * Prints the last line, and returns the exit status. A stopped sweep without a failure has no
    * verdict.
    */
-  public int conclude(Verdict verdict, boolean missesTargets, boolean stopped) {
+  public int conclude(Verdict verdict, Verdict targets, boolean stopped) {
     if (!output.json()) {
       Paint paint = Paint.stdout();
       System.out.println(
-          stopped && verdict == Verdict.VALID
+          stopped && verdict.and(targets) == Verdict.VALID
               ? paint.stopped()
-              : paint.lastLine(verdict, missesTargets));
+              : paint.lastLine(verdict, targets));
     }
-    return VerdictText.exitStatus(verdict);
+    return VerdictText.exitStatus(verdict.and(targets));
   }
 }

@@ -55,7 +55,7 @@ public record SeedSweep(
     if (!stopped) {
       showFirstFailure(summary, stop);
     }
-    return runner.conclude(summary.verdict(), summary.missesTargets(), stopped);
+    return runner.conclude(summary.verdict(), summary.targetsVerdict(), stopped);
   }
 
   /** Runs the first failing seed again, to store its records and the page that shows it. */

@@ -82,7 +82,7 @@ public record SingleRun(
         shrink(ran);
       }
       output.open(ran.page());
-      return VerdictText.exitStatus(outcome.verdict());
+      return VerdictText.exitStatus(outcome.verdict().and(outcome.targetsVerdict()));
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e);
     }

@@ -65,7 +65,7 @@ public record ThreadReport(
     LoadedProgram program = OwnProgram.load(named, Use.SIMULATION);
     Programs.checkArgs(SystemUnderTest.simulated(program.compiled().project(), program, args));
     try {
-      ThreadFindings threads = new ThreadFindings(program.compiled(), args);
+      ThreadFindings threads = new ThreadFindings(program, args);
       Races.Report races = threads.races();
       Optional<Interleaving> broken =
           Arrays.stream(Sharing.values())

@@ -48,20 +48,19 @@ class AnalyzeCommandTest {
   }
 
   @Test
-  void a_run_of_ours_without_usable_results_begins_with_a_warning() throws Exception {
+  void a_run_of_ours_without_usable_results_is_unknown() throws Exception {
     Files.writeString(directory.resolve("history.jsonl"), GOOD);
     String[] command = {"analyze", "history.jsonl", "--no-report"};
-    assertThat(CommandLineRun.of(directory, command).out()).doesNotContain("warning");
+    assertThat(CommandLineRun.of(directory, command).status()).isZero();
     Files.writeString(directory.resolve("messages.jsonl"), "");
-    assertThat(CommandLineRun.of(directory, command).out())
-        .startsWith("warning: results.json is missing,");
+    CommandLineRun missing = CommandLineRun.of(directory, command);
+    assertThat(missing.out()).contains("results.json is missing,");
+    assertThat(missing.status()).isEqualTo(2);
     Files.writeString(directory.resolve("results.json"), "{\"valid?\": fal");
-    String warning = "warning: results.json is unusable, so only the history was checked.";
-    assertThat(CommandLineRun.of(directory, command).out()).startsWith(warning);
-    CommandLineRun json = CommandLineRun.of(directory, "analyze", "history.jsonl", "--json");
-    assertThat(json.out()).startsWith("{");
-    assertThat(json.err()).startsWith(warning);
-    assertThat(analyze(GOOD).out()).doesNotContain("warning");
+    CommandLineRun unusable = CommandLineRun.of(directory, command);
+    assertThat(unusable.out()).contains("results.json is unusable,");
+    assertThat(unusable.status()).isEqualTo(2);
+    assertThat(analyze(GOOD).status()).isZero();
   }
 
   @Test
@@ -91,7 +90,7 @@ class AnalyzeCommandTest {
     CommandLineRun run = analyze(GOOD + silent.formatted(0) + silent.formatted(1));
     assertGolden("no-answer", run.out());
     assertThat(run.out()).contains("  no-answer ");
-    assertThat(run.status()).isZero();
+    assertThat(run.status()).isOne();
     assertThat(analyze(GOOD + silent.formatted(0) + GOOD).out()).doesNotContain("no-answer");
   }
 
@@ -117,12 +116,11 @@ class AnalyzeCommandTest {
   }
 
   @Test
-  void odd_reads_are_findings_about_processes_and_count_only_if_strict() throws Exception {
+  void odd_reads_are_findings_about_processes_and_fail_the_command() throws Exception {
     String odd = GOOD.replace("[3]", "[3 3 9]");
     CommandLineRun run = analyze(odd);
     assertGolden("odd-reads", run.out());
-    assertThat(run.status()).isZero();
-    assertThat(analyze(odd, "--strict").status()).isEqualTo(1);
+    assertThat(run.status()).isOne();
     assertThat(analyze(GOOD, "--strict").status()).isZero();
   }
 

@@ -48,8 +48,9 @@ class FullHeapTest {
 
   @Test
   void a_simulation_ends_and_names_a_larger_heap() throws Exception {
-    CommandLineRun run = run(97, "simulate mine --challenge 3a");
-    assertThat(run.err()).contains("out of memory", "set GLOMERS_HEAP, for example to 1g.");
+    CommandLineRun run = run(97, "simulate mine --challenge 3a --seed 17");
+    assertThat(run.err())
+        .contains("out of memory with seed 17", "set GLOMERS_HEAP, for example to 1g.");
     assertThat(run.status()).isEqualTo(UserException.INTERNAL_ERROR);
   }
 

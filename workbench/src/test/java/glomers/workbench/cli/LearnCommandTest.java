@@ -277,7 +277,12 @@ class LearnCommandTest {
     try (Stream<Path> files = Files.list(kept)) {
       assertThat(files.map(file -> file.getFileName().toString()))
           .containsExactlyInAnyOrder(
-              "counterexample.json", "progress.properties", "index.html", "data.js", "version.js");
+              "counterexample.json",
+              "progress.properties",
+              "index.html",
+              "data.js",
+              "version.js",
+              "lock");
     }
     assertThat(kept.resolve("progress.properties"))
         .content(StandardCharsets.UTF_8)

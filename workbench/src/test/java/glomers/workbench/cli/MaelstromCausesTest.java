@@ -53,13 +53,15 @@ class MaelstromCausesTest {
           availability      | 1 | unavailable    | 68 of 69 operations succeeded, but --availability requires all to succeed
           """)
   void the_cause_comes_first_and_the_verdict_is_maelstroms(
-      String store, int status, String kind, String text) throws Exception {
+      String store, int verdict, String kind, String text) throws Exception {
     unpack(store);
     CommandLineRun run = analyze("--json");
     JsonNode first = JsonMapper.shared().readTree(run.out()).at("/findings/0");
     assertThat(first.path("kind").asString()).isEqualTo(kind);
     assertThat(first.path("message").asString()).contains(text);
-    assertThat(run.status()).isEqualTo(status);
+    assertThat(JsonMapper.shared().readTree(run.out()).path("valid?").asBoolean())
+        .isEqualTo(verdict == 0);
+    assertThat(run.status()).isEqualTo(kind.equals("not-quiet") ? 0 : 1);
   }
 
   @Test

@@ -83,12 +83,11 @@ class MaelstromStoreTest {
   }
 
   @Test
-  void a_run_that_is_valid_by_luck_gets_a_finding_which_counts_if_strict() throws Exception {
+  void a_run_that_is_valid_by_luck_gets_a_finding_which_fails_the_command() throws Exception {
     CommandLineRun run = analyze("first-peer-only");
     assertGolden("valid-by-luck", run.out());
     assertThat(run.out()).contains("  not-everywhere ");
-    assertThat(run.status()).isZero();
-    assertThat(again("--strict").status()).isEqualTo(1);
+    assertThat(run.status()).isOne();
     Directories.delete(run().resolve("net-journal"));
     assertGolden("valid-by-luck-without-journal", again().out());
   }

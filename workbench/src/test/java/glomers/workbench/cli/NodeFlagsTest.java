@@ -34,12 +34,11 @@ class NodeFlagsTest {
   }
 
   @Test
-  void a_number_as_the_only_name_gets_one_warning() throws Exception {
-    String warning = "warning: this runs a single node named '5'. Did you mean --node-count 5?\n";
+  void a_number_as_the_only_name_is_refused() throws Exception {
     CommandLineRun run = simulate("--nodes", "5");
-    assertThat(run.err()).isEqualTo(warning);
-    assertThat(run.out()).startsWith("relay: 1 node, ");
-    assertThat(simulate("-n", "5").err()).isEqualTo(warning);
+    assertThat(run.err()).contains("a single node named '5'. Did you mean --node-count 5?");
+    assertThat(run.status()).isEqualTo(254);
+    assertThat(simulate("-n", "5").status()).isEqualTo(254);
     assertThat(simulate("--nodes", "5,6").err()).isEmpty();
     assertThat(simulate("--nodes", "n5").err()).isEmpty();
     assertThat(simulate("--nodes", "5", "--node-count", "2").err()).isEmpty();

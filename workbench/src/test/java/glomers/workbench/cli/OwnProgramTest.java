@@ -214,28 +214,6 @@ class OwnProgramTest {
   }
 
   @Test
-  void a_run_without_the_faults_of_the_projects_challenge_says_which_flag_adds_them()
-      throws Exception {
-    Files.writeString(program.resolve("pom.xml"), "<challenge>3c</challenge>");
-    CommandLineRun run =
-        glomers("simulate", "--program", program.toString(), "--node-count", "1", "--seeds", "2");
-    assertThat(run.err()).contains("--challenge 3c");
-    assertThat(run.status()).isZero();
-    assertThat(
-            glomers(
-                    "simulate",
-                    "3a",
-                    "--program",
-                    program.toString(),
-                    "--seeds",
-                    "2",
-                    "--nemesis",
-                    "none")
-                .err())
-        .isEmpty();
-  }
-
-  @Test
   void a_project_for_3d_or_3e_remembers_its_challenge() throws Exception {
     assertThat(glomers("new", "3d", "my-3d").status()).isZero();
     assertThat(directory.resolve("my-3d/README.md"))

@@ -3,6 +3,7 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.run.TargetsResult;
 import glomers.workbench.runner.Paint;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,17 @@ import picocli.CommandLine.Help.Ansi;
 
 /** Output is in colour only on a terminal, and only if the user wants it. */
 class PaintTest {
+  @Test
+  void a_target_in_doubt_is_not_cheered() {
+    assertThat(
+            new Paint(Ansi.OFF)
+                .lastLine(
+                    Verdict.VALID,
+                    new TargetsResult(TargetsResult.Status.IN_DOUBT, List.of(), List.of())
+                        .verdict()))
+        .isEqualTo("Valid, but the machine was too busy to judge the targets.");
+  }
+
   private static final String TERMINAL = "-Dglomers.stdout.terminal=true";
 
   @TempDir private Path directory;

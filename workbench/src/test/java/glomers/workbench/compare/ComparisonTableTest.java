@@ -126,7 +126,7 @@ class ComparisonTableTest {
   }
 
   private static String why(Outcome outcome, RetransmissionCounter.Counts retries) {
-    return ComparisonTable.why(new ComparisonTable.Row("", "", outcome, retries));
+    return ComparisonTable.why(new ComparisonTable.Row("", "", outcome, retries, false));
   }
 
   private static String why(Schedule schedule, Supplier<NodeProgram> program) {

@@ -20,7 +20,7 @@ class SweepStripsTest {
       Verdict verdict = fails ? Verdict.INVALID : Verdict.VALID;
       sweep.add(
           new SeedResult(
-              seed, verdict, 1, 0, 0, 0, 0, 0, List.of(), List.of(), Optional.empty(), ""),
+              seed, verdict, false, 1, 0, 0, 0, 0, 0, List.of(), List.of(), Optional.empty(), ""),
           new RunFigures(fails ? 1 : 0, millis, millis, 0, 0, true));
     }
 

@@ -150,7 +150,9 @@ class NoVerdictWithoutReasonTest {
       String block = VerdictText.block(outcome, Explainer.explain(outcome, file));
       assertThat(reasons(block)).as(block).isNotEmpty();
       assertThat(SeedResult.of(outcome, "").summary()).doesNotEndWith(": ");
-      assertThat(ComparisonTable.why(new ComparisonTable.Row("", "", outcome, retries.counts())))
+      assertThat(
+              ComparisonTable.why(
+                  new ComparisonTable.Row("", "", outcome, retries.counts(), false)))
           .isNotEmpty();
     }
   }

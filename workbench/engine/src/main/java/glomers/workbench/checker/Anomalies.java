@@ -43,6 +43,7 @@ public final class Anomalies {
   private final boolean noGuess;
   private final Consumer<Finding> listener;
   private final Set<Long> broadcast = new LinkedHashSet<>();
+  private final Set<Long> broadcastAgain = new LinkedHashSet<>();
   private final Map<Integer, Operation> pendingReads = new LinkedHashMap<>(); // by process
   private final Map<String, RegressionTracker> shownBy = new LinkedHashMap<>(); // by node
   private final Map<String, Read> lastReads = new TreeMap<>(); // by node
@@ -85,7 +86,9 @@ public final class Anomalies {
 
   private void add(Operation operation) {
     if (operation.isBroadcast()) {
-      broadcast.add(operation.broadcastValue());
+      if (!broadcast.add(operation.broadcastValue()) && operation.type() == Type.INVOKE) {
+        broadcastAgain.add(operation.broadcastValue());
+      }
     } else if (operation.type() == Type.INVOKE) {
       pendingReads.put(operation.process(), operation);
     } else {
@@ -103,8 +106,13 @@ public final class Anomalies {
     Optional<String> zeros = isPadded ? zeros(reading) : Optional.empty();
     // [0, 0] alone can't show such a list, so a longer read is reported instead.
     if (reading.repeated().isPresent() && !(isPadded && reading.values().equals(List.of(0L, 0L)))) {
-      String twice = "showed value " + reading.repeated().getAsLong() + " more than once";
-      report(node, FindingKind.DUPLICATE_IN_READ, zeros.orElse(twice), read);
+      OptionalLong own = duplicatedByNodes(reading);
+      long value = own.orElse(reading.repeated().getAsLong());
+      report(
+          node,
+          own.isPresent() ? FindingKind.DUPLICATED_BY_NODES : FindingKind.DUPLICATE_IN_READ,
+          zeros.orElse("showed value " + value + " more than once"),
+          read);
     }
     reading
         .other()
@@ -136,6 +144,18 @@ public final class Anomalies {
             .map(InjectedFault::begin)
             .orElse(Long.MIN_VALUE);
     shown.lackedBy(read, life).ifPresent(missing -> reportRegression(missing, node, read, fresh));
+  }
+
+  /** Returns a value that a read lists twice, although no client has repeated it. */
+  private OptionalLong duplicatedByNodes(ReadSnapshot reading) {
+    if (!broadcastAgain.contains(reading.repeated().orElseThrow())) {
+      return reading.repeated();
+    }
+    Set<Long> seen = new LinkedHashSet<>();
+    return reading.values().stream()
+        .filter(value -> !broadcastAgain.contains(value) && !seen.add(value))
+        .mapToLong(Long::longValue)
+        .findFirst();
   }
 
   /** A short read may fit by chance, and so may one with ordinary duplicates, like [0, 0, 1, 1]. */

@@ -101,6 +101,11 @@ public record LoggedException(
             ended ? ", and never ran again" : "");
   }
 
+  /** The {@link #words}, and the message that a handler failed on. */
+  public String wordsWithInput() {
+    return words() + (message.isEmpty() ? "" : ", while handling " + message);
+  }
+
   /** Returns the source locations that {@link #words} names. The other two texts are from a log. */
   public List<SourceLocation> locations() {
     List<SourceLocation> locations = new ArrayList<>(SourceLocation.findIn(exception));

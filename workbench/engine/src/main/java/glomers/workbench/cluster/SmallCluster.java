@@ -10,6 +10,7 @@ import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.guard.Statics;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
+import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.scenario.RandomStreams;
 import glomers.workbench.scenario.Topology;
 import java.time.Duration;
@@ -46,6 +47,7 @@ public final class SmallCluster {
   private final Map<String, Statics.OfNode> statics = new LinkedHashMap<>();
   private final NavigableMap<EventLoop.Event, NodeTask> waiting = new TreeMap<>();
   private int tasksRun;
+  private boolean hasAskedService;
 
   /**
    * A unit of work on a node: its startup, the handling of a message, or a timer's task.
@@ -142,6 +144,11 @@ public final class SmallCluster {
     return tasksRun;
   }
 
+  /** Whether a node has sent a request to a service. Unlike in a test, no service answers. */
+  public boolean hasAskedService() {
+    return hasAskedService;
+  }
+
   /** Returns the tasks for messages in flight and for pending timers, earliest first. */
   public Collection<NodeTask> waiting() {
     return waiting.values();
@@ -236,6 +243,7 @@ public final class SmallCluster {
       if (ids.contains(sent.dest())) {
         surroundings.latency(sent).ifPresent(delay -> schedule(delay, arrival(sent)));
       } else {
+        hasAskedService |= NodeNames.isService(sent.dest());
         surroundings.reply(sent);
       }
     }

@@ -112,8 +112,12 @@ public enum FindingKind {
   UNEXPECTED_VALUE(
       "unexpected-value",
       "reads that contain only values sent by clients",
-      List.of("Which lines of your program store values, and where do those values come from?")),
+      List.of("Which lines of your program store values, and where do those values come from?"),
+      INVALID),
+  /** A read listed a value twice. In a run, clients had also broadcast the value twice. */
   DUPLICATE_IN_READ("duplicate-in-read", "no duplicate values in a read"),
+  /** A read listed a value twice, although clients had broadcast it at most once. */
+  DUPLICATED_BY_NODES(DUPLICATE_IN_READ.id, DUPLICATE_IN_READ.due, INVALID),
   FORGOTTEN_VALUE(
       "forgotten-value",
       "reads that include every value from earlier reads",
@@ -203,7 +207,8 @@ public enum FindingKind {
       List.of(
           "Two threads can run these lines at the same time. Which lock does each thread hold?",
           "A lock protects state only if you hold it for every access, including reads.",
-          "Is the collection, or a view of it, used outside the locked block?")),
+          "Is the collection, or a view of it, used outside the locked block?"),
+      INVALID),
 
   // The test itself.
   VACUOUS("vacuous", UNKNOWN),
@@ -265,11 +270,13 @@ public enum FindingKind {
       STEP_ONLY),
   ACKNOWLEDGED_EARLY(
       UNLOCKED.id,
-      "a broadcast_ok only after the value has been synced",
+      "replies that acknowledge or show a value only after it has been synced",
       List.of(
-          "Two handlers get the same value at the same time. How does each know that the value is on the disk?",
+          "While one thread syncs, another handles a request. How does each know which values are on the disk?",
           "When does your node begin to treat a value as known: before the sync, or after it?"),
       STEP_ONLY),
+  /** The program threw an exception on a legal input of the concurrency checks, run in order. */
+  THROWS_ON_INPUT(EXCEPTION.id, EXCEPTION.due, EXCEPTION.hints, STEP_ONLY),
   ADDED_BY_TWO_HANDLERS("added-by-two-handlers", DUPLICATE_IN_READ.due, UNLOCKED.hints, STEP_ONLY);
 
   /**
@@ -281,8 +288,8 @@ public enum FindingKind {
     ENDS,
     /**
      * The finding makes even a non-strict test invalid. Maelstrom would fail the test too, or pass
-     * it only by luck: it may stop reading the node's output, and its checker believes only one
-     * final read.
+     * it only by luck: it may stop reading the node's output, and its checker only looks for lost
+     * values, in one final read.
      */
     INVALID,
     /** The finding suggests that the test proved nothing, so it can explain an unknown verdict. */
@@ -346,7 +353,9 @@ public enum FindingKind {
 
   /** Says how often a node got a finding of this kind. */
   String times(int count) {
-    return this == DUPLICATE_IN_READ ? "duplicates in " + count + " reads" : count + " occurrences";
+    return id.equals(DUPLICATE_IN_READ.id)
+        ? "duplicates in " + count + " reads"
+        : count + " occurrences";
   }
 
   /** Returns the default {@link Excuse}: the delay that could explain a finding of this kind. */

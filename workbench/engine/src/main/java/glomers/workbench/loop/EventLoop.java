@@ -39,6 +39,7 @@ public final class EventLoop {
   private long virtualNow;
   private long eventCount;
   private long mostEvents = Long.MAX_VALUE;
+  private boolean takesTurns;
   private volatile boolean stopped;
 
   private EventLoop(boolean real) {
@@ -96,6 +97,11 @@ public final class EventLoop {
     mostEvents = events;
   }
 
+  /** Makes {@link #run} wait for its turn once it is large. {@link LargeRuns#leave} must follow. */
+  public void takeTurns() {
+    takesTurns = true;
+  }
+
   /** Returns when the next action is due, or {@link Long#MAX_VALUE} if none is scheduled. */
   public long nextTime() {
     Event next = queue.peek();
@@ -150,6 +156,9 @@ public final class EventLoop {
       turn++;
       if (!stopped && (!ran || turn == MAX_TURN)) {
         turn = 0;
+        if (takesTurns && queue.size() >= LargeRuns.MIN_EVENTS) {
+          LargeRuns.admit(this);
+        }
         HeapWatch.throwIfFullSince(alarms);
         if (!atEndOfTurn.isEmpty()) {
           endTurn();

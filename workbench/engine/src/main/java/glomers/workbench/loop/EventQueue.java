@@ -36,6 +36,15 @@ final class EventQueue {
     }
   }
 
+  /** The number of events, including cancelled ones that are still in the heap. */
+  int size() {
+    int size = sorted.size();
+    for (Fifo fifo : fifos) {
+      size += fifo.size;
+    }
+    return size;
+  }
+
   /** The next event, without removing it; null if the queue is empty. */
   Event peek() {
     Event next = sorted.peek();
@@ -93,8 +102,10 @@ final class EventQueue {
     private long delay;
     private Event first;
     private Event last;
+    private int size;
 
     private void append(Event event) {
+      size++;
       event.previous = last;
       if (last == null) {
         first = event;
@@ -105,6 +116,7 @@ final class EventQueue {
     }
 
     private void unlink(Event event) {
+      size--;
       if (event.previous == null) {
         first = event.following;
       } else {

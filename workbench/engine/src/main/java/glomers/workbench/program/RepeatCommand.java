@@ -27,7 +27,23 @@ public final class RepeatCommand {
 
   /** Runs the program in a scenario. */
   public static String of(String verb, SystemUnderTest system, Scenario scenario) {
-    return of(verb, system, flags(scenario));
+    List<String> flags = new ArrayList<>(flags(scenario));
+    // No flag but the choice of another challenge removes the targets of the program's own.
+    if (scenario.targets().isEmpty() && !flags.contains("--scenario") && hasTargets(system)) {
+      flags.addAll(0, List.of(Settings.CHALLENGE.flag(), Challenge.C3B.id()));
+    }
+    return of(verb, system, flags);
+  }
+
+  private static boolean hasTargets(SystemUnderTest system) {
+    return system.origin() instanceof SystemUnderTest.FromSource program
+        && program
+            .word()
+            .flatMap(OurProgram::named)
+            .map(OurProgram::challenge)
+            .or(() -> new JavaProject(program.directory()).challenge().flatMap(Challenge::of))
+            .flatMap(Challenge::targets)
+            .isPresent();
   }
 
   /** Runs the program in the scenario of a file. */

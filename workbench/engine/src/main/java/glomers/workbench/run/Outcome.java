@@ -20,6 +20,7 @@ import glomers.workbench.scenario.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
@@ -92,9 +93,12 @@ public record Outcome(
                     latenciesInDoubt()));
   }
 
-  /** Whether the run certainly missed a target. */
-  public boolean missesTargets() {
-    return targets().filter(it -> it.status() == TargetsResult.Status.MISSED).isPresent();
+  /** The verdict on the targets of a valid run. Valid if there are none, or none is judged. */
+  public Verdict targetsVerdict() {
+    return targets()
+        .filter(any -> verdict() == Verdict.VALID)
+        .map(TargetsResult::verdict)
+        .orElse(Verdict.VALID);
   }
 
   /**
@@ -170,6 +174,12 @@ public record Outcome(
     return judgedAs(ScenarioBuilder.of(scenario).strict(false).build());
   }
 
+  /** The same run, judged without some kinds of findings. An aborted run stays invalid. */
+  public Outcome without(Set<FindingKind> kinds) {
+    List<Finding> kept = findings.stream().filter(it -> !kinds.contains(it.what())).toList();
+    return completed ? with(scenario, kept, true, abortedBy) : this;
+  }
+
   /**
    * The same run, judged by the targets and the strictness of a scenario that describes it, too.
    */
@@ -218,6 +228,13 @@ public record Outcome(
     return workload.verdict().and(stats.verdict()).and(availability);
   }
 
+  /** Whether Maelstrom's checkers pass the test, although it is invalid even if not strict. */
+  public boolean passesOnlyMaelstrom() {
+    return completed
+        && checkersVerdict() == Verdict.VALID
+        && lenient().verdict() == Verdict.INVALID;
+  }
+
   /**
    * Whether the test is invalid only because the nodes' final reads differ. Maelstrom's checker
    * passes such a test, because it believes the read that began last.
@@ -225,9 +242,7 @@ public record Outcome(
   public boolean failsOnlyByFinalReads() {
     List<FindingKind> deciding =
         findings.stream().filter(this::makesInvalid).map(Finding::what).distinct().toList();
-    return completed
-        && checkersVerdict() == Verdict.VALID
-        && deciding.equals(List.of(FindingKind.NOT_EVERYWHERE));
+    return passesOnlyMaelstrom() && deciding.equals(List.of(FindingKind.NOT_EVERYWHERE));
   }
 
   /** Whether the test is invalid because a node answered none of its final reads successfully. */

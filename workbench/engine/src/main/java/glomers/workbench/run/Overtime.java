@@ -5,36 +5,36 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Extra time between a simulation's recovery and its last reads, in which clients stay silent. It
- * lasts a minute, unless the nodes use up its budget of events first. Confined to the event-loop
- * thread.
+ * ends early if the nodes use up its events. Immutable.
+ *
+ * @param maxEventsBefore the limit for the run before the overtime; a longer run is not completed
  */
-final class Overtime {
-  /** The limit for the run before the overtime, so that a huge run is not repeated in full. */
-  private static final long MAX_EVENTS_BEFORE = 1_000_000;
+public record Overtime(int seconds, long maxEvents, long maxEventsBefore) {
+  /** For an explanation, which is not worth repeating a huge run. */
+  public static final Overtime BRIEF = new Overtime(60, 50_000, 1_000_000);
 
-  private static final long MAX_EVENTS = 50_000;
-  private static final int MAX_SECONDS = 60;
+  /** For a verdict. */
+  public static final Overtime AMPLE = new Overtime(60, 2_000_000, Long.MAX_VALUE);
 
-  private final EventLoop loop;
-
-  Overtime(EventLoop loop) {
-    this.loop = loop;
-    loop.stopAfter(MAX_EVENTS_BEFORE);
+  /** Returns the first half of this overtime. */
+  public Overtime halved() {
+    return new Overtime(seconds / 2, maxEvents / 2, maxEventsBefore);
   }
 
   /** Begins the overtime, and runs {@code lastReads} at its end. */
-  void begin(Runnable lastReads) {
-    long lastEvent = loop.events() + MAX_EVENTS;
-    loop.stopAfter(lastEvent + MAX_EVENTS); // in case of a storm between two polls
+  void begin(EventLoop loop, Runnable lastReads) {
+    long lastEvent = loop.events() + maxEvents;
+    loop.stopAfter(lastEvent + maxEvents); // in case of a storm between two polls
     // The offset of 1 ns keeps the reads apart from timers, which tend to fire at round times.
-    loop.after(1, () -> poll(MAX_SECONDS, lastEvent, lastReads));
+    loop.after(1, () -> poll(loop, seconds, lastEvent, lastReads));
   }
 
-  private void poll(int secondsLeft, long lastEvent, Runnable lastReads) {
+  private static void poll(EventLoop loop, int secondsLeft, long lastEvent, Runnable lastReads) {
     if (secondsLeft == 0 || loop.events() >= lastEvent) {
       lastReads.run();
     } else {
-      loop.after(TimeUnit.SECONDS.toNanos(1), () -> poll(secondsLeft - 1, lastEvent, lastReads));
+      loop.after(
+          TimeUnit.SECONDS.toNanos(1), () -> poll(loop, secondsLeft - 1, lastEvent, lastReads));
     }
   }
 }

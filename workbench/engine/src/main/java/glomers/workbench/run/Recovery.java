@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 /**
  * The recovery: the time after all faults have ended, in which nodes may exchange missing values.
  * As in Maelstrom, it takes ten seconds, and nobody sends the nodes anything: a program that passes
- * values on only when a message arrives loses its last ones. In real time, an {@link EarlyEnd} can
- * make it shorter.
+ * values on only when a message arrives loses its last ones. In a step of {@code learn}, an {@link
+ * EarlyEnd} can make it shorter.
  *
  * <p>Nodes are quiescent if they send each other no messages for the last 1.2 s, and for longer
  * than between two equal messages. Nodes that are never quiescent need not be wrong: gossip,

@@ -23,6 +23,7 @@ import java.util.Optional;
 public record SeedResult(
     long seed,
     Verdict verdict,
+    boolean passesOnlyMaelstrom,
     int attempts,
     int missing,
     int lost,
@@ -38,6 +39,7 @@ public record SeedResult(
     return new SeedResult(
         outcome.scenario().seed(),
         outcome.verdict(),
+        outcome.passesOnlyMaelstrom(),
         outcome.workload().attempts(),
         outcome.completed() && outcome.verdict() != Verdict.VALID
             ? MissingValues.of(outcome).size()

@@ -8,6 +8,7 @@ import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
+import glomers.workbench.loop.LargeRuns;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.scenario.Scenario;
@@ -48,7 +49,14 @@ public final class Simulation {
       Supplier<NodeProgram> program,
       List<String> args,
       Supplier<Journal> journals) {
-    Outcome outcome = run(scenario, program, args, operation -> {}, journals.get());
+    EventLoop loop = EventLoop.virtual();
+    loop.takeTurns(); // other seeds may run at the same time
+    Outcome outcome;
+    try {
+      outcome = run(scenario, program, args, operation -> {}, journals.get(), NodeLog.NONE, loop);
+    } finally {
+      LargeRuns.leave(loop);
+    }
     boolean isClean = outcome.verdict() == Verdict.VALID && outcome.exceptions().isEmpty();
     return !isClean && program instanceof LoadedProgram loaded && loaded.isPooled()
         ? runConfirmed(scenario, loaded::reference, args, journals)
@@ -86,22 +94,30 @@ public final class Simulation {
     ProgramGuard guard = new ProgramGuard(scenario.seed());
     SimulatedCluster cluster = new SimulatedCluster(loop, program, args, scenario, log, guard);
     TestRun test = new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, listener, journal);
-    return guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.text()));
+    SeedOutOfMemoryError error = new SeedOutOfMemoryError(scenario.seed()); // while there is room
+    try {
+      return guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.text()));
+    } catch (OutOfMemoryError e) {
+      throw error;
+    }
   }
 
   /**
-   * Runs a program with up to a minute more before the last reads, in which clients stay silent.
-   * Until then, the run is the same as an ordinary one. A run with too many events is not
-   * completed.
+   * Runs a program with more time before the last reads, in which clients stay silent. Until then,
+   * the run is the same as an ordinary one. A run with too many events is not completed.
    */
   public static Outcome runWithOvertime(
-      Scenario scenario, Supplier<NodeProgram> program, List<String> args, Journal journal) {
+      Scenario scenario,
+      Supplier<NodeProgram> program,
+      List<String> args,
+      Journal journal,
+      Overtime overtime) {
     EventLoop loop = EventLoop.virtual();
     ProgramGuard guard = new ProgramGuard(scenario.seed());
     SimulatedCluster cluster =
         new SimulatedCluster(loop, program, args, scenario, NodeLog.NONE, guard);
     TestRun test = new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, call -> {}, journal);
-    test.allowOvertime();
+    test.allowOvertime(overtime);
     return guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.text()));
   }
 

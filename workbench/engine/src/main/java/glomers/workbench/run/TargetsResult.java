@@ -1,5 +1,6 @@
 package glomers.workbench.run;
 
+import glomers.workbench.checker.Verdict;
 import java.util.List;
 import java.util.Locale;
 
@@ -14,6 +15,15 @@ public record TargetsResult(Status status, List<String> reasons, List<String> mi
   public TargetsResult {
     reasons = List.copyOf(reasons);
     missed = List.copyOf(missed);
+  }
+
+  /** Invalid if a target was missed, and unknown if that is in doubt. */
+  public Verdict verdict() {
+    return switch (status) {
+      case MET, NOT_JUDGED -> Verdict.VALID;
+      case MISSED -> Verdict.INVALID;
+      case IN_DOUBT -> Verdict.UNKNOWN;
+    };
   }
 
   /** Whether the targets were met. */

@@ -102,29 +102,22 @@ public final class TestRun {
         scenario.faults().stream()
             .map(fault -> new Nemesis(fault, scenario, loop, network, history, nodes))
             .toList();
-    if (loop.isRealTime()) {
-      shortenRecovery();
-    }
   }
 
   /**
-   * Lets the recovery end when more waiting could change nothing, as in real time. To be called
-   * before the run.
+   * Lets the recovery end as soon as the nodes are quiet and have every value. That saves real
+   * time, but misses what a node does when it is idle. To be called before the run.
    */
-  void shortenRecovery() {
+  public void shortenRecovery() {
     Coverage values = new Coverage(scenario.nodeIds());
     watchers.add(values);
     coverage = Optional.of(values);
   }
 
   /** Postpones the last reads by an {@link Overtime}. To be called before the run. */
-  void allowOvertime() {
-    overtime = Optional.of(new Overtime(loop));
-  }
-
-  /** Lets the recovery take its whole time, as in Maelstrom. To be called before the run. */
-  public void recoverInFull() {
-    coverage = Optional.empty();
+  void allowOvertime(Overtime extra) {
+    overtime = Optional.of(extra);
+    loop.stopAfter(extra.maxEventsBefore());
   }
 
   /**
@@ -296,7 +289,7 @@ public final class TestRun {
 
   private void endRecovery(Recovery.Quiescence decided) {
     Runnable lastReads = () -> readFinally(decided);
-    overtime.ifPresentOrElse(extra -> extra.begin(lastReads), lastReads);
+    overtime.ifPresentOrElse(extra -> extra.begin(loop, lastReads), lastReads);
   }
 
   private void readFinally(Recovery.Quiescence decided) {

@@ -166,21 +166,24 @@ class FaultyProgramsTest {
 
   /** Maelstrom only counts these. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "sends-to-itself",
-        "sends-as-another",
-        "resends-for-ever",
-        "reads-null",
-        "reads-text",
-        "reads-fractions"
-      })
+  @ValueSource(strings = {"sends-to-itself", "sends-as-another", "resends-for-ever", "reads-null"})
   void what_maelstrom_does_not_check_is_invalid_only_in_a_strict_test(String fault)
       throws Exception {
     Outcome lenient = simulate(fault, false);
     assertThat(lenient.findings()).isNotEmpty();
     assertThat(lenient.verdict()).isEqualTo(Verdict.VALID);
     assertThat(simulate(fault, true).verdict()).isEqualTo(Verdict.INVALID);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"reads-text", "reads-fractions", "invents-a-value", "duplicates-in-reads"})
+  void a_read_that_breaks_safety_is_invalid_although_maelstrom_passes_it(String fault)
+      throws Exception {
+    Outcome outcome = simulate(fault, false);
+    assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(outcome.workload().verdict()).isEqualTo(Verdict.VALID);
+    assertThat(outcome.passesOnlyMaelstrom()).isTrue();
   }
 
   /** Findings must not contain messages of Java or Jackson. */

@@ -57,15 +57,6 @@ class RecoveryTest {
   }
 
   @Test
-  void in_real_time_it_can_be_told_to_take_the_ten_silent_seconds_in_full() throws Exception {
-    TestRun test = testAsInRealTime(SCENARIO, Habit.PASSES_ON);
-    test.recoverInFull();
-    assertThat(test.run().verdict()).isEqualTo(Verdict.VALID);
-    assertThat(requested).hasSize(3); // no observer read
-    assertThat(silenceBeforeLastReads()).isGreaterThanOrEqualTo(TEN_SECONDS);
-  }
-
-  @Test
   void no_observer_advances_what_nodes_see_of_seq_kv() throws Exception {
     runAsInRealTime(Habit.ASKS_SEQ_KV);
     assertThat(requested).hasSize(3);
@@ -133,10 +124,7 @@ class RecoveryTest {
   }
 
   private Outcome runAsInRealTime(Scenario scenario, Habit habit) throws InterruptedException {
-    return testAsInRealTime(scenario, habit).run();
-  }
 
-  private TestRun testAsInRealTime(Scenario scenario, Habit habit) {
     EventLoop loop = EventLoop.virtual();
     SimulatedCluster cluster =
         new SimulatedCluster(
@@ -144,7 +132,7 @@ class RecoveryTest {
     TestRun test =
         new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, operation -> {}, Journal.NONE);
     test.shortenRecovery();
-    return test;
+    return test.run();
   }
 
   private enum Habit {

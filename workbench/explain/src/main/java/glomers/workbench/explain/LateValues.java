@@ -7,7 +7,9 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Overtime;
 import glomers.workbench.run.Simulation;
+import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.TemporaryFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
@@ -39,7 +42,9 @@ public final class LateValues {
     }
     Supplier<NodeProgram> program = system.inProcess().orElseThrow();
     Recording.Run<RuntimeException> longer =
-        journal -> Simulation.runWithOvertime(outcome.scenario(), program, system.args(), journal);
+        journal ->
+            Simulation.runWithOvertime(
+                outcome.scenario(), program, system.args(), journal, Overtime.BRIEF);
     try {
       // Most missing values never arrive, so the first run saves the cost of recording messages.
       FinalReads later = FinalReads.of(longer.with(Journal.NONE));
@@ -49,6 +54,30 @@ public final class LateValues {
     } catch (OutOfMemoryError e) {
       return Map.of(); // the experiment must not affect the verdict
     }
+  }
+
+  /**
+   * Whether more time may bring every missing value to every node. False only if a prolonged run
+   * still lacks values, and delivered none of them in the second half of its overtime.
+   */
+  public static boolean mayAllArrive(SystemUnderTest system, Scenario scenario) {
+    OptionalLong halfway = countGaps(system, scenario, Overtime.AMPLE.halved());
+    if (halfway.orElse(0) == 0) {
+      return true;
+    }
+    return countGaps(system, scenario, Overtime.AMPLE).orElse(0) < halfway.getAsLong();
+  }
+
+  /** Counts the values that each node lacks after an overtime; empty if the run was aborted. */
+  private static OptionalLong countGaps(
+      SystemUnderTest system, Scenario scenario, Overtime overtime) {
+    Outcome outcome =
+        Simulation.runWithOvertime(
+            scenario, system.inProcess().orElseThrow(), system.args(), Journal.NONE, overtime);
+    FinalReads end = FinalReads.of(outcome);
+    return outcome.completed()
+        ? OptionalLong.of(end.missing().stream().mapToLong(it -> end.lacking(it).size()).sum())
+        : OptionalLong.empty();
   }
 
   private static Map<Long, List<String>> explain(

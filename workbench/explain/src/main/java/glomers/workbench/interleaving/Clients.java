@@ -6,8 +6,10 @@ import glomers.common.protocol.Message;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.SmallCluster;
 import glomers.workbench.cluster.SmallCluster.NodeTask;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.VectorClock;
+import glomers.workbench.text.Series;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,8 +41,11 @@ final class Clients implements SmallCluster.Surroundings {
   private final Map<String, Set<Long>> acknowledgedBefore = new HashMap<>();
   private final String stored;
   private final StringBuilder synced = new StringBuilder();
-  private final Map<Message, Integer> syncedLengths = new LinkedHashMap<>(); // by request
-  boolean isDropping; // whether messages between nodes are lost
+  private final Map<Message, String> syncedAtReply = new LinkedHashMap<>();
+  private boolean isDropping;
+  private boolean hasDropped;
+  // The first exception and its input, if a challenge may have that input.
+  private Optional<String> thrown = Optional.empty();
 
   /** Starts n0, with the records {@code stored} on its disk. */
   Clients(
@@ -59,6 +64,11 @@ final class Clients implements SmallCluster.Surroundings {
 
   SmallCluster cluster() {
     return cluster;
+  }
+
+  /** Sets whether messages between nodes are lost. */
+  void setDropping(boolean drops) {
+    isDropping = drops;
   }
 
   int pendingTimers() {
@@ -80,6 +90,35 @@ final class Clients implements SmallCluster.Surroundings {
 
   List<LoggedException> exceptions() {
     return exceptions;
+  }
+
+  Optional<String> thrown() {
+    return thrown;
+  }
+
+  /**
+   * Records what the program threw, with the requests so far. In a challenge, clients repeat no
+   * value and services answer, so other input proves no mistake.
+   */
+  void recordThrown(String text) {
+    List<Body> broadcasts =
+        requests.values().stream()
+            .map(Message::body)
+            .filter(Body.Broadcast.class::isInstance)
+            .toList();
+    if (thrown.isEmpty()
+        && Set.copyOf(broadcasts).size() == broadcasts.size()
+        && !cluster.hasAskedService()) {
+      List<String> sent =
+          requests.values().stream().map(it -> describe(it.body()) + " to " + it.dest()).toList();
+      String input =
+          ".\nThe run had %s, and clients had sent %s.%s"
+              .formatted(
+                  Phrases.count(cluster.ids().size(), "node"),
+                  sent.isEmpty() ? "no request" : Series.of(sent, "and"),
+                  hasDropped ? " The network had lost messages between the nodes." : "");
+      thrown = Optional.of(text + input);
+    }
   }
 
   /** Returns the values that each node acknowledged before {@link #snapshotAcknowledged} ran. */
@@ -138,11 +177,16 @@ final class Clients implements SmallCluster.Surroundings {
   }
 
   /**
-   * Returns the records that had been synced when a broadcast was first acknowledged, if it was.
+   * Returns each reply to a client, with the records that had been synced when it was sent.
    * Meaningful only in a cluster of one node.
    */
-  Optional<String> syncedAtAcknowledgement(Message request) {
-    return Optional.ofNullable(syncedLengths.get(request)).map(end -> synced.substring(0, end));
+  Map<Message, String> syncedAtReply() {
+    return syncedAtReply;
+  }
+
+  /** Returns the length of the records that have been synced so far. */
+  int syncedLength() {
+    return synced.length();
   }
 
   static String describe(Body body) {
@@ -151,6 +195,7 @@ final class Clients implements SmallCluster.Surroundings {
 
   @Override
   public OptionalLong latency(Message message) {
+    hasDropped |= isDropping;
     return isDropping ? OptionalLong.empty() : LATENCY_NANOS;
   }
 
@@ -159,9 +204,7 @@ final class Clients implements SmallCluster.Surroundings {
     long request = message.inReplyTo().orElse(0);
     if (requests.containsKey(request) && requests.get(request).src().equals(message.dest())) {
       replies.putIfAbsent(request, message);
-      if (message.body() instanceof Body.BroadcastOk) {
-        syncedLengths.putIfAbsent(requests.get(request), synced.length());
-      }
+      syncedAtReply.putIfAbsent(message, synced.toString());
     }
   }
 
@@ -176,8 +219,9 @@ final class Clients implements SmallCluster.Surroundings {
   }
 
   @Override
-  public void onException(LoggedException thrown) {
-    exceptions.add(thrown);
+  public void onException(LoggedException exception) {
+    exceptions.add(exception);
+    recordThrown(exception.wordsWithInput());
   }
 
   @Override

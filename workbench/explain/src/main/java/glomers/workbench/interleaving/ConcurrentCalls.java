@@ -60,6 +60,10 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
   private static final int MAX_WAIT_MILLIS = 1_000; // how long to wait for a peer's message
   private static final int REPLIED_MILLIS = 10; // the time allowed for peers' replies to arrive
 
+  private static final int MAX_TIMERS_BEFORE_SYNC = 32;
+
+  private static final ConcurrentCalls TWO_TIMERS = singleNode(ConcurrentCalls::twoTimers);
+
   static final List<ConcurrentCalls> ALL =
       List.of(
           singleNode(ConcurrentCalls::twoBroadcasts),
@@ -68,20 +72,17 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
                   List.of(
                       broadcast(clients, "c1", DISTANT_VALUE),
                       broadcast(clients, "c2", FIRST_VALUE))),
-          singleNode(
-              clients -> List.of(broadcast(clients, "c1", FIRST_VALUE), read(clients, "c2"))),
+          singleNode(ConcurrentCalls::broadcastAndRead),
           singleNode(settled(clients -> List.of(read(clients, "c1"), read(clients, "c2")))),
           singleNode(settled(ConcurrentCalls::twoBroadcasts)),
-          singleNode(
-              settled(
-                  clients -> List.of(broadcast(clients, "c1", FIRST_VALUE), read(clients, "c2")))),
+          singleNode(settled(ConcurrentCalls::broadcastAndRead)),
           singleNode(
               clients ->
                   List.of(
                       broadcast(clients, "c1", FIRST_VALUE),
                       broadcast(clients, "c2", SECOND_VALUE),
                       broadcast(clients, "c3", THIRD_VALUE))),
-          singleNode(ConcurrentCalls::twoTimers),
+          TWO_TIMERS,
           peers(3, ConcurrentCalls::twoBroadcasts),
           peers(2, settled(clients -> withMessage(clients, broadcast(clients, "c2", FIRST_VALUE)))),
           peers(3, settled(ConcurrentCalls::twoMessages)),
@@ -115,13 +116,23 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
                       withTimer(clients, REPLIED_MILLIS, broadcast(clients, "c2", SECOND_VALUE)))));
 
   /**
-   * The sets whose acknowledgements are checked against the disk. The node has no peers, so nothing
-   * else can keep a value.
+   * The sets whose replies are checked against the disk. The node has no peers, so nothing else can
+   * keep a value.
    */
   static final List<ConcurrentCalls> WITH_CRASH =
       List.of(
           singleNode(ConcurrentCalls::sameValueTwice),
-          singleNode(settled(ConcurrentCalls::sameValueTwice)));
+          singleNode(settled(ConcurrentCalls::sameValueTwice)),
+          singleNode(ConcurrentCalls::twoBroadcasts),
+          singleNode(ConcurrentCalls::broadcastAndRead),
+          singleNode(clients -> withSyncingTimer(clients, broadcast(clients, "c2", SECOND_VALUE))),
+          singleNode(clients -> withSyncingTimer(clients, broadcast(clients, "c2", FIRST_VALUE))),
+          singleNode(clients -> withSyncingTimer(clients, read(clients, "c2"))));
+
+  /** Whether a test could run the calls in any order. Two timers would fire out of their order. */
+  boolean isLegalInput() {
+    return !equals(TWO_TIMERS);
+  }
 
   private static ConcurrentCalls singleNode(Function<Clients, List<Call>> calls) {
     return new ConcurrentCalls(Sharing.CLIENTS, 1, calls);
@@ -172,6 +183,27 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
     clients.deliverRequest("c1", "n0", new Body.Broadcast(FIRST_VALUE));
     clients.cluster().advance(millis);
     return bothOrNone(timer(clients), Optional.of(other));
+  }
+
+  /**
+   * Broadcasts a value, then returns two calls: {@code other}, and the node's timer tasks up to the
+   * first that syncs. Returns an empty list if the handler has synced, or the node has no timer.
+   */
+  private static List<Call> withSyncingTimer(Clients clients, Call other) {
+    int atStart = clients.syncedLength();
+    clients.deliverRequest("c1", "n0", new Body.Broadcast(FIRST_VALUE));
+    Runnable timers =
+        () -> {
+          for (int i = 0; i < MAX_TIMERS_BEFORE_SYNC && clients.syncedLength() == atStart; i++) {
+            timer(clients).ifPresent(next -> next.code.run());
+          }
+        };
+    boolean maySync = clients.syncedLength() == atStart && clients.pendingTimers() > 0;
+    return maySync ? List.of(new Call("timers", timers), other) : List.of();
+  }
+
+  private static List<Call> broadcastAndRead(Clients clients) {
+    return List.of(broadcast(clients, "c1", FIRST_VALUE), read(clients, "c2"));
   }
 
   private static List<Call> twoBroadcasts(Clients clients) {

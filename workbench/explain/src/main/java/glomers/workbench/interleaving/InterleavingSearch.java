@@ -22,15 +22,8 @@ import java.util.function.Supplier;
  * if it also occurs when the same calls run sequentially. Single-use.
  */
 final class InterleavingSearch implements GuardedNode {
-  /**
-   * The maximum number of runs in one search. For most programs, this is enough to try every
-   * schedule that has one preemption.
-   */
-  private static final int MAX_RUNS = 400;
 
-  /** The limits of a search with a fault. It has fewer runs, but they may be much longer. */
-  private static final int MAX_RUNS_WITH_FAULT = 100;
-
+  /** The limit on tasks in a search with a fault, whose runs may be much longer. */
   private static final int MAX_TASKS_WITH_FAULT = 100_000;
 
   /** A sequential run with more exceptions than these ends the search. */
@@ -58,6 +51,8 @@ final class InterleavingSearch implements GuardedNode {
   boolean isRefuted; // true if a failure could not be reproduced with freshly loaded classes
   // The first reason why the search may have missed a failure.
   Optional<String> problem = Optional.empty();
+  Optional<String> thrown = Optional.empty(); // see Interleavings.Report
+  private Clients clients; // of the current run; null until its first node has started
 
   /** The search state for one set of calls: the schedules to try, and the sequential results. */
   private static final class Frontier {
@@ -164,9 +159,9 @@ final class InterleavingSearch implements GuardedNode {
   private boolean shouldStop() {
     return isRefuted
         || keepsThrowing
-        || runs >= MAX_RUNS
+        || runs >= fault.maxRuns
         || accessCount >= MAX_ACCESSES
-        || (hasFault() && (runs >= MAX_RUNS_WITH_FAULT || taskCount >= MAX_TASKS_WITH_FAULT));
+        || (hasFault() && taskCount >= MAX_TASKS_WITH_FAULT);
   }
 
   /**
@@ -251,15 +246,20 @@ final class InterleavingSearch implements GuardedNode {
   /** Runs the calls once in a new cluster. Returns an empty run if the program throws an error. */
   private ScheduledRun run(ConcurrentCalls concurrentCalls, ThreadSchedule schedule, Mode mode) {
     runs++;
+    clients = null;
     ScheduledRun[] run = {
       new ScheduledRun(schedule, List.of(), List.of(), List.of(), Set.of(), Optional.empty(), 0)
     };
-    guard
-        .call(
+    Optional<String> error =
+        guard.call(
             this,
             () -> "running its handlers",
-            () -> run[0] = runGuarded(concurrentCalls, schedule, mode))
-        .ifPresent(this::recordProblem);
+            () -> run[0] = runGuarded(concurrentCalls, schedule, mode));
+    error.ifPresent(this::recordProblem);
+    if (mode == Mode.SEQUENTIAL && clients != null && concurrentCalls.isLegalInput()) {
+      error.ifPresent(clients::recordThrown);
+      thrown = thrown.or(clients::thrown);
+    }
     return run[0];
   }
 
@@ -290,12 +290,12 @@ final class InterleavingSearch implements GuardedNode {
                   scheduler,
                   guard,
                   stored);
-      Clients clients = startFromDisk.apply("");
+      clients = startFromDisk.apply("");
       if (fault == SearchFault.DROPS) {
         clients.cluster().ids().forEach(clients.cluster()::start);
       }
       List<ConcurrentCalls.Call> calls = concurrentCalls.calls().apply(clients);
-      clients.isDropping = fault == SearchFault.DROPS;
+      clients.setDropping(fault == SearchFault.DROPS);
       List<ControlledThread> threads = new ArrayList<>();
       for (ConcurrentCalls.Call call : calls) {
         threads.add(new ControlledThread(threads.size(), call.name(), call.code(), scheduler));
@@ -308,7 +308,7 @@ final class InterleavingSearch implements GuardedNode {
       } else if (!calls.isEmpty()) {
         scheduler.runConcurrently(threads);
       }
-      clients.isDropping = false;
+      clients.setDropping(false);
       Set<InterleavingFailure> failures = Set.of();
       if (!calls.isEmpty() && mode != Mode.PROLONGED) {
         failures =
@@ -321,7 +321,7 @@ final class InterleavingSearch implements GuardedNode {
       taskCount += clients.cluster().tasksRun();
       // Exceptions that occur sequentially are not reported as failures, but they may hide bugs.
       if (mode == Mode.SEQUENTIAL) {
-        clients.exceptions().forEach(thrown -> recordProblem(thrown.words()));
+        clients.exceptions().forEach(it -> recordProblem(it.words()));
         keepsThrowing |= clients.exceptions().size() > MAX_EXCEPTIONS;
         longestSequentialCall = Math.max(longestSequentialCall, scheduler.longestCall());
       }

@@ -23,8 +23,10 @@ public final class Interleavings {
    * @param found the first failing interleaving found; those with fewer preemptions are tried first
    * @param problem why the search may have missed a failure: the program threw an exception or
    *     could not finish
+   * @param thrown the first exception without concurrency, and its input, if that input is legal
    */
-  public record Report(Optional<Interleaving> found, Optional<String> problem) {}
+  public record Report(
+      Optional<Interleaving> found, Optional<String> problem, Optional<String> thrown) {}
 
   /**
    * Searches for a failing interleaving. For speed, nodes may share the program's classes. If that
@@ -44,21 +46,22 @@ public final class Interleavings {
       boolean usesReference,
       Predicate<FindingKind> counts) {
     Report report = search(program, sharing, usesReference, counts, SearchFault.NONE);
+    if (report.found.isPresent() || sharing != Sharing.TIMERS) {
+      return report;
+    }
     // A message that arrives hides an entry that a race has erased from the sender's outbox.
-    return report.found.isEmpty() && sharing == Sharing.TIMERS
-        ? new Report(
-            search(program, sharing, usesReference, counts, SearchFault.DROPS).found,
-            report.problem)
-        : report;
+    Report drops = search(program, sharing, usesReference, counts, SearchFault.DROPS);
+    return new Report(
+        drops.found, report.problem.or(drops::problem), report.thrown.or(drops::thrown));
   }
 
   /**
-   * Searches for an interleaving in which a node acknowledges a value that would not survive a
-   * crash. Finds none if the value would be lost even without concurrency, as in a design without a
-   * disk.
+   * Searches for an interleaving in which a node acknowledges or shows a value that would not
+   * survive a crash. Finds none if the value would be lost even without concurrency, as in a design
+   * without a disk.
    */
-  public static Optional<Interleaving> findEarlyAcknowledgement(RewrittenProgram program) {
-    return search(program, Sharing.CLIENTS, false, kind -> true, SearchFault.CRASH).found;
+  public static Report findEarlyAcknowledgement(RewrittenProgram program, boolean usesReference) {
+    return search(program, Sharing.CLIENTS, usesReference, kind -> true, SearchFault.CRASH);
   }
 
   private static Report search(
@@ -83,7 +86,8 @@ public final class Interleavings {
             overrun -> search.recordProblem(overrun.text()));
     return search.isRefuted
         ? search(program, sharing, true, counts, fault)
-        : new Report(found.map(failing -> explain(failing, program)), search.problem);
+        : new Report(
+            found.map(failing -> explain(failing, program)), search.problem, search.thrown);
   }
 
   private static Interleaving explain(

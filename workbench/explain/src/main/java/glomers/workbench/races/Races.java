@@ -26,14 +26,15 @@ public final class Races {
         () -> {
           Probe.setObserver(recorder);
           try {
-            Optional<String> problem =
-                new RecordedRun(program.nodes()::reference, program.args(), recorder, guard).run();
-            return new Report(races(recorder, program.source()), problem, false);
+            RecordedRun run =
+                new RecordedRun(program.nodes()::reference, program.args(), recorder, guard);
+            Optional<String> problem = run.run();
+            return new Report(races(recorder, program.source()), problem, run.thrown, false);
           } finally {
             Probe.setObserver(null);
           }
         },
-        overrun -> new Report(List.of(), Optional.of(overrun.text()), true));
+        overrun -> new Report(List.of(), Optional.of(overrun.text()), Optional.empty(), true));
   }
 
   private static List<Race> races(AccessRecorder recorder, SourceLines source) {
@@ -48,10 +49,12 @@ public final class Races {
    * @param races the races in the order in which they were found, at most one per field
    * @param problem why the run may have missed races: the program threw an exception or could not
    *     finish
+   * @param thrown the first exception and its input, unless a silent service may have caused it
    * @param isOverrun whether the run was abandoned because the program's code did not return in
    *     time
    */
-  public record Report(List<Race> races, Optional<String> problem, boolean isOverrun) {
+  public record Report(
+      List<Race> races, Optional<String> problem, Optional<String> thrown, boolean isOverrun) {
     public Report {
       races = List.copyOf(races);
     }

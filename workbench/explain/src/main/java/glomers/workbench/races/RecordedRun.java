@@ -56,6 +56,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
   private final Map<List<String>, LogicalThread> threadsByNodeAndSender = new HashMap<>();
   private final Map<String, VectorClock> clientClocks = new HashMap<>();
   private Optional<String> problem = Optional.empty();
+  Optional<String> thrown = Optional.empty(); // see Races.Report
 
   RecordedRun(
       Supplier<NodeProgram> program,
@@ -115,8 +116,19 @@ final class RecordedRun implements SmallCluster.Surroundings {
   }
 
   @Override
-  public void onException(LoggedException thrown) {
-    problem = problem.or(() -> Optional.of(thrown.words()));
+  public void onException(LoggedException exception) {
+    recordProblem(exception.words(), exception.wordsWithInput());
+  }
+
+  /** Keeps the first problem, which is the likely cause of any later ones. */
+  private void recordProblem(String reason, String withInput) {
+    problem = problem.or(() -> Optional.of(reason));
+    String input =
+        ".\nThe run had %s nodes, and its network lost and reordered messages between them."
+            .formatted(NODES);
+    if (thrown.isEmpty() && !cluster.hasAskedService()) {
+      thrown = Optional.of(withInput + input);
+    }
   }
 
   @Override
@@ -155,8 +167,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
   }
 
   private void stopBecause(String reason) {
-    // Keep the first problem, which is the likely cause of any later ones.
-    problem = problem.or(() -> Optional.of(reason));
+    recordProblem(reason, reason);
     loop.stop();
   }
 

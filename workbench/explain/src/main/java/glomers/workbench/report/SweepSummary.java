@@ -29,6 +29,8 @@ public final class SweepSummary {
   private long affected;
   private long runs;
   private Verdict verdict = Verdict.VALID;
+  private Verdict targetsVerdict = Verdict.VALID;
+  private long passedByMaelstrom;
 
   /** Adds a run. Runs must be added in the order of their seeds. */
   public void add(SeedResult result) {
@@ -37,6 +39,7 @@ public final class SweepSummary {
     verdict = verdict.and(result.verdict());
     serverMessages += result.serverMessages();
     affected += result.affected();
+    passedByMaelstrom += result.passesOnlyMaelstrom() ? 1 : 0;
     if (result.verdict() != Verdict.VALID) {
       failed.add(result.seed());
       if (described.size() < FAILURES_DESCRIBED) {
@@ -44,6 +47,7 @@ public final class SweepSummary {
       }
     } else {
       result.strictFindings().forEach(kind -> findings.merge(kind, 1L, Long::sum));
+      result.targets().ifPresent(it -> targetsVerdict = targetsVerdict.and(it.verdict()));
       result.targets().stream()
           .filter(targets -> targets.status() == TargetsResult.Status.MISSED)
           .flatMap(targets -> targets.missed().stream())
@@ -71,9 +75,9 @@ public final class SweepSummary {
     return verdict;
   }
 
-  /** Whether a valid run certainly missed a target. */
-  public boolean missesTargets() {
-    return !missedTargets.isEmpty();
+  /** The verdict on the targets of the valid runs. */
+  public Verdict targetsVerdict() {
+    return targetsVerdict;
   }
 
   /** The summary as text, without the last line. */
@@ -85,6 +89,14 @@ public final class SweepSummary {
             "%s: %s valid, %s invalid, %s unknown"
                 .formatted(
                     runs, count(Verdict.VALID), count(Verdict.INVALID), count(Verdict.UNKNOWN))));
+    if (passedByMaelstrom > 0) {
+      rows.add(
+          new Row(
+              "",
+              "Maelstrom's checker would have passed "
+                  + Phrases.count(passedByMaelstrom, "invalid run")
+                  + "."));
+    }
     rows.add(new Row("messages", serverMessages + " between nodes"));
     rows.add(new Row("faults", "affected a message or a node " + Phrases.count(affected, "time")));
     rows.addAll(remarks());

@@ -13,9 +13,6 @@ public final class VerdictText {
   /** The last line of a run that the user stopped. */
   public static final String STOPPED = "Stopped: no verdict.";
 
-  /** The last line of a valid run that certainly missed a target. */
-  public static final String MISSED = "Valid, but at least one target was missed.";
-
   /**
    * Maximum number of lost values whose explanations are shown. Of stale values, only the worst is
    * explained. The result files explain more.
@@ -29,8 +26,8 @@ public final class VerdictText {
   private static final String ACCEPTED = "With %s, the test would be invalid.";
 
   private static final String LUCK =
-      "Maelstrom's checker would have passed %s, because it looks for lost values only in the last"
-          + " read.";
+      "Maelstrom's checker would have passed %s, because it only asks whether the last read lacks"
+          + " a value.";
 
   private VerdictText() {}
 
@@ -40,13 +37,12 @@ public final class VerdictText {
   }
 
   /**
-   * Says why Maelstrom's checker would have passed a run whose final reads differ. Returns empty
-   * for any other run.
+   * Says why Maelstrom's checker would have passed an invalid run. Returns empty for any other run.
    *
    * @param run what to call the run, such as "this run"
    */
   public static Optional<String> checkersLuck(Outcome outcome, String run) {
-    return outcome.failsOnlyByFinalReads() ? Optional.of(LUCK.formatted(run)) : Optional.empty();
+    return outcome.passesOnlyMaelstrom() ? Optional.of(LUCK.formatted(run)) : Optional.empty();
   }
 
   /**
@@ -113,6 +109,14 @@ public final class VerdictText {
       case INVALID -> "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻";
       case UNKNOWN -> "Errors occurred during analysis, but no anomalies found. ಠ~ಠ";
     };
+  }
+
+  /** The last line if the verdict on the targets is worse than that on the runs. */
+  public static String lastLine(Verdict verdict, Verdict targets) {
+    if (targets == Verdict.UNKNOWN) {
+      return "Valid, but the machine was too busy to judge the targets.";
+    }
+    return (verdict == Verdict.VALID ? "Valid, but at" : "At") + " least one target was missed.";
   }
 
   /** The exit status for a verdict, the same as Maelstrom's. */

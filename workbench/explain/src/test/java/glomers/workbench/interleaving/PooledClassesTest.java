@@ -69,7 +69,7 @@ class PooledClassesTest {
     RewrittenProgram program =
         new RacingProgram(VALUES + state, broadcast, READ, "").rewritten(directory);
     assertThat(Interleavings.find(program, Sharing.CLIENTS, false))
-        .isEqualTo(new Interleavings.Report(Optional.empty(), Optional.empty()));
+        .isEqualTo(new Interleavings.Report(Optional.empty(), Optional.empty(), Optional.empty()));
   }
 
   @Test
@@ -82,6 +82,6 @@ class PooledClassesTest {
         new RacingProgram(VALUES + Source.IS_POOLED, broadcast, READ, "").rewritten(directory);
 
     assertThat(Interleavings.find(program, Sharing.CLIENTS, false))
-        .isEqualTo(new Interleavings.Report(Optional.empty(), Optional.empty()));
+        .isEqualTo(new Interleavings.Report(Optional.empty(), Optional.empty(), Optional.empty()));
   }
 }

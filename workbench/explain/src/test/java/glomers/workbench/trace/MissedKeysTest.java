@@ -61,6 +61,24 @@ class MissedKeysTest {
     assertThat(find("add", list.add(key), list, key)).isEmpty();
   }
 
+  @Test
+  void no_code_of_the_program_runs_when_a_lookup_returns_its_object() {
+    Object result =
+        new Object() {
+          @Override
+          public boolean equals(Object other) {
+            throw new AssertionError("the program's code ran");
+          }
+
+          @Override
+          public int hashCode() {
+            return 0;
+          }
+        };
+    assertThat(find("get", result, new HashMap<>(Map.of("key", result)), "key")).isEmpty();
+    assertThat(find("remove", result, list(result), 0)).isEmpty();
+  }
+
   private static Set<Object> set(Object... keys) {
     return new HashSet<>(List.of(keys));
   }

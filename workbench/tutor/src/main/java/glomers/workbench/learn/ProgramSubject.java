@@ -83,8 +83,8 @@ public record ProgramSubject(
     ProcessCluster cluster =
         new ProcessCluster(loop, NodeArchive.command(program), scenario.nodeIds(), logs);
     TestRun test = new TestRun(scenario, loop, cluster, timeouts, call -> {}, journal);
-    if (run.has(RealRun.Trait.SILENT)) {
-      test.recoverInFull();
+    if (!run.has(RealRun.Trait.SILENT)) {
+      test.shortenRecovery();
     }
     if (run.has(RealRun.Trait.LONG_LINES)) {
       test.onPhase(phase -> cluster.lengthenInput(phase == Phase.RUNNING ? LONG_LINE_BYTES : 0));

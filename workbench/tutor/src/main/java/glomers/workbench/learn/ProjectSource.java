@@ -130,7 +130,7 @@ public final class ProjectSource implements Source {
 
   /** What concerns threads is looked for while the first steps run. */
   private Subject subject(LoadedProgram program) throws ProgramException {
-    Optional<ThreadFindings> threads = Optional.of(new ThreadFindings(program.compiled(), args));
+    Optional<ThreadFindings> threads = Optional.of(new ThreadFindings(program, args));
     SystemUnderTest system =
         part.map(name -> SystemUnderTest.part(name, part(program), args))
             .orElseGet(() -> SystemUnderTest.simulated(project, program, args));

@@ -30,7 +30,7 @@ public final class CrashingNode implements SampleProgram {
   private final String mistake;
   private final Set<Long> values = new LinkedHashSet<>();
   private final Set<Delivery> due = new HashSet<>();
-  private final Map<Long, Delivery> asked = new HashMap<>(); // by number
+  private final Map<String, Delivery> asked = new HashMap<>(); // by peer and number
   private final Map<String, Long> numbers = new HashMap<>(); // the last one for each peer
   private Node node;
 
@@ -77,7 +77,9 @@ public final class CrashingNode implements SampleProgram {
                 request.body().value(),
                 false,
                 () -> node.send(request.src(), new Taken(request.body().number()))));
-    node.on(Taken.class, request -> due.remove(asked.get(request.body().number())));
+    node.on(
+        Taken.class,
+        request -> due.remove(asked.get(request.src() + " " + request.body().number())));
   }
 
   private void sync() {
@@ -155,7 +157,7 @@ public final class CrashingNode implements SampleProgram {
   private void send(Delivery delivery) {
     if (due.contains(delivery)) {
       long number = number(delivery.peer());
-      asked.put(number, delivery);
+      asked.put(delivery.peer() + " " + number, delivery);
       node.send(delivery.peer(), new Offer(number, delivery.value()));
       node.runLater(RETRY_INTERVAL, () -> send(delivery));
     }

@@ -89,8 +89,9 @@ class EarlyAcknowledgementTest {
           true  | a timer that overtakes     | load(); | if (seen.add(v)) { disk.append("" + v); later(500, disk::sync); } later(500, ack);
           true  | a recovery that takes time | later(3000, this::load); | if (seen.add(v)) write(v); ack.run();
           false | a sync first               | load(); | if (!seen.contains(v)) write(v); seen.add(v); ack.run();
-          false | one lock                   | load(); | synchronized (this) { if (seen.add(v)) write(v); } ack.run();
-          false | the lock of the disk       | load(); | if (!seen.contains(v)) synchronized (disk) { seen.add(v); disk.append("" + v); } disk.sync(); ack.run();
+          false | one lock                   | load(); | synchronized (this) { if (!seen.contains(v)) write(v); seen.add(v); } ack.run();
+          true  | a read during the sync     | load(); | synchronized (this) { if (seen.add(v)) write(v); } ack.run();
+          true  | the lock of the disk       | load(); | if (!seen.contains(v)) synchronized (disk) { seen.add(v); disk.append("" + v); } disk.sync(); ack.run();
           false | a group commit             | load(); | disk.append("" + v); later(20, () -> { disk.sync(); seen.add(v); ack.run(); });
           false | no disk                    | load(); | seen.add(v); ack.run();
           false | a loss without concurrency | load(); | if (seen.add(v)) { disk.append("" + v); } else { disk.sync(); } ack.run();
@@ -100,7 +101,8 @@ class EarlyAcknowledgementTest {
       boolean isAccused, String design, String start, String store) throws Exception {
     Compiled compiled = (Compiled) ProgramCompiler.ofThisJdk().compile(project(start, store));
     assertThat(
-            Interleavings.findEarlyAcknowledgement(RewrittenProgram.of(compiled, List.of()))
+            Interleavings.findEarlyAcknowledgement(RewrittenProgram.of(compiled, List.of()), false)
+                .found()
                 .isPresent())
         .isEqualTo(isAccused);
   }

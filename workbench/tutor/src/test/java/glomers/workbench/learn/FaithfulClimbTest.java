@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A step judges what the program's process would do, and says so if it could not look. */
 class FaithfulClimbTest {
@@ -100,7 +101,7 @@ class FaithfulClimbTest {
     assertThat(failure.got().text()).startsWith("the static field `ALL`");
   }
 
-  /** Only the race check has peers, and only the search for an order has such large values. */
+  /** The race check has peers, which challenge 3a lacks. */
   @Tag("slow")
   @ParameterizedTest
   @CsvSource(
@@ -109,8 +110,6 @@ class FaithfulClimbTest {
           """
           !node.peers().isEmpty() | IllegalStateException | handler threw IllegalStateException at Mine.java:20
           !node.peers().isEmpty() | InternalError         | threw java.lang.InternalError while handling
-          value == 1128           | IllegalStateException | n0's handler threw IllegalStateException at Mine.java:20
-          value == 1128           | InternalError         | n0 threw java.lang.InternalError while running its handlers
           """)
   void a_program_that_throws_only_in_a_check_of_threads_passes_with_one_remark(
       String condition, String thrown, String words) throws Exception {
@@ -129,6 +128,17 @@ class FaithfulClimbTest {
                     .asString()
                     .startsWith("the concurrency checks are incomplete because n")
                     .contains(words));
+  }
+
+  /** Only the search for an interleaving has such a large value. */
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(strings = {"IllegalStateException", "InternalError"})
+  void an_exception_on_legal_input_fails_the_step_and_names_the_input(String thrown)
+      throws Exception {
+    StepFailure failure =
+        failure(climb("if (value == 1128) { throw new %s(); }".formatted(thrown), ""));
+    assertThat(failure.got().text()).contains(thrown, "The run had 1 node", "broadcast 1128");
   }
 
   private static StepFailure failure(List<StepReport> reports) {

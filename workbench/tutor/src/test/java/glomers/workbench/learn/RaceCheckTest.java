@@ -12,6 +12,7 @@ import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.program.Compilation;
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.races.Races;
 import glomers.workbench.races.Sharing;
@@ -160,7 +161,8 @@ class RaceCheckTest {
   void two_calls_that_each_wait_for_ever_are_not_a_deadlock() throws Exception {
     Files.writeString(directory.resolve("Mine.java"), sending("RPC.toCompletableFuture().join();"));
     Compilation compiled = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
-    ThreadFindings threads = new ThreadFindings((Compilation.Compiled) compiled, List.of());
+    ThreadFindings threads =
+        new ThreadFindings(LoadedProgram.load((Compilation.Compiled) compiled), List.of());
     assertThat(threads.interleaving(Sharing.PEERS).orElseThrow().failure().text())
         .startsWith("a thread waits forever at Mine.java:21");
   }

@@ -95,6 +95,18 @@ class RetransmissionsTest {
     assertThat(response().contains("passes on a value")).isEqualTo(getsCopy);
   }
 
+  @Test
+  void a_slow_reply_has_its_delay_and_a_peer_that_also_retries_suggests_no_relay()
+      throws Exception {
+    repeatUntilFollowed();
+    arrive("n0", "n1", "{'type':'tell','msg_id':300,'value':1}");
+    deliver("n1", "n0", "{'type':'tell','msg_id':7,'value':1}");
+    seconds = 7.2;
+    deliver("n1", "n0", "{'type':'ok','in_reply_to':300}");
+    resendAfter(0.8);
+    assertThat(response()).contains(" after 1.20 s").doesNotContain("passes on a value");
+  }
+
   /** The copies share an id, so the records don't show whether the reply is late. */
   @Test
   void a_sender_that_also_got_its_own_message_hears_of_both_causes() throws Exception {

@@ -21,7 +21,8 @@ import java.util.stream.LongStream;
 /**
  * The last check of a challenge with faults. After the step's own runs, it runs the remaining seeds
  * of the {@link CostTable}, so that the table can't show an invalid run of a program that passes.
- * These seeds are judged as {@code simulate} judges them, without {@code --strict}. Immutable.
+ * These seeds are judged as {@code simulate} judges them, without {@code --strict}, except that the
+ * mistakes of skipped steps don't count. Immutable.
  *
  * @param seeded the step's own seeds, some of which are also the table's
  * @param edges the step's edge cases
@@ -56,9 +57,9 @@ public record CostSeeds(Challenge challenge, ScenarioCheck seeded, Check edges) 
     Map<Long, CostTable.Run> known = new ConcurrentHashMap<>();
     Consumer<Outcome> keep =
         outcome -> {
-          if (isInTable(outcome.scenario()) && outcome.lenient().verdict() != Verdict.INVALID) {
-            known.put(
-                outcome.scenario().seed(), CostTable.Run.of(subject.program(), outcome.lenient()));
+          Outcome judged = judge.lenient(outcome);
+          if (isInTable(outcome.scenario()) && judged.verdict() != Verdict.INVALID) {
+            known.put(outcome.scenario().seed(), CostTable.Run.of(subject.program(), judged));
           }
         };
     StepResult own = seeded.run(subject, judge, files, keep, ScenarioCheck.MAX_MESSAGES);
@@ -66,7 +67,7 @@ public record CostSeeds(Challenge challenge, ScenarioCheck seeded, Check edges) 
       own = passed.withOmittedSeeds(countOutsideTable(passed.omittedSeeds()));
     }
     return own.then(() -> edges.run(subject, judge, files))
-        .then(() -> completeTable(known, subject, files));
+        .then(() -> completeTable(known, subject, judge, files));
   }
 
   private boolean isInTable(Scenario scenario) {
@@ -75,16 +76,20 @@ public record CostSeeds(Challenge challenge, ScenarioCheck seeded, Check edges) 
   }
 
   private StepResult completeTable(
-      Map<Long, CostTable.Run> known, Subject subject, CounterexampleFiles files)
+      Map<Long, CostTable.Run> known,
+      Subject subject,
+      StepJudge stepJudge,
+      CounterexampleFiles files)
       throws IOException, InterruptedException {
     Map<Long, Outcome> invalid = new ConcurrentHashMap<>();
     LongFunction<CostTable.Run> measure =
         seed -> {
           Outcome outcome = simulate(subject, seed);
-          if (outcome.verdict() == Verdict.INVALID) {
+          Outcome judged = stepJudge.lenient(outcome);
+          if (judged.verdict() == Verdict.INVALID) {
             invalid.put(seed, outcome);
           }
-          return CostTable.Run.of(subject.program(), outcome);
+          return CostTable.Run.of(subject.program(), judged);
         };
     ProgramSweep costs =
         CostTable.collect(
@@ -95,7 +100,7 @@ public record CostSeeds(Challenge challenge, ScenarioCheck seeded, Check edges) 
       return new StepResult.Passed(List.of(), Optional.empty(), Optional.of(costs), 0);
     }
     Outcome outcome = invalid.get(costs.first(Verdict.INVALID).get().seed());
-    StepJudge judge = StepJudge.ofVerdict(outcome);
+    StepJudge judge = stepJudge.ofVerdict(outcome);
     Finding failure = judge.against(outcome).orElseThrow();
     return new StepResult.Failed(
         new Counterexamples(subject, files).ofSimulation(outcome, failure, judge));

@@ -161,8 +161,8 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
           failure, subject, ran.outcome(), ran.transcript().apply(failure));
     }
     String command =
-        // The "test" command can't reproduce these traits, so suggest rerunning the steps.
-        run.has(Trait.SILENT) || run.has(Trait.LONG_LINES)
+        // The "test" command can't pad lines, so suggest rerunning the steps.
+        run.has(Trait.LONG_LINES)
             ? subject.climbCommand()
             : subject.command(files.write(run.scenario()));
     Finding explained =

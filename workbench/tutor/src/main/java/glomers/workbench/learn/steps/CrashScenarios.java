@@ -12,6 +12,7 @@ import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
 /**
@@ -23,8 +24,8 @@ final class CrashScenarios {
   /** The pause that separates a crash from the previous broadcast or crash. */
   private static final long GAP = 20;
 
-  /** How many of a handler's outputs (sends or disk syncs) are tried as crash points. */
-  private static final int MAX_OUTPUTS = 5;
+  /** The bounds from which {@link #small} draws one for each pause between two broadcasts. */
+  private static final List<Integer> MAX_GAP_MILLIS = List.of(1, 600, 4000);
 
   private CrashScenarios() {}
 
@@ -44,7 +45,7 @@ final class CrashScenarios {
         LongStream.rangeClosed(0, seed)
             .mapToObj(value -> broadcast(value, recipient, value))
             .toList(),
-        List.of(crash(CrashKind.CRASH, seed + GAP, List.of("n0"), 0)));
+        List.of(crash(CrashKind.CRASH, seed + GAP, List.of("n0"))));
   }
 
   /**
@@ -56,7 +57,7 @@ final class CrashScenarios {
     List<ScheduledFault> faults = new ArrayList<>();
     long at = GAP;
     for (String node : others) {
-      faults.add(crash(CrashKind.CRASH, at, List.of(node), 0));
+      faults.add(crash(CrashKind.CRASH, at, List.of(node)));
       at += GAP;
     }
     faults.add(fault(0, at, Scenarios.cutOff(1, others.size() + 1)));
@@ -64,27 +65,24 @@ final class CrashScenarios {
   }
 
   /**
-   * Returns a scenario in which n0 crashes while handling a value, or just afterwards. Seeds below
-   * 12 use only two nodes, because a third node could hide a loss by relaying the value.
+   * Returns the simplest crash: n0 crashes at an output of its first broadcast, or with the output
+   * 0, just afterwards.
    */
-  static Scenario immediateCrash(long seed) {
-    long output = seed % (MAX_OUTPUTS + 1);
-    long crash = output == 0 ? 1 : 0;
-    String recipient = seed > MAX_OUTPUTS ? "n1" : "n0";
+  static Scenario immediateCrash(long output) {
+    long at = output == 0 ? 1 : 0;
     return scenario(
-        seed < 2 * (MAX_OUTPUTS + 1) ? 2 : 3,
+        2,
         // The second broadcast is there because a run needs at least one that succeeds.
-        List.of(broadcast(0, recipient, 0), broadcast(GAP, "n1", 1)),
-        List.of(crash(CrashKind.CRASH, crash, List.of("n0"), (int) output)));
+        List.of(broadcast(0, "n0", 0), broadcast(GAP, "n1", 1)),
+        List.of(fault(at, at + 1, Fault.stop(CrashKind.CRASH, List.of("n0"), (int) output))));
   }
 
   /**
    * Returns a scenario that tests whether n0 confirms a value before syncing it. Just after a
-   * broadcast, clients read from n0 and repeat the broadcast. Then n0 crashes. Real-time runs use
-   * seed 0, which spaces these events out to give a process time to reply.
+   * broadcast, clients read from n0 and repeat the broadcast. Then n0 crashes.
    */
-  static Scenario beforeSync(long seed) {
-    long gap = seed == 0 ? Scenario.millis(20) : 1;
+  static Scenario beforeSync() {
+    long gap = Scenario.millis(20); // gives a process time to reply
     List<ScheduledOperation> operations =
         List.of(
             broadcast(0, "n0", 0),
@@ -113,7 +111,7 @@ final class CrashScenarios {
         2,
         operations,
         List.of(
-            crash(CrashKind.CRASH, 50, List.of("n1"), 0),
+            crash(CrashKind.CRASH, 50, List.of("n1")),
             fault(0, 75, Fault.pause(List.of("n0"))),
             fault(50, 85, Fault.cut(FaultKind.PARTITION, List.of(new Link("n1", "n0"))))));
   }
@@ -125,7 +123,7 @@ final class CrashScenarios {
   static Scenario blackout(long seed) {
     return seed == 0
         ? scenario(
-            2, List.of(broadcast(0, "n0", 0)), List.of(crash(CrashKind.BLACKOUT, GAP, names(2), 0)))
+            2, List.of(broadcast(0, "n0", 0)), List.of(crash(CrashKind.BLACKOUT, GAP, names(2))))
         : ScenarioBuilder.of(Challenge.C3B)
             .strict()
             .seed(seed)
@@ -133,6 +131,33 @@ final class CrashScenarios {
             .nemesis(CrashKind.BLACKOUT)
             .interval(1)
             .build();
+  }
+
+  /**
+   * Returns a small run without a crash. Its few broadcasts are close together or far apart, so
+   * that a timer of any usual interval has both batches and single values to send.
+   */
+  static Scenario small(RandomGenerator random) {
+    List<String> nodes = names(random.nextInt(4) == 0 ? 3 : 2);
+    List<ScheduledOperation> operations = new ArrayList<>();
+    long at = 0;
+    String node = "n0";
+    for (int value = 0, count = random.nextInt(2, 5); value < count; value++) {
+      boolean isRepeat = value > 0 && random.nextInt(4) == 0;
+      operations.add(ScheduledOperation.broadcast(at, node, isRepeat ? value - 1 : value));
+      if (random.nextInt(3) == 0) {
+        operations.add(ScheduledOperation.read(at + 1, node));
+      }
+      at +=
+          2
+              + Scenario.millis(
+                  random.nextInt(MAX_GAP_MILLIS.get(random.nextInt(MAX_GAP_MILLIS.size()))));
+      node = random.nextInt(3) == 0 ? nodes.get(random.nextInt(nodes.size())) : node;
+    }
+    return Scenarios.written(nodes.size(), operations, List.of())
+        .concurrency(6 * nodes.size()) // so that no operation waits for a client
+        .latency(100)
+        .build();
   }
 
   /**
@@ -168,8 +193,8 @@ final class CrashScenarios {
     return ScheduledOperation.broadcast(Scenario.millis(100 * at), node, value);
   }
 
-  private static ScheduledFault crash(CrashKind kind, long at, List<String> nodes, int output) {
-    return fault(at, at + 1, Fault.stop(kind, nodes, output));
+  private static ScheduledFault crash(CrashKind kind, long at, List<String> nodes) {
+    return fault(at, at + 1, Fault.stop(kind, nodes, 0));
   }
 
   private static ScheduledFault fault(long from, long to, Fault fault) {

@@ -70,9 +70,9 @@ final class CrashSteps {
                       "Like a client, a peer treats your reply as a promise to keep the value."
                           + " Don't count on your peers to send your values back after a crash.")),
               Check.All.of(
-                  runs(18, CrashScenarios::immediateCrash),
-                  runs(2, CrashScenarios::beforeSync),
-                  new TargetedCrashes(CrashKind.CRASH),
+                  runs(4, CrashScenarios::immediateCrash),
+                  runs(1, seed -> CrashScenarios.beforeSync()),
+                  RandomCrashes.atSends(CrashKind.CRASH),
                   MistakeCheck.earlyAcknowledgement())),
           new Step(
                   "replies",
@@ -88,7 +88,7 @@ final class CrashSteps {
                               + " before the crash use the same msg_id?",
                           "How can you avoid reusing a msg_id after a restart? Keep msg_id below"
                               + " 2^53, so that every JSON library reads it exactly.")),
-                  runs(3, CrashScenarios::oldReplies))
+                  Check.All.of(runs(3, CrashScenarios::oldReplies), RandomCrashes.beforeReplies()))
               .about(FindingKind.ROUNDED_ID),
           new Step(
               "blackout",
@@ -103,7 +103,7 @@ final class CrashSteps {
                       "If a node recovers its values from its peers, what happens when they have"
                           + " crashed too?")),
               Check.All.of(
-                  runs(10, CrashScenarios::blackout), new TargetedCrashes(CrashKind.BLACKOUT))),
+                  runs(10, CrashScenarios::blackout), RandomCrashes.atSends(CrashKind.BLACKOUT))),
           Step.solving(
               Challenge.CRASH,
               new Guide(

@@ -121,8 +121,7 @@ final class GlomersSteps {
                   Check.All.of(
                       MistakeCheck.race(Sharing.PEERS),
                       check(20, Scenarios::peers, Scenarios.peers(5)),
-                      MistakeCheck.interleavingExcept(
-                          FindingKind.DUPLICATE_IN_READ, Sharing.PEERS)))
+                      MistakeCheck.interleaving(Sharing.PEERS, FindingKind.DUPLICATE_IN_READ)))
               .about(FindingKind.SENDS_TO_ITSELF),
           new Step(
                   "lines",
@@ -162,10 +161,10 @@ final class GlomersSteps {
                       new HabitCheck(RealRun.of(Scenarios.echo()).with(Trait.FINDS_ECHOES)),
                       MistakeCheck.sameValues(),
                       MistakeCheck.interleaving(Sharing.PEERS)))
-              .about(FindingKind.DUPLICATE_IN_READ)
+              .about(FindingKind.DUPLICATE_IN_READ, FindingKind.DUPLICATED_BY_NODES)
               .beyond(
-                  "in which the network duplicates nothing, clients never repeat a value, and a"
-                      + " read may list a value twice",
+                  "in which the network duplicates nothing, clients never repeat a value, and"
+                      + " Maelstrom lets a read list a value twice",
                   GlomersSteps::isAboutDuplicates),
           new Step(
                   "storm",
@@ -250,12 +249,14 @@ final class GlomersSteps {
                           "A node may receive messages from a peer that it can't reach.",
                           "A paused node does not notice the pause. When the node resumes, which of"
                               + " its assumptions are out of date?")),
-                  check(
-                      40,
-                      Scenarios::faults,
-                      Scenarios.faultsShortly(),
-                      Scenarios.slowPeer(),
-                      Scenarios.lateReplies()))
+                  Check.All.of(
+                      check(
+                          40,
+                          Scenarios::faults,
+                          Scenarios.faultsShortly(),
+                          Scenarios.slowPeer(),
+                          Scenarios.lateReplies()),
+                      MistakeCheck.exceptionUnderFaults()))
               .beyond("in which partitions are the only faults", StepFailure::isLoss),
           Step.solving(
               Challenge.C3C,
@@ -302,6 +303,7 @@ final class GlomersSteps {
   /** Whether a duplicate value or message may explain the failure; false if a value was lost. */
   private static boolean isAboutDuplicates(StepFailure failure) {
     return failure.kind() == FindingKind.DUPLICATE_IN_READ
+        || failure.kind() == FindingKind.DUPLICATED_BY_NODES
         || failure.kind() == FindingKind.ADDED_BY_TWO_HANDLERS
         || (failure.context().followsCopy() && !failure.isLoss());
   }

@@ -122,12 +122,16 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
         next.kinds().forEach(kind -> later.putIfAbsent(kind, next.challenge()));
       }
     }
-    Set<FindingKind> fatal = new LinkedHashSet<>();
-    ALL.stream().filter(this::skips).forEach(next -> fatal.addAll(next.kinds()));
+    Set<FindingKind> excused = new LinkedHashSet<>();
+    ALL.stream()
+        .filter(next -> skips(next) && next.challenge().compareTo(challenge) <= 0)
+        .forEach(next -> excused.addAll(next.kinds()));
+    Set<FindingKind> fatal = new LinkedHashSet<>(excused);
     fatal.removeAll(others);
     others.addAll(fatal);
     boolean isChallenge = step.solves(step.challenge()) || step.challenge().targets().isPresent();
-    return new StepJudge(others, later, step.extra().isEmpty() ? fatal : Set.of(), isChallenge);
+    return new StepJudge(
+        others, later, step.extra().isEmpty() ? fatal : Set.of(), excused, isChallenge);
   }
 
   private static List<String> ids() {

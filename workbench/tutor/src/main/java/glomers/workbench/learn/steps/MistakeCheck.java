@@ -1,14 +1,20 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.interleaving.Interleaving;
+import glomers.workbench.interleaving.Interleavings;
 import glomers.workbench.races.Race;
 import glomers.workbench.races.Sharing;
 import glomers.workbench.text.Line;
+import glomers.workbench.text.Printable;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Searches a simulated program for a specific mistake that ordinary scenarios may not reveal.
@@ -17,9 +23,12 @@ import java.util.Optional;
  * @param isAboutThreads whether the search is skipped together with the step {@code concurrent}
  */
 record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
+  /** The limit for the text about an exception, which quotes a message of the program. */
+  private static final int MAX_CHARS = 4000;
+
   interface Search {
     /** Returns the failure that the mistake causes, or empty if the mistake was not found. */
-    Optional<StepFailure> run(Subject subject);
+    Optional<StepFailure> run(Subject subject, StepJudge judge);
   }
 
   /**
@@ -29,7 +38,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
    */
   static Check race(Sharing sharing) {
     return ofThreads(
-        subject ->
+        (subject, judge) ->
             subject.races().stream()
                 .filter(race -> race.sharing() == sharing)
                 .findFirst()
@@ -54,30 +63,57 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
     return failure(FindingKind.RACE, new Got(race.text(), race.locations()), lines, subject);
   }
 
-  /** Returns a check for an interleaving of concurrent calls that breaks the program. */
-  static Check interleaving(Sharing sharing) {
+  /**
+   * Returns a check for an interleaving of concurrent calls that breaks the program, or for an
+   * exception that the calls cause even in order.
+   *
+   * @param later the kinds of failure that a later step covers
+   */
+  static Check interleaving(Sharing sharing, FindingKind... later) {
     return ofThreads(
-        subject -> subject.interleaving(sharing).map(found -> interleavingFailure(found, subject)));
+        (subject, judge) -> {
+          Set<FindingKind> ignored = new LinkedHashSet<>(judge.skipped());
+          ignored.addAll(List.of(later));
+          ThreadFindings threads = subject.threads().orElseThrow();
+          return either(
+              threads.interleavingExcept(ignored, sharing), () -> threads.thrown(sharing), subject);
+        });
   }
 
-  /** Like {@link #interleaving}, but ignores one kind of failure, which another step covers. */
-  static Check interleavingExcept(FindingKind ignored, Sharing sharing) {
+  /** Returns a check for an exception in the race detector's run, in which messages are lost. */
+  static Check exceptionUnderFaults() {
     return ofThreads(
-        subject ->
+        (subject, judge) ->
             subject
                 .threads()
-                .flatMap(threads -> threads.interleavingExcept(ignored, sharing))
-                .map(found -> interleavingFailure(found, subject)));
+                .flatMap(ThreadFindings::thrownUnderFaults)
+                .map(text -> thrownFailure(text, subject)));
   }
 
-  /** Returns a check for a handler that acknowledges a value while another is still writing it. */
+  /** Returns a check for a thread that promises a value while another is still writing it. */
   static Check earlyAcknowledgement() {
     return ofThreads(
-        subject ->
-            subject
-                .threads()
-                .flatMap(ThreadFindings::earlyAcknowledgement)
-                .map(found -> interleavingFailure(found, subject)));
+        (subject, judge) -> {
+          Interleavings.Report report = subject.threads().orElseThrow().earlyAcknowledgement();
+          return either(report.found(), report::thrown, subject);
+        });
+  }
+
+  private static Optional<StepFailure> either(
+      Optional<Interleaving> found, Supplier<Optional<String>> thrown, Subject subject) {
+    return found
+        .map(it -> interleavingFailure(it, subject))
+        .or(() -> thrown.get().map(text -> thrownFailure(text, subject)));
+  }
+
+  private static StepFailure thrownFailure(String text, Subject subject) {
+    List<SourceLocation> locations = SourceLocation.findIn(text);
+    List<Line> source = Line.exact(Got.sourceOf(subject.program()).quote(locations));
+    return failure(
+        FindingKind.THROWS_ON_INPUT,
+        new Got(Printable.text(text, MAX_CHARS), locations),
+        source,
+        subject);
   }
 
   private static StepFailure interleavingFailure(Interleaving found, Subject subject) {
@@ -100,7 +136,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
    */
   static Check sameValues() {
     return new MistakeCheck(
-        subject ->
+        (subject, judge) ->
             SameValues.shownTwice(subject.inProcess().orElseThrow(), subject.program().args())
                 .map(
                     "a client sent value %s to both n1 and n2, and n0 listed it twice in a read"
@@ -126,11 +162,11 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
 
   @Override
   public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files) {
-    if (isAboutThreads && judge.ignoresThreads()) {
+    if (isAboutThreads && (judge.ignoresThreads() || subject.threads().isEmpty())) {
       return new StepResult.Passed();
     }
     return search
-        .run(subject)
+        .run(subject, judge)
         .<StepResult>map(StepResult.Failed::new)
         .orElseGet(StepResult.Passed::new);
   }

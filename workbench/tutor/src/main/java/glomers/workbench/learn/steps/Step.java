@@ -34,6 +34,7 @@ public record Step(
           FindingKind.NO_INIT_OK,
           FindingKind.SECOND_INIT_OK,
           FindingKind.NO_TOPOLOGY_OK,
+          FindingKind.THROWS_ON_INPUT,
           FindingKind.UNEXPECTED_VALUE);
 
   public Step {

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param later those of them that only a later challenge is about, with the challenge
  * @param fatal those of them that still count if they abort a run, because such a run proves
  *     nothing
+ * @param skipped the kinds that a skipped step is about, which fail no completed run
  * @param isChallenge whether a run also fails if {@code test} or {@code simulate} would call it
  *     invalid
  */
@@ -40,6 +41,7 @@ public record StepJudge(
     Set<FindingKind> others,
     Map<FindingKind, Challenge> later,
     Set<FindingKind> fatal,
+    Set<FindingKind> skipped,
     boolean isChallenge) {
   /** Habits that say why a client got no reply. */
   private static final Set<FindingKind> WRONG_REPLIES =
@@ -59,19 +61,26 @@ public record StepJudge(
     others = Set.copyOf(others);
     later = Map.copyOf(later);
     fatal = Set.copyOf(fatal);
+    skipped = Set.copyOf(skipped);
   }
 
   StepJudge(Set<FindingKind> others, Map<FindingKind, Challenge> later) {
-    this(others, later, Set.of(), false);
+    this(others, later, Set.of(), Set.of(), false);
   }
 
   /** Returns a judge that counts only the kinds of findings that make this run invalid. */
-  static StepJudge ofVerdict(Outcome outcome) {
+  StepJudge ofVerdict(Outcome run) {
+    Outcome outcome = lenient(run);
     Set<FindingKind> others = EnumSet.allOf(FindingKind.class);
     Stream.concat(
             outcome.reason().stream(), outcome.findings().stream().filter(outcome::makesInvalid))
         .forEach(finding -> others.remove(finding.what()));
-    return new StepJudge(others, Map.of(), Set.of(), true);
+    return new StepJudge(others, Map.of(), Set.of(), skipped, true);
+  }
+
+  /** Returns the run as {@code simulate} would judge it, but without the skipped mistakes. */
+  Outcome lenient(Outcome outcome) {
+    return outcome.lenient().without(skipped);
   }
 
   /** What speaks against the program in a run; empty if nothing does. */
@@ -85,7 +94,7 @@ public record StepJudge(
         .or(() -> missing(outcome))
         .or(() -> first(outcome, finding -> true))
         .or(() -> missed(outcome))
-        .or(() -> isChallenge ? whyInvalid(outcome.lenient()) : Optional.empty());
+        .or(() -> isChallenge ? whyInvalid(lenient(outcome)) : Optional.empty());
   }
 
   private static Optional<Finding> whyInvalid(Outcome outcome) {

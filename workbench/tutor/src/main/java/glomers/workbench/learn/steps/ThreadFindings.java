@@ -4,7 +4,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.interleaving.Interleavings;
-import glomers.workbench.program.Compilation.Compiled;
+import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.races.Race;
 import glomers.workbench.races.Races;
@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -23,14 +24,16 @@ import java.util.function.Predicate;
  */
 public final class ThreadFindings {
   private final RewrittenProgram program;
+  private final RewrittenProgram original; // not rewritten
   private final CompletableFuture<Races.Report> races;
   private final Map<Sharing, Search> searches = new EnumMap<>(Sharing.class); // guarded by this
   private volatile Optional<String> problem = Optional.empty();
 
   private record Search(CompletableFuture<Interleavings.Report> report) {}
 
-  public ThreadFindings(Compiled compiled, List<String> args) throws ProgramException {
-    program = RewrittenProgram.of(compiled, args);
+  public ThreadFindings(LoadedProgram loaded, List<String> args) throws ProgramException {
+    program = RewrittenProgram.of(loaded.compiled(), args);
+    original = new RewrittenProgram(loaded, args, program.sites(), program.source());
     races =
         CompletableFuture.supplyAsync(
             () -> {
@@ -51,7 +54,7 @@ public final class ThreadFindings {
     problem = problem.or(all::problem);
     List<Race> real =
         all.races().stream().filter(it -> !it.keepsLock() || !findsHang(it.sharing())).toList();
-    return new Races.Report(real, all.problem(), all.isOverrun());
+    return new Races.Report(real, all.problem(), all.thrown(), all.isOverrun());
   }
 
   private boolean findsHang(Sharing sharing) {
@@ -87,21 +90,45 @@ public final class ThreadFindings {
   }
 
   /**
-   * Like {@link #interleaving}, but ignores one kind of failure. A search ends at its first
-   * failure, so if that is of this kind, another search continues past it.
+   * Like {@link #interleaving}, but ignores some kinds of failure. A search ends at its first
+   * failure, so if that is of such a kind, another search continues past it.
    */
-  Optional<Interleaving> interleavingExcept(FindingKind ignored, Sharing sharing) {
+  Optional<Interleaving> interleavingExcept(Set<FindingKind> ignored, Sharing sharing) {
     return interleaving(sharing)
         .flatMap(
             found ->
-                found.failure().kind() == ignored
-                    ? search(sharing, kind -> kind != ignored).found()
+                ignored.contains(found.failure().kind())
+                    ? search(sharing, kind -> !ignored.contains(kind)).found()
                     : Optional.of(found));
   }
 
-  /** Searches for an interleaving that acknowledges a value before it is synced. */
-  Optional<Interleaving> earlyAcknowledgement() {
-    return Interleavings.findEarlyAcknowledgement(program);
+  /**
+   * Returns an exception that the search of one category met on legal input. The original program
+   * must throw it, too, because rewriting may have caused it.
+   */
+  Optional<String> thrown(Sharing sharing) {
+    return startSearch(sharing)
+        .report
+        .join()
+        .thrown()
+        .flatMap(any -> Interleavings.find(original, sharing, true).thrown());
+  }
+
+  /** Like {@link #thrown}, for the race detector's run, in which messages are lost. */
+  Optional<String> thrownUnderFaults() {
+    return races.join().thrown().flatMap(any -> Races.find(original).thrown());
+  }
+
+  /** Searches for an interleaving that acknowledges or shows a value before it is synced. */
+  Interleavings.Report earlyAcknowledgement() {
+    Interleavings.Report report = Interleavings.findEarlyAcknowledgement(program, false);
+    problem = problem.or(report::problem);
+    return new Interleavings.Report(
+        report.found(),
+        report.problem(),
+        report
+            .thrown()
+            .flatMap(any -> Interleavings.findEarlyAcknowledgement(original, true).thrown()));
   }
 
   /** Returns a warning if any of the searches requested so far could not be completed. */

@@ -106,7 +106,8 @@ class LoopTest {
     CompletableFuture<Loop.End> end =
         run(loop(new NamedMistake(program), Optional.empty(), new Ladder(Challenge.CRASH, steps)));
     assertThat(screen.until(KEYS))
-        .containsSubsequence("All steps pass.", "These steps can't detect a missing fsync. ");
+        .containsSubsequence(
+            "All steps pass.", "If your program writes its own files, these steps can't");
     keys.add('q');
     end.get(1, TimeUnit.MINUTES);
   }
