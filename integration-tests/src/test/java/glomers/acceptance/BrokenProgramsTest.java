@@ -100,6 +100,9 @@ class BrokenProgramsTest {
     CommandRun run = run("simulate 3c-origin --challenge 3e --seed 1 --no-report --json");
     assertThat(json(run).at("/valid?").asBoolean()).isTrue();
     assertThat(run.status()).isOne();
+    CommandRun stored = run("analyze store/latest --no-report");
+    assertThat(stored.output()).contains("missed: ", "at least one target was missed");
+    assertThat(stored.status()).isOne();
     assertThat(run("simulate 3c-origin --challenge 3e --time-limit 1 --seed 1").status())
         .as("targets that are not judged")
         .isZero();

@@ -61,7 +61,8 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
   public int run() throws UserException {
     String test = RepeatCommand.launcher() + " test --bin FILE";
     AnalyzedRun run = show(test, VerdictText.STRICT);
-    return VerdictText.exitStatus(run.objection().isPresent() ? Verdict.INVALID : run.verdict());
+    Verdict verdict = run.objection().isPresent() ? Verdict.INVALID : run.verdict();
+    return VerdictText.exitStatus(verdict.and(run.targetsVerdict()));
   }
 
   /**
@@ -93,7 +94,6 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
     long finalReads = readHistory(history);
     try {
       Analyzer analyzer = new Analyzer(file, history, finalReads);
-
       Optional<Path> storedPage = analyzer.storedPage();
       boolean writes = output.wantsPage() && storedPage.isEmpty() && !history.isEmpty();
       Optional<Store> directory =
@@ -180,8 +180,11 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
         run.recording()
             .map(it -> ResultRows.of(it.outcome(), run.verdict()))
             .orElseGet(() -> ResultRows.of(run.checked(), missing));
-    return Stream.concat(rows.stream(), withTargets(run).flatMap(ResultRows::targets).stream())
-        .toList();
+    Optional<Row> targets =
+        withTargets(run)
+            .flatMap(ResultRows::targets)
+            .or(() -> run.unmetTargets().map(ResultRows::unmetTargets));
+    return Stream.concat(rows.stream(), targets.stream()).toList();
   }
 
   private void print(AnalyzedRun run, Optional<Path> page, String test, String strictly) {
@@ -198,7 +201,7 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
       System.out.println(Row.exact("", test));
     }
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
-    Verdict targets = withTargets(run).map(Outcome::targetsVerdict).orElse(Verdict.VALID);
+    Verdict targets = withTargets(run).map(Outcome::targetsVerdict).orElse(run.targetsVerdict());
     System.out.println(luck(run).map(Lines::wrapped).orElse(paint.lastLine(verdict, targets)));
   }
 

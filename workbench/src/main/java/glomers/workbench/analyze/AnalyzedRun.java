@@ -6,6 +6,7 @@ import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.history.Operation;
+import glomers.workbench.run.TargetsResult;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  *
  * @param recording the run and its messages, if Maelstrom's journal could be read
  * @param objection a finding for which {@code test} would fail the run, if its verdict is valid
+ * @param unmetTargets the stored result for the targets, if one was missed or is in doubt
  * @param missing the number of missing values; a history alone does not show it
  * @param lacksCause whether a Maelstrom run is missing replies, and no cause was found
  * @param quotesError whether a finding quotes an error from a node's log
@@ -26,8 +28,14 @@ record AnalyzedRun(
     List<Finding> findings,
     Verdict verdict,
     Optional<Finding> objection,
+    Optional<TargetsResult> unmetTargets,
     Optional<Integer> missing,
     List<Explanation> explanations,
     boolean lacksCause,
     boolean quotesError,
-    boolean lacksGnuplot) {}
+    boolean lacksGnuplot) {
+  /** The verdict on the stored targets. Valid if there are none. */
+  Verdict targetsVerdict() {
+    return unmetTargets.map(TargetsResult::verdict).orElse(Verdict.VALID);
+  }
+}

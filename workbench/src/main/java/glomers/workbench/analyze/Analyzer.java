@@ -120,7 +120,8 @@ final class Analyzer {
         objection(Stream.concat(storedFindings.stream(), findings.stream()).toList(), silent);
     findings.removeIf(finding -> has(storedFindings, finding.what()));
     findings.addAll(0, storedFindings);
-    Verdict verdict = verdict(findings, failure, strict);
+    boolean isRefuted = missingResults().isPresent() && objection.isPresent();
+    Verdict verdict = isRefuted ? Verdict.INVALID : verdict(findings, failure, strict);
     return new AnalyzedRun(
         history,
         checked,
@@ -128,6 +129,7 @@ final class Analyzer {
         List.copyOf(findings),
         verdict,
         objection.filter(any -> verdict == Verdict.VALID),
+        stored.flatMap(StoredResults::unmetTargets).filter(any -> verdict == Verdict.VALID),
         outcome
             .map(it -> MissingValues.of(it).size())
             .or(() -> stored.flatMap(StoredResults::missing)),

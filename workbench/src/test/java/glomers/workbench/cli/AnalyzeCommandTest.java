@@ -64,6 +64,15 @@ class AnalyzeCommandTest {
   }
 
   @Test
+  void a_run_of_ours_without_results_is_invalid_if_its_history_shows_that() throws Exception {
+    Files.writeString(directory.resolve("history.jsonl"), GOOD.replace("[3]", "[3 4]"));
+    Files.writeString(directory.resolve("messages.jsonl"), "");
+    CommandLineRun run = CommandLineRun.of(directory, "analyze", "history.jsonl", "--no-report");
+    assertThat(run.out()).contains("unexpected-value", "Analysis invalid!");
+    assertThat(run.status()).isOne();
+  }
+
+  @Test
   void a_lost_value_is_named_and_exits_with_1() throws Exception {
     CommandLineRun run = analyze(GOOD + LOST);
     assertGolden("lost", run.out());

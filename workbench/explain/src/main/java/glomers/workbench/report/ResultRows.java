@@ -210,13 +210,20 @@ public final class ResultRows {
 
   /** Returns the row that judges a run by its targets; empty if it has none. */
   public static Optional<Row> targets(Outcome outcome) {
-    return outcome.targets().map(result -> new Row("targets", targets(outcome, result)));
+    return outcome
+        .targets()
+        .map(result -> new Row("targets", targets(result, outcome.scenario().targets())));
   }
 
-  private static String targets(Outcome outcome, TargetsResult result) {
+  /** The row for targets that were not met. */
+  public static Row unmetTargets(TargetsResult result) {
+    return new Row("targets", targets(result, Optional.empty()));
+  }
+
+  private static String targets(TargetsResult result, Optional<Targets> goals) {
     String reasons = String.join("; ", result.reasons());
     return switch (result.status()) {
-      case MET -> "met: " + targets(outcome.scenario().targets().orElseThrow());
+      case MET -> "met: " + targets(goals.orElseThrow());
       case MISSED -> "missed: " + reasons;
       case IN_DOUBT -> "in doubt, because this machine delivered messages late. Missed: " + reasons;
       case NOT_JUDGED -> "not judged, because these are not the challenge's settings: " + reasons;

@@ -5,6 +5,7 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.run.TargetsResult;
 import glomers.workbench.text.DeepJson;
 import glomers.workbench.text.Printable;
 import glomers.workbench.text.TextFile;
@@ -25,12 +26,14 @@ import tools.jackson.databind.json.JsonMapper;
  * @param findings the stored findings, but without {@code not-everywhere} if lost values are the
  *     reason
  * @param missing the number of missing values, if it is stored
+ * @param unmetTargets the result for the targets, if one was missed or is in doubt
  */
 public record StoredResults(
     Verdict verdict,
     List<Finding> findings,
     List<Explanation> explanations,
-    Optional<Integer> missing) {
+    Optional<Integer> missing,
+    Optional<TargetsResult> unmetTargets) {
   private static final JsonMapper JSON = new JsonMapper(DeepJson.ofRecords().build());
 
   /**
@@ -56,7 +59,8 @@ public record StoredResults(
                           .valueStream()
                           .map(StoredResults::explanation)
                           .toList(),
-                      results.optional(Results.MISSING_COUNT).map(JsonNode::asInt)));
+                      results.optional(Results.MISSING_COUNT).map(JsonNode::asInt),
+                      unmetTargets(results.path("targets"))));
     } catch (IOException | JacksonException e) {
       return Optional.empty(); // the history can be judged without them
     }
@@ -79,6 +83,14 @@ public record StoredResults(
 
   private static boolean isSame(JsonNode stored, Object computed) {
     return Results.json(stored).equals(Results.json(computed));
+  }
+
+  private static Optional<TargetsResult> unmetTargets(JsonNode stored) {
+    List<String> reasons = stored.path("reasons").valueStream().map(StoredResults::text).toList();
+    return Stream.of(TargetsResult.Status.MISSED, TargetsResult.Status.IN_DOUBT)
+        .filter(status -> status.toString().equals(stored.path("status").asString("")))
+        .findFirst()
+        .map(status -> new TargetsResult(status, reasons, List.of()));
   }
 
   private static List<Finding> findings(JsonNode results) {
