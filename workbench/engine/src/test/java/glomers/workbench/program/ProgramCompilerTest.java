@@ -44,6 +44,14 @@ class ProgramCompilerTest {
   }
 
   @Test
+  void a_program_uses_the_disk_only_if_it_refers_to_it() throws Exception {
+    String syncs = Source.program("node.disk().sync();", "");
+    assertThat(((Compilation.Compiled) Source.compile(directory, syncs)).usesDisk()).isTrue();
+    String other = Source.program("", "");
+    assertThat(((Compilation.Compiled) Source.compile(directory, other)).usesDisk()).isFalse();
+  }
+
+  @Test
   void a_warning_is_no_error() throws Exception {
     assertThat(
             Source.compile(
