@@ -5,6 +5,8 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.MalformedMessageException;
 import glomers.common.protocol.Message;
 import glomers.workbench.cluster.process.ChildProcess;
+import glomers.workbench.diagnosis.LastWords;
+import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.message.Packet;
 import glomers.workbench.program.SystemUnderTest;
@@ -144,7 +146,7 @@ final class BenchClient implements AutoCloseable {
     }
     if (silent || line.isEmpty()) {
       throw failure(
-          Phrases.sentences(whyNoLine(due, quoted(line.orElse(new byte[0]))), process.lastWords()));
+          Phrases.sentences(whyNoLine(due, quoted(line.orElse(new byte[0]))), lastWords()));
     }
     return line.get();
   }
@@ -264,9 +266,13 @@ final class BenchClient implements AutoCloseable {
       do {
         TimeUnit.SECONDS.sleep(PIPE_SECONDS);
       } while (reads.get() % 2 == 0);
-      launcher.abandon(failure(Phrases.sentences(whyNoLine("a reply", ""), process.lastWords())));
+      launcher.abandon(failure(Phrases.sentences(whyNoLine("a reply", ""), lastWords())));
     } catch (InterruptedException e) {
       // Closed: no line is expected any more.
     }
+  }
+
+  private String lastWords() {
+    return LastWords.of(process.program(), Stderr.end(process.log()));
   }
 }

@@ -2,6 +2,7 @@ package glomers.workbench.bench;
 
 import glomers.workbench.bench.ScalingTable.Column;
 import glomers.workbench.cluster.process.ProcessCluster;
+import glomers.workbench.diagnosis.DiagnosedCluster;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
@@ -216,8 +217,10 @@ record ScalingTables(List<SystemUnderTest> systems, ScalingConfig config, NodeLa
       throws BenchException, InterruptedException {
     Scenario scenario = scenario(nodes, rate, config.seconds()).build();
     EventLoop loop = EventLoop.realTime();
-    ProcessCluster cluster =
-        new ProcessCluster(loop, system.command(), scenario.nodeIds(), launcher.directory());
+    DiagnosedCluster cluster =
+        new DiagnosedCluster(
+            loop,
+            new ProcessCluster(loop, system.command(), scenario.nodeIds(), launcher.directory()));
     return completed(
         system,
         new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, operation -> {}, Journal.NONE)

@@ -91,6 +91,8 @@ public final class ComparisonPage {
         map.put("lines", source.get().lines().stream().map(ComparisonPage::line).toList());
         IntPredicate hasDiff = i -> lineup.hasDiff(columns.get(i), program);
         map.put("changes", changes(source.get(), hasDiff, sources));
+      } else {
+        map.put("whyNoCode", ProgramSource.whyNone(program.system().origin()));
       }
       maps.add(map);
     }

@@ -3,9 +3,9 @@ package glomers.workbench.compare;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.program.executable.AuthorsCode;
-import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Languages;
+import glomers.workbench.program.executable.Language;
+import glomers.workbench.program.executable.ProgramCode;
+import glomers.workbench.text.Directories;
 import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
@@ -15,14 +15,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The source of a program, as a page shows it: the code that its author wrote, or else the text of
- * its executable. Immutable.
+ * The source of a program, as a page shows it: a Java project, or an executable's {@link
+ * ProgramCode}. Immutable.
  *
- * @param name the name of the file, after that of its project
+ * @param name the name of the file, after that of its project or binary
  * @param lines all lines; of several files, one after the other, each after a line with its name
  * @param newer the names of the files that are newer than the binary
  */
@@ -37,7 +38,7 @@ record ProgramSource(String name, List<SourceLine> lines, List<String> newer) {
 
   /** A project often solves other challenges, too. */
   private static final Comparator<Code> BROADCAST_FIRST =
-      Comparator.comparing(code -> !AuthorsCode.mentionsBroadcast(code.file));
+      Comparator.comparing(code -> !code.text.toLowerCase(Locale.ROOT).contains("broadcast"));
 
   ProgramSource {
     lines = List.copyOf(lines);
@@ -53,17 +54,28 @@ record ProgramSource(String name, List<SourceLine> lines, List<String> newer) {
     if (origin.project().isPresent()) {
       return ofProject(origin.project().get().directory());
     }
-    Path file = ((SystemUnderTest.Executable) origin).executable();
-    Optional<AuthorsCode> code = AuthorsCode.of(file);
-    if (code.isEmpty()) {
-      return Optional.empty();
+    ProgramCode code = codeOf(origin);
+    Path file = code.executable();
+    if (code.files().contains(file)) {
+      return ofFile(file);
     }
-    List<Path> files = code.get().files();
-    Optional<Path> project = code.get().project();
-    List<String> newer =
-        code.get().newer().stream().map(it -> it.getFileName().toString()).toList();
-    return (project.isPresent() ? ofFiles(project.get(), files) : ofFile(files.get(0)))
+    List<String> newer = code.newer().stream().map(it -> it.getFileName().toString()).toList();
+    return ofFiles(file.getFileName().toString(), code.files())
         .map(source -> new ProgramSource(source.name, source.lines, newer));
+  }
+
+  /** Says in a sentence why {@link #of} has found no source. */
+  static String whyNone(SystemUnderTest.Origin origin) {
+    return Optional.of(origin)
+        .filter(it -> it.project().isEmpty())
+        .map(ProgramSource::codeOf)
+        .filter(code -> code.files().isEmpty())
+        .map(ProgramCode::whyNone)
+        .orElse("This program's source can't be read as text, or is too long to show.");
+  }
+
+  private static ProgramCode codeOf(SystemUnderTest.Origin origin) {
+    return ProgramCode.of(((SystemUnderTest.Executable) origin).executable());
   }
 
   private static Optional<ProgramSource> ofFile(Path file) throws IOException {
@@ -72,9 +84,9 @@ record ProgramSource(String name, List<SourceLine> lines, List<String> newer) {
         .map(lines -> new ProgramSource(file.getFileName().toString(), cut(lines)));
   }
 
-  private static Optional<ProgramSource> ofProject(Path directory) throws IOException {
+  static Optional<ProgramSource> ofProject(Path directory) throws IOException {
     try {
-      return ofFiles(directory, JavaProject.of(directory).files());
+      return ofFiles(new JavaProject(directory).name(), JavaProject.of(directory).files());
     } catch (ProgramException e) {
       return Optional.empty();
     }
@@ -86,7 +98,7 @@ record ProgramSource(String name, List<SourceLine> lines, List<String> newer) {
     }
   }
 
-  private static Optional<ProgramSource> ofFiles(Path project, List<Path> files)
+  private static Optional<ProgramSource> ofFiles(String program, List<Path> files)
       throws IOException {
     List<Code> all = new ArrayList<>();
     for (Path file : files) {
@@ -97,18 +109,25 @@ record ProgramSource(String name, List<SourceLine> lines, List<String> newer) {
     }
     List<Code> shown = logic(all).stream().sorted(BROADCAST_FIRST).toList();
     boolean namesDiffer = shown.stream().map(Code::name).distinct().count() == shown.size();
+    Path root =
+        shown.stream()
+            .map(code -> code.file.toAbsolutePath().getParent())
+            .reduce(Directories::common)
+            .orElseThrow();
     List<SourceLine> lines = new ArrayList<>();
     for (Code code : shown) {
       if (shown.size() > 1) {
         lines.add(
-            SourceLine.note(namesDiffer ? code.name() : project.relativize(code.file).toString()));
+            SourceLine.note(
+                namesDiffer
+                    ? code.name()
+                    : root.relativize(code.file.toAbsolutePath()).toString()));
       }
       lines.addAll(SourceLine.of(code.text.lines().toList()));
     }
     String first = shown.get(0).name();
     String named = shown.size() == 1 ? first : first.replaceFirst(".*\\.", "*.");
-    return Optional.of(
-        new ProgramSource(new JavaProject(project).name() + ": " + named, cut(lines)));
+    return Optional.of(new ProgramSource(program + ": " + named, cut(lines)));
   }
 
   /**
@@ -132,11 +151,8 @@ record ProgramSource(String name, List<SourceLine> lines, List<String> newer) {
   }
 
   private String language() {
-    return Languages.ALL.stream()
-        .filter(language -> language.isSource(Path.of(name)))
-        .findFirst()
-        .or(() -> lines.stream().findFirst().map(SourceLine::text).flatMap(Language::ofScript))
-        .map(Language::name)
+    return Language.of(name, lines.stream().findFirst().map(SourceLine::text).orElse(""))
+        .map(Language::toString)
         .orElse(name.substring(name.lastIndexOf('.') + 1));
   }
 

@@ -84,7 +84,7 @@ public record ClimbingProgram(
       return javaSource(flags);
     }
     Optional<BuildCommand> buildCommand =
-        build.map(line -> new BuildCommand(line, here.toAbsolutePath(), directory()));
+        build.map(line -> new BuildCommand(line, here.toAbsolutePath().normalize()));
     SystemUnderTest system =
         buildCommand.isPresent() // the build creates the executable, so it need not exist yet
             ? Programs.built(named.path(), nodeArgs)

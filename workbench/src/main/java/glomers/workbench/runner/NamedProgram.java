@@ -4,7 +4,7 @@ import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.program.executable.BuiltFile;
+import glomers.workbench.program.executable.ProgramCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -142,7 +142,7 @@ public sealed interface NamedProgram {
 
     @Override
     public Optional<String> staleness() {
-      return BuiltFile.remark(path);
+      return ProgramCode.of(path).staleness();
     }
   }
 }

@@ -1,6 +1,7 @@
 package glomers.workbench.runner;
 
 import glomers.workbench.cluster.process.ProcessCluster;
+import glomers.workbench.diagnosis.DiagnosedCluster;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -108,7 +109,13 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
         ProgressLine line = new ProgressLine(system.title())) {
       loop.at(1, WarmUp::run); // after the start of the nodes' processes, while they initialize
       TestRun test =
-          new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, history, logs.journal(journal));
+          new TestRun(
+              scenario,
+              loop,
+              new DiagnosedCluster(loop, cluster),
+              Timeouts.MAELSTROM,
+              history,
+              logs.journal(journal));
       if (Terminal.STDERR && !logs.any()) {
         follow(test, loop, line, seconds(scenario));
       }

@@ -37,7 +37,6 @@ class DeterminismRulesTest {
           "network",
           "service",
           "guard",
-          "program.language",
           "program",
           "cluster",
           "nemesis",

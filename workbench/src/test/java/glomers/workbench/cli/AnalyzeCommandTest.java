@@ -73,6 +73,21 @@ class AnalyzeCommandTest {
   }
 
   @Test
+  void a_stored_finding_named_not_flushed_is_shown() throws Exception {
+    Files.writeString(directory.resolve("history.jsonl"), GOOD);
+    String[] command = {"analyze", "history.jsonl", "--no-report", "--json"};
+    String finding =
+        "\"findings\": [{\"kind\": \"not-flushed\", \"message\": \"n0 held back 1 reply\"}]";
+    String results =
+        CommandLineRun.of(directory, command)
+            .out()
+            .replaceFirst("\"findings\" ?: ?\\[ ?]", finding);
+    Files.writeString(directory.resolve("results.json"), results);
+    assertThat(CommandLineRun.of(directory, command).out())
+        .contains("held-back", "n0 held back 1 reply");
+  }
+
+  @Test
   void a_lost_value_is_named_and_exits_with_1() throws Exception {
     CommandLineRun run = analyze(GOOD + LOST);
     assertGolden("lost", run.out());

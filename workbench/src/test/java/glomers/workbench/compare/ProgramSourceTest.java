@@ -3,6 +3,7 @@ package glomers.workbench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.SystemUnderTest.Executable;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,25 +17,22 @@ class ProgramSourceTest {
 
   @Test
   void a_script_is_its_own_source_and_a_binary_file_has_none() throws Exception {
-    Path script = Files.writeString(directory.resolve("node.py"), "print(1)\n");
+    Path script = Files.writeString(directory.resolve("node.py"), "#!/bin/python\n");
     Path binary = Files.write(directory.resolve("node"), new byte[] {0x7f, 'E', 'L', 'F', 0, 1});
     assertThat(ProgramSource.of(new Executable(script)))
-        .contains(new ProgramSource("node.py", SourceLine.of(List.of("print(1)"))));
+        .contains(new ProgramSource("node.py", SourceLine.of(List.of("#!/bin/python"))));
     assertThat(ProgramSource.of(new Executable(binary))).isEmpty();
   }
 
   @Test
-  void
-      of_a_java_program_the_files_beside_its_executable_are_the_source_without_the_one_that_starts_it()
-          throws Exception {
-    Path script = Files.writeString(directory.resolve("node"), "exec java Main\n");
+  void a_java_project_is_shown_without_the_file_that_starts_it() throws Exception {
     Path sources = Files.createDirectories(directory.resolve("src/main/java"));
     Files.writeString(sources.resolve("B.java"), "class B {}\n");
     Files.writeString(sources.resolve("A.java"), "class A {}\n");
     Files.writeString(
         sources.resolve("Main.java"),
         "import glomers.common.io.StdioNode; static void main(String[] args) {}\n");
-    ProgramSource source = ProgramSource.of(new Executable(script)).orElseThrow();
+    ProgramSource source = project();
     assertThat(source.lines())
         .extracting(line -> line.number() + " " + line.text())
         .containsExactly("0 A.java", "1 class A {}", "0 B.java", "1 class B {}");
@@ -55,9 +53,8 @@ class ProgramSourceTest {
   @Test
   void a_byte_order_mark_and_utf_16_change_nothing() throws Exception {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-      Path file = Files.writeString(directory.resolve("A.java"), "\uFEFFpackage a;\r\n", charset);
-      assertThat(ProgramSource.of(new Executable(file)).orElseThrow().lines())
-          .containsExactly(new SourceLine(true, 1, "package a;"));
+      Files.writeString(directory.resolve("A.java"), "\uFEFFpackage a;\r\n", charset);
+      assertThat(project().lines()).containsExactly(new SourceLine(true, 1, "package a;"));
     }
   }
 
@@ -71,9 +68,12 @@ class ProgramSourceTest {
     Files.writeString(sources.resolve("Values.java"), "class Values {}");
     Files.writeString(
         sources.resolve("Lambda.java"), "void main() { run(n -> n.on(R.class, r)); }");
-    Path script = Files.writeString(directory.resolve("node"), "exec java BroadcastNode\n");
-    assertThat(ProgramSource.of(new Executable(script)).orElseThrow().lines())
+    assertThat(project().lines())
         .extracting(SourceLine::text)
         .contains(program, "class Values {}", "void main() { run(n -> n.on(R.class, r)); }");
+  }
+
+  private ProgramSource project() throws IOException {
+    return ProgramSource.ofProject(directory).orElseThrow();
   }
 }

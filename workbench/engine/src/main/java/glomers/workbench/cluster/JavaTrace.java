@@ -3,9 +3,6 @@ package glomers.workbench.cluster;
 import glomers.common.node.LogEntry;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
-import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Languages;
-import glomers.workbench.program.language.Trait.Line;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -27,11 +24,14 @@ public record JavaTrace(List<String> lines) {
   private static final Pattern EXCEPTION =
       Pattern.compile("(?U)Exception in thread .*|\\w+\\.[\\w.$]*(Error|Exception)\\b.*");
 
+  private static final Pattern CAUSE =
+      Pattern.compile("(?U)Caused by:(?: (?:[\\w.$]*[.$])?(?<name>\\w+))?.*");
+
   /** The maximum number of continuation lines in an exception's message. */
   private static final int MAX_MESSAGE_LINES = 20;
 
   /** Returns the source location of the innermost frame in the program's own code. */
-  Optional<SourceLocation> place() {
+  public Optional<SourceLocation> place() {
     for (String line : lines.subList(messageLines(), lines.size())) {
       Matcher frame = FRAME.matcher(line);
       if (!frame.matches()) {
@@ -57,7 +57,7 @@ public record JavaTrace(List<String> lines) {
   private static boolean isMessage(String line) {
     return !FRAME.matcher(line).matches()
         && !EXCEPTION.matcher(line).matches()
-        && Languages.JAVA.match(Line.CAUSE, line).isEmpty()
+        && !CAUSE.matcher(line).matches()
         && LogEntry.parse(line).isEmpty();
   }
 
@@ -75,9 +75,9 @@ public record JavaTrace(List<String> lines) {
     int messageEnd = MAX_MESSAGE_LINES;
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      Optional<Matcher> cause = Languages.JAVA.match(Line.CAUSE, line);
-      if (cause.isPresent()) {
-        name = Language.group(cause.get(), "name");
+      Matcher cause = CAUSE.matcher(line);
+      if (cause.matches()) {
+        name = Optional.ofNullable(cause.group("name"));
         location = Optional.empty();
         messageEnd = i + MAX_MESSAGE_LINES;
       } else if (i < messageEnd && FRAME.matcher(line).matches()) {

@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
  * @param place the innermost line of the program's source, such as {@code Node.java:12}
  * @param cause the last cause of a Java exception, with its place
  * @param ended whether it ended a thread, a task, or a timer task that had not set the next timer
+ * @param quote the log's own report, if the exception is not one of Java; otherwise empty
  */
 public record LoggedException(
     String node,
@@ -33,7 +34,8 @@ public record LoggedException(
     String exception,
     Optional<SourceLocation> place,
     Optional<String> cause,
-    boolean ended) {
+    boolean ended,
+    String quote) {
 
   /** The code of a program that threw an exception. */
   public enum Source {
@@ -66,7 +68,7 @@ public record LoggedException(
   public LoggedException since(long began) {
     OptionalLong since =
         time.isPresent() ? OptionalLong.of(time.getAsLong() - began) : OptionalLong.empty();
-    return new LoggedException(node, since, source, message, exception, place, cause, ended);
+    return new LoggedException(node, since, source, message, exception, place, cause, ended, quote);
   }
 
   /**
@@ -81,7 +83,8 @@ public record LoggedException(
 
   private LoggedException among(Map<List<?>, Integer> counts) {
     boolean isAlone = counts.get(List.of(source, place)) == 1;
-    return new LoggedException(node, time, source, message, exception, place, cause, isAlone);
+    return new LoggedException(
+        node, time, source, message, exception, place, cause, isAlone, quote);
   }
 
   /** The kind of finding that reports it. */
@@ -99,6 +102,11 @@ public record LoggedException(
             place.map(line -> " at " + line).orElse(""),
             cause.map(it -> ", caused by " + it).orElse(""),
             ended ? ", and never ran again" : "");
+  }
+
+  /** Returns a text about this exception, followed by the {@link #quote} if there is one. */
+  public String withQuote(String text) {
+    return quote.isEmpty() ? text : text.replaceFirst("\\.$", "") + ". From its STDERR:" + quote;
   }
 
   /** The {@link #words}, and the message that a handler failed on. */
@@ -145,7 +153,8 @@ public record LoggedException(
         Optional<String> cause =
             trace.cause().filter(it -> !it.equals(RpcException.class.getSimpleName()));
         exceptions.add(
-            new LoggedException(node, time, source, message, name, trace.place(), cause, ended));
+            new LoggedException(
+                node, time, source, message, name, trace.place(), cause, ended, ""));
       }
     }
     return exceptions;

@@ -2,7 +2,6 @@ package glomers.workbench.diagnosis;
 
 import glomers.workbench.machine.ProcessTree.Activity;
 import glomers.workbench.message.Packet;
-import glomers.workbench.program.language.Language;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import java.util.concurrent.TimeUnit;
  * @param samples the activity of the process's threads at each sample
  * @param replies the overdue replies that the process eventually wrote
  * @param where a phrase that says where the program is stuck, such as "is waiting at main.go:41"
- * @param child the command line of a child process that is still running
  * @param peer a description of a reply that the process may be waiting for; empty if there is no
  *     such reply
  */
@@ -29,9 +27,7 @@ record Observation(
     Set<Sign> signs,
     List<Packet> replies,
     Optional<String> where,
-    Optional<String> child,
-    String peer,
-    Optional<Language> language) {
+    String peer) {
 
   /** How long a process is sampled before its STDIN is closed. */
   static final long NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -50,13 +46,9 @@ record Observation(
     /** The process exited after its STDIN was closed. */
     ENDED,
     /** Before STDIN was closed, the process was asked for a thread dump, which terminated it. */
-    ASKED_FIRST,
-    /** The process's log contains an error. */
-    LOGGED_ERROR,
+    ENDED_BY_DUMP,
     /** The process logged that a handler was still running after STDIN was closed. */
     SLOW_HANDLER,
-    /** The source code shows that the program buffers its output and never flushes it. */
-    NEVER_FLUSHES,
     /** The workbench and all its nodes used less than half of the machine's processor time. */
     LITTLE_CPU
   }

@@ -1,6 +1,7 @@
 package glomers.workbench.diagnosis;
 
 import glomers.workbench.cluster.Silence;
+import glomers.workbench.cluster.process.NodeProcess;
 import glomers.workbench.diagnosis.Observation.Sign;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
@@ -8,12 +9,7 @@ import glomers.workbench.loop.EventLoop;
 import glomers.workbench.machine.ProcessTree;
 import glomers.workbench.machine.ProcessTree.Activity;
 import glomers.workbench.message.Packet;
-import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Languages;
-import glomers.workbench.program.language.Trait.Line;
-import glomers.workbench.program.language.Trait.Quirk;
 import glomers.workbench.scenario.NodeNames;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -24,59 +20,45 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
- * Observes silent processes, at the end of a test. For 0.5 s, it watches what they do. Then it
- * closes their STDIN, and waits up to 1 s for their output: a program that never flushes is idle,
- * and its output arrives when it ends, but a slow one replies whether its STDIN is closed or not.
- * {@link Cause} says what follows from that. Used once. Confined to the event-loop thread.
+ * Examines silent processes, at the end of a test. It watches them for 0.5 s, because a busy
+ * machine may explain the silence. Then it runs two experiments. It asks for a thread dump, which
+ * shows where a process is stuck. And it closes STDIN, and waits up to 1 s for output: a program
+ * that never flushes is idle, and its output arrives when it ends, but a slow one replies whether
+ * its STDIN is closed or not. {@link Cause} says what follows from that. Used once. Confined to the
+ * event-loop thread.
  */
 public final class PostMortem {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final long OUTPUT_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long DUMP_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
+  /** What our library logs if a handler is still running after STDIN has ended. */
+  private static final String SLOW_HANDLER =
+      "STDIN ended while the node was still handling a message";
+
   private final EventLoop loop;
   private final Predicate<Packet> wasDue;
+  private final UnaryOperator<String> lastWords;
   private final Consumer<Map<String, Silence>> whenDone;
   private final Map<String, Case> cases = new LinkedHashMap<>(); // by node
   private final Map<String, Silence> found = new LinkedHashMap<>();
 
-  /** A process that can be examined. */
-  public interface Patient {
-    Path program();
-
-    ProcessTree tree();
-
-    boolean hasSent();
-
-    /** Whether it has written the beginning of a line to STDOUT, but not the end. */
-    boolean hasUnfinishedLine();
-
-    /** Closes its STDIN. */
-    void endInput();
-
-    /** Whether it has ended, and all of its output was read. */
-    boolean outputEnded();
-
-    /** From now on, its STDOUT has no messages, and belongs to {@link #log}. */
-    void expectThreads();
-
-    /** The end of its log. */
-    Stderr log();
-
-    /** Describes its last output. */
-    String lastWords();
-  }
-
   /**
    * @param wasDue whether a message to a client is one of the missing replies
+   * @param lastWords describes a node's last output
    * @param whenDone gets what was found, by node
    */
   public PostMortem(
-      EventLoop loop, Predicate<Packet> wasDue, Consumer<Map<String, Silence>> whenDone) {
+      EventLoop loop,
+      Predicate<Packet> wasDue,
+      UnaryOperator<String> lastWords,
+      Consumer<Map<String, Silence>> whenDone) {
     this.loop = loop;
     this.wasDue = wasDue;
+    this.lastWords = lastWords;
     this.whenDone = whenDone;
   }
 
@@ -85,9 +67,9 @@ public final class PostMortem {
    *
    * @param peer a sentence about the reply that it may wait for; empty if there is none
    */
-  public void add(String node, Patient process, String peer) {
+  public void add(String node, NodeProcess process, String peer) {
     if (process.hasUnfinishedLine()) { // which would look complete if the process ended now
-      found.put(node, new Silence(peer, process.lastWords(), Excuse.NEVER));
+      found.put(node, new Silence(peer, lastWords.apply(node), Excuse.NEVER));
     } else {
       cases.put(node, new Case(node, process, peer));
     }
@@ -122,9 +104,22 @@ public final class PostMortem {
     } else {
       boolean usedLittle = cpuShortfall() > shortfallAtStart;
       cases.values().forEach(one -> one.note(Sign.LITTLE_CPU, usedLittle && one.isSteady));
-      cases.values().forEach(Case::endInput);
-      awaitOutput(OUTPUT_NANOS / LOOK_NANOS);
+      afterDumps(Case::askFirst, this::endInput);
     }
+  }
+
+  /** Asks each process for its threads, and continues when those that were asked have had time. */
+  private void afterDumps(Predicate<Case> ask, Runnable next) {
+    List<Boolean> asked = cases.values().stream().map(ask::test).toList();
+    loop.after(asked.contains(true) ? DUMP_NANOS : 0, next);
+  }
+
+  private void endInput() {
+    for (Case one : cases.values()) {
+      one.note(Sign.REPLY_WITH_OPEN_INPUT, !one.replies.isEmpty());
+      one.process.endInput();
+    }
+    awaitOutput(OUTPUT_NANOS / LOOK_NANOS);
   }
 
   /**
@@ -143,8 +138,7 @@ public final class PostMortem {
             .anyMatch(one -> !one.process.outputEnded() || !one.replies.isEmpty())) {
       loop.after(LOOK_NANOS, () -> awaitOutput(times - 1));
     } else {
-      List<Boolean> asked = cases.values().stream().map(Case::askLast).toList();
-      loop.after(asked.contains(true) ? DUMP_NANOS : 0, this::conclude);
+      afterDumps(Case::askLast, this::conclude);
     }
   }
 
@@ -155,11 +149,11 @@ public final class PostMortem {
       Cause cause = Cause.of(seen);
       Optional<Finding> finding = Optional.empty();
       if (cause.kind() == Cause.Kind.HELD_BACK) {
-        finding = Optional.of(HeldBack.of(seen, cause, advises));
+        finding =
+            Optional.of(
+                HeldBack.of(seen, cause, advises ? HeldBack.advice(one.process.program()) : ""));
         advises = false;
       }
-      String afterReply = seen.has(Sign.SLOW_HANDLER) ? one.process.lastWords() : "";
-      String log = seen.replies().isEmpty() ? one.lastWords : afterReply;
       String guess = cause.kind() == Cause.Kind.AWAITS_PEER ? seen.peer() : "";
       found.put(
           one.node,
@@ -167,7 +161,7 @@ public final class PostMortem {
               cause.sentence(),
               cause.form(),
               guess,
-              log,
+              one.quote(),
               cause.delayNanos(),
               finding,
               seen.where()));
@@ -175,43 +169,26 @@ public final class PostMortem {
     whenDone.accept(found);
   }
 
-  /** The command of a process that an interpreted program has started. */
-  static Optional<String> child(ProcessTree tree) {
-    // A compiled program can't be told from a launcher, whose child is the program.
-    Predicate<Path> interprets =
-        file -> Languages.ALL.stream().anyMatch(one -> one.isInterpreter(file));
-    return tree.running(interprets).processes().stream()
-        .flatMap(parent -> ProcessTree.scan(parent::children))
-        .filter(child -> ProcessTree.of(child).running(interprets).isEmpty())
-        .flatMap(child -> child.info().commandLine().stream())
-        .findFirst();
-  }
-
   /** Collects the observation of one process. */
-  private static final class Case {
+  private final class Case {
     private final String node;
-    private final Patient process;
+    private final NodeProcess process;
     private final String peer;
-    private final Optional<Language> language;
-    private final Buffering buffering;
     private final Set<Sign> signs = EnumSet.noneOf(Sign.class);
     private final List<Activity> looks = new ArrayList<>();
     private final List<Packet> replies = new ArrayList<>();
     private ProcessTree tree; // at the last look
-    private long used; // both negative until the input ends
+    private long used; // both negative until the last look
     private long waited;
     private boolean isSteady = true; // false if children come and go, whose time is not counted
-    private Optional<String> child = Optional.empty();
-    private String lastWords = ""; // before its threads were asked
+    private boolean wasAsked;
+    private String log = ""; // its last words, without a thread dump
 
-    Case(String node, Patient process, String peer) {
+    Case(String node, NodeProcess process, String peer) {
       this.node = node;
       this.process = process;
       this.peer = peer;
-      language = Language.of(process.program());
-      buffering = Buffering.of(process.program(), System.getenv());
       note(Sign.STARTED, process.hasSent());
-      note(Sign.NEVER_FLUSHES, buffering == Buffering.NEVER_FLUSHED);
       tree = process.tree();
     }
 
@@ -238,45 +215,58 @@ public final class PostMortem {
         used = -(long) tree.cpuNanos().orElse(0);
         waited = -tree.waitedNanos();
       }
-      boolean hasOneThread = language.filter(known -> known.has(Quirk.ONE_THREAD)).isPresent();
       isSteady &= tree.equals(before);
-      looks.add(tree.equals(before) ? tree.activity(hasOneThread) : Activity.RUNNING);
+      looks.add(tree.equals(before) ? tree.activity() : Activity.RUNNING);
     }
 
     /**
-     * That may end the process. So if it is stuck, and has no buffer, its threads are asked first.
+     * Asks a stuck process for its threads while its STDIN is open, because it may exit afterwards.
+     * If the request would end it, and it has never flushed any output, STDIN is closed first.
      */
-    void endInput() {
+    boolean askFirst() {
       used += (long) tree.cpuNanos().orElse(0);
       waited += tree.waitedNanos();
-      child = child(tree);
-      note(Sign.REPLY_WITH_OPEN_INPUT, !replies.isEmpty());
-      boolean isStuck = replies.isEmpty() && !observation().wasDelayed();
-      note(Sign.ASKED_FIRST, isStuck && buffering == Buffering.NONE && ask(ThreadDump::ends));
-      process.endInput();
+      boolean wouldEnd = !tree.running(ThreadDump::ends).isEmpty();
+      if (!observation().wasDelayed() && (!wouldEnd || signs.contains(Sign.STARTED))) {
+        ask();
+      }
+      note(Sign.ENDED_BY_DUMP, wasAsked && wouldEnd);
+      return wasAsked;
     }
 
-    /** Returns whether it has been asked for its threads. */
     boolean askLast() {
       note(Sign.ENDED, process.tree().isEmpty());
-      note(Sign.SLOW_HANDLER, process.log().first(Line.SLOW_HANDLER).isPresent());
-      return signs.contains(Sign.ASKED_FIRST)
-          || (replies.isEmpty() && ask(ThreadDump::isWrittenBy));
+      note(Sign.SLOW_HANDLER, !fromSlowHandler().lines().isEmpty());
+      return !wasAsked && ask();
     }
 
-    private boolean ask(Predicate<Path> executable) {
-      lastWords = process.lastWords();
-      note(Sign.LOGGED_ERROR, process.log().first(Line.ERROR).isPresent());
-      ProcessTree able = process.tree().running(executable);
-      if (!able.isEmpty()) {
+    private Stderr fromSlowHandler() {
+      return Stderr.end(process.log()).from(line -> line.startsWith(SLOW_HANDLER));
+    }
+
+    /** Quotes its log. If it has replied after all, only a slow handler is of interest. */
+    String quote() {
+      if (replies.isEmpty()) {
+        return log;
+      }
+      return signs.contains(Sign.SLOW_HANDLER) ? LastWords.of(fromSlowHandler()) : "";
+    }
+
+    /** Requests a thread dump, unless the process has replied or can't write one. */
+    private boolean ask() {
+      ProcessTree able = process.tree().running(ThreadDump::isWrittenBy);
+      wasAsked = replies.isEmpty() && !able.isEmpty();
+      log = lastWords.apply(node);
+      if (wasAsked) {
         process.expectThreads();
         able.signal("QUIT");
       }
-      return !able.isEmpty();
+      return wasAsked;
     }
 
     Observation observation() {
-      Optional<String> where = ThreadDump.words(process.log());
+      List<String> output = new ArrayList<>(Stderr.end(process.log()).lines());
+      output.addAll(process.threads());
       return new Observation(
           node,
           used,
@@ -284,10 +274,8 @@ public final class PostMortem {
           List.copyOf(looks),
           Set.copyOf(signs),
           List.copyOf(replies),
-          where,
-          child,
-          peer,
-          language);
+          ThreadDump.words(new Stderr(output)),
+          peer);
     }
   }
 }

@@ -1,8 +1,7 @@
 package glomers.workbench.diagnosis;
 
+import glomers.workbench.diagnosis.StackFormat.Frame;
 import glomers.workbench.program.executable.ProgramFile;
-import glomers.workbench.program.language.Languages;
-import glomers.workbench.program.language.Trait.Line;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,11 +30,26 @@ final class ThreadDump {
 
   private static final Pattern LOCK = Pattern.compile("(?i).*lock");
 
+  private static final Pattern HEADING =
+      Pattern.compile(
+          "SIGQUIT: quit.*|fatal error: all goroutines are asleep.*|Full thread dump .*");
+
+  private static final Pattern GO_THREAD =
+      Pattern.compile("(?m)^goroutine (?:(?<main>1)|\\d+) .*\\[(?<state>[^,\\]]+).*\\]:$");
+
+  private static final Pattern JVM_THREAD =
+      Pattern.compile(
+          "(?m)^\"(?:(?<main>main)|[^\"]*)\" #\\d+ .*\\n\\s+java\\.lang\\.Thread\\.State: (?<state>\\w+)");
+
+  /** Matches a frame which shows that its thread is waiting for input. */
+  private static final Pattern READS_INPUT =
+      Pattern.compile("os\\.\\(\\*File\\)\\.Read\\(|java\\.io\\.FileInputStream\\.read");
+
   private ThreadDump() {}
 
   /** Whether an executable writes a thread dump when it receives SIGQUIT. */
   static boolean isWrittenBy(Path file) {
-    return Languages.JAVA.isInterpreter(file) || ends(file);
+    return file.endsWith("java") || ends(file);
   }
 
   /** Whether an executable exits after writing its thread dump, as Go programs do. */
@@ -51,13 +66,9 @@ final class ThreadDump {
    */
   static Optional<String> words(Stderr output) {
     List<ThreadSummary> summaries =
-        output.first(Line.THREAD_DUMP).stream()
-            .flatMap(dump -> dump.rest().events(Line.THREAD))
-            .filter(
-                thread ->
-                    !thread.ownLocations().isEmpty()
-                        && thread.trace().first(Line.INPUT_FRAME).isEmpty())
-            .map(ThreadDump::summarize)
+        output.from(HEADING.asMatchPredicate()).paragraphs().stream()
+            .filter(READS_INPUT.asPredicate().negate())
+            .flatMap(stack -> summarize(stack).stream())
             .toList();
     // Busy threads keep the others waiting, so prefer them. An idle main thread is often just
     // waiting for other threads or for input, so it is the last choice.
@@ -79,15 +90,33 @@ final class ThreadDump {
 
   private record ThreadSummary(boolean isMain, boolean isBusy, boolean awaitsLock, String text) {}
 
-  private static ThreadSummary summarize(Stderr.Event thread) {
-    boolean isMain = thread.group("main").isPresent();
-    List<String> locations = thread.ownLocations().stream().map(Object::toString).toList();
-    String state =
-        thread.trace().first(Line.THREAD_STATE).orElse(thread).group("state").orElse("unknown");
+  /** Describes one thread; empty unless its stack has the program's own code. */
+  private static Optional<ThreadSummary> summarize(String stack) {
+    boolean isGo = GO_THREAD.matcher(stack).find();
+    Matcher thread = (isGo ? GO_THREAD : JVM_THREAD).matcher(stack);
+    List<Frame> frames = (isGo ? StackFormat.GO : StackFormat.JVM).frames(stack);
+    if (!thread.find() || frames.stream().noneMatch(Frame::isOwn)) {
+      return Optional.empty();
+    }
+    // A runnable JVM thread may be waiting in native code, so native calls count as idle.
+    boolean isNative =
+        stack
+            .substring(thread.end())
+            .lines()
+            .limit(2)
+            .anyMatch(line -> line.contains("Native Method"));
+    return Optional.of(
+        summarize(thread.group("main") != null, thread.group("state"), isNative, frames));
+  }
+
+  private static ThreadSummary summarize(
+      boolean isMain, String state, boolean isNative, List<Frame> frames) {
+    List<String> locations =
+        StackFormat.ownLocations(frames).stream().map(Object::toString).toList();
     String call =
-        thread.frames().stream()
+        frames.stream()
             .takeWhile(frame -> !frame.isOwn())
-            .map(Stderr.Frame::function)
+            .map(Frame::function)
             .filter(function -> !function.startsWith("runtime.")) // skip Go's runtime functions
             .reduce("", (inner, outer) -> outer);
     if (!state.toLowerCase(Locale.ROOT).startsWith("run")) {
@@ -100,13 +129,10 @@ final class ThreadDump {
     List<String> outer = locations.subList(1, Math.min(locations.size(), 1 + MAX_CALLERS));
     String callers = outer.isEmpty() ? "" : ", called from " + String.join(", called from ", outer);
     String inside = call.isEmpty() ? "" : ", in " + call;
-    // A runnable JVM thread may be waiting for input in native code, so native calls count as idle.
-    boolean isBusy =
-        thread.trace().lines().stream().limit(2).noneMatch(line -> line.contains("Native Method"));
     return new ThreadSummary(
         isMain,
-        isBusy,
+        !isNative,
         false,
-        (isBusy ? "is running at " : "is at ") + locations.get(0) + inside + callers);
+        (isNative ? "is at " : "is running at ") + locations.get(0) + inside + callers);
   }
 }

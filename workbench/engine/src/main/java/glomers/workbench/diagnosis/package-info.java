@@ -1,16 +1,12 @@
 /**
- * Guesses why a node's process is silent or has died. No simulation or checker depends on it.
+ * Reports what is known about a node's process that is silent, has died, or has logged an error. No
+ * simulation or checker depends on it. Start at {@code DiagnosedCluster}.
  *
- * <p>For a silent process, start reading at {@code PostMortem}. It samples the process, closes the
- * process's STDIN, and requests a {@code ThreadDump} where possible. {@code HeldBack} reports
- * replies that appear only after STDIN is closed. {@code Buffering} checks the source for a missing
- * flush. The evidence forms an {@code Observation}, from which {@code Cause.of} picks the likely
- * cause. A {@code Silence} holds the result.
+ * <p>{@code PostMortem} runs two experiments on a silent process: it requests a {@code ThreadDump},
+ * and it closes the process's STDIN. {@code Cause} puts the resulting {@code Observation} into
+ * words.
  *
- * <p>For a dead process, start at {@code LastWords}, which quotes the end of the log. {@code
- * ShortLog} condenses that log. {@code LastError} finds the final error in a log from Maelstrom.
- *
- * <p>In both cases, {@code Stderr} finds the errors, stack traces and race reports in a log. The
- * patterns for each programming language are defined in {@code program.language}.
+ * <p>{@code Stderr} quotes a log, and {@code LastWords} introduces the quotation. Only {@code
+ * ThreadDump}, {@code RaceReport} and {@code DeadThreads} look inside a log.
  */
 package glomers.workbench.diagnosis;

@@ -76,7 +76,7 @@ public record Finding(
     return subject instanceof Storm storm ? withMessage(storm.facts()) : this;
   }
 
-  /** The identifier of its kind, such as {@code not-flushed}. */
+  /** The identifier of its kind, such as {@code held-back}. */
   public String kind() {
     return what.toString();
   }

@@ -75,11 +75,7 @@ public enum FindingKind {
       "exactly one reply to init",
       List.of("Does your library answer init for you? If so, your own handler must not reply."),
       INVALID),
-  NOT_FLUSHED("not-flushed", "a flush after each message"),
-  /**
-   * A node's replies appeared only after its STDIN was closed. If the source code shows that a
-   * flush is missing, {@link #NOT_FLUSHED} is reported instead.
-   */
+  /** A node's replies appeared only after its STDIN was closed. */
   HELD_BACK(
       "held-back",
       "a reply to each request, even if no more input arrives",

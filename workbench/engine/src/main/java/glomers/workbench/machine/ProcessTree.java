@@ -131,24 +131,14 @@ public record ProcessTree(List<ProcessHandle> processes, Proc proc) {
         .sum();
   }
 
-  /**
-   * Samples the current state of the threads.
-   *
-   * @param hasOneThread whether only the main thread runs the program's code
-   */
-  public Activity activity(boolean hasOneThread) {
+  /** Samples the current state of the threads. */
+  public Activity activity() {
     List<String> states = readPerThread("stat").toList();
     if (states.isEmpty() || !states.stream().allMatch(WAITING_STATE.asPredicate())) {
       return states.isEmpty() ? Activity.UNKNOWN : Activity.RUNNING;
     }
     List<Boolean> asleep = readPerThread("wchan").map(SLEEP_FUNCTIONS.asPredicate()::test).toList();
-    boolean firstSleeps =
-        proc.read(processes.get(0).pid() + "/wchan")
-            .filter(SLEEP_FUNCTIONS.asPredicate())
-            .isPresent();
-    return firstSleeps && (hasOneThread || !asleep.contains(false))
-        ? Activity.SLEEPING
-        : Activity.READING;
+    return asleep.isEmpty() || asleep.contains(false) ? Activity.READING : Activity.SLEEPING;
   }
 
   private Stream<String> readPerThread(String file) {

@@ -1,33 +1,25 @@
 package glomers.workbench.program;
 
 import glomers.workbench.finding.SourceLocation;
-import glomers.workbench.program.language.Languages;
 import glomers.workbench.text.Printable;
 import glomers.workbench.text.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Quotes lines of a program's source. Immutable. */
 public record SourceLines(List<SourceFile> files) {
-  private static final int MAX_FILES = 100;
-
   public SourceLines {
     files = List.copyOf(files);
   }
 
-  /** Reads a program's source files. The result has no files if the source is unavailable. */
-  public static SourceLines of(SystemUnderTest system) {
-    Optional<JavaProject> project = system.origin().project();
+  /** Reads a project's source files. The result has no files if the source is unavailable. */
+  public static SourceLines of(JavaProject project) {
     try {
-      return project.isPresent()
-          ? new SourceLines(project.get().read())
-          : sourcesNextTo(system.executable());
+      return new SourceLines(project.read());
     } catch (ProgramException e) {
       return new SourceLines(List.of()); // the source is no longer readable, so quote nothing
     }
@@ -44,19 +36,6 @@ public record SourceLines(List<SourceFile> files) {
     } catch (IOException e) {
       return new SourceLines(List.of());
     }
-  }
-
-  private static SourceLines sourcesNextTo(Path program) {
-    try (Stream<Path> files = Files.list(program.toAbsolutePath().getParent())) {
-      return read(files.filter(SourceLines::isSource).sorted().limit(MAX_FILES).toList());
-    } catch (IOException e) {
-      return new SourceLines(List.of());
-    }
-  }
-
-  private static boolean isSource(Path file) {
-    return Languages.ALL.stream().anyMatch(language -> language.isSource(file))
-        && Files.isRegularFile(file);
   }
 
   /** Returns the source line at each location, prefixed with that location, without repeats. */

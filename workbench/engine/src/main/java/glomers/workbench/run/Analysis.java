@@ -69,7 +69,8 @@ public record Analysis(Scenario scenario, Findings findings) {
       int more = thrown.size() - 1; // perhaps of other code
       String others = more == 0 ? "" : ". The node threw at least " + more + " more";
       Finding finding =
-          new Finding(first.kind(), Optional.of(first.node()), first.words() + others);
+          new Finding(
+              first.kind(), Optional.of(first.node()), first.withQuote(first.words() + others));
       findings.add(finding.withError(first.likeness()));
     }
   }

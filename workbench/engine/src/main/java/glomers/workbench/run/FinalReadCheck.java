@@ -27,7 +27,6 @@ final class FinalReadCheck implements Watcher {
   private static final Set<FindingKind> CAUSES =
       Set.of(
           FindingKind.SILENCED,
-          FindingKind.NOT_FLUSHED,
           FindingKind.HELD_BACK,
           FindingKind.MESSAGE_STORM,
           FindingKind.REPLY_TO_NO_REQUEST,

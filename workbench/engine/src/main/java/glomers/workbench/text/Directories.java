@@ -23,4 +23,9 @@ public final class Directories {
       }
     }
   }
+
+  /** Returns the deepest directory that contains both of two absolute paths. */
+  public static Path common(Path one, Path other) {
+    return other.startsWith(one) ? one : common(one.getParent(), other);
+  }
 }

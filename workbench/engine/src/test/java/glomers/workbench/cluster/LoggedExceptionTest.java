@@ -21,7 +21,8 @@ class LoggedExceptionTest {
             "Error",
             Optional.empty(),
             Optional.empty(),
-            true);
+            true,
+            "");
     AtomicInteger reads = new AtomicInteger();
     List<LoggedException> all =
         new AbstractList<>() {

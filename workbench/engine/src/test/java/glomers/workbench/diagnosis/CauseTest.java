@@ -7,11 +7,10 @@ import glomers.common.protocol.Message;
 import glomers.workbench.cluster.Silence.Form;
 import glomers.workbench.diagnosis.Observation.Sign;
 import glomers.workbench.finding.Excuse;
-import glomers.workbench.finding.Finding;
-import glomers.workbench.finding.FindingKind;
 import glomers.workbench.machine.ProcessTree.Activity;
 import glomers.workbench.message.Packet;
-import glomers.workbench.program.language.Language;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,9 +33,8 @@ class CauseTest {
           """
           0   | 0   | READING                         | reply                         | HELD_BACK   | certain
           0   | 0   | READING RUNNING RUNNING         | reply                         | HELD_BACK   | certain
-          0   | 0   | UNKNOWN                         | reply NEVER_FLUSHES           | HELD_BACK   | certain
           0   | 0   | UNKNOWN UNKNOWN UNKNOWN         | reply                         | HELD_BACK   | unseen
-          100 | 0   | READING                         | reply NEVER_FLUSHES           | SLOW        | unseen
+          100 | 0   | READING                         | reply                         | SLOW        | unseen
           0   | 400 | READING                         | reply                         | SLOW        | unseen
           0   | 0   | SLEEPING READING                | reply                         | SLOW        | unseen
           0   | 0   | RUNNING RUNNING RUNNING READING | reply                         | SLOW        | unseen
@@ -48,8 +47,6 @@ class CauseTest {
           0   | 0   | SLEEPING                        | STARTED peer where            | AWAITS_PEER | noticeable
           0   | 0   | READING                         | STARTED where                 | BLOCKED     | certain
           0   | 0   | SLEEPING                        | STARTED                       | BLOCKED     | certain
-          0   | 0   | READING                         | STARTED child                 | BLOCKED     | unseen
-          0   | 0   | READING                         | STARTED child ENDED           | IDLE        | certain
           0   | 0   | READING                         | STARTED                       | IDLE        | certain
           0   | 0   | UNKNOWN                         | ENDED                         | IDLE        | certain
           0   | 0   | UNKNOWN                         | STARTED                       | IDLE        | unseen
@@ -80,21 +77,19 @@ class CauseTest {
           """
           0   | READING                 | reply                | n0 replied only after its STDIN was closed.
           0   | SLEEPING                | reply                | It replied eventually, so it may just be slow.
-          30  | READING                 | node.py              | Perhaps it was still starting up.
-          0   | RUNNING RUNNING RUNNING | STARTED              | Perhaps it is just slow, or waiting
-          400 | RUNNING                 | STARTED where        | It was busy, and sent nothing. It is waiting at main.go:4. Perhaps it is stuck in an infinite loop
-          400 | RUNNING                 | STARTED node.js      | It was busy, and sent nothing. Perhaps an infinite loop blocked its event loop. JavaScript
-          400 | RUNNING                 | node.js              | It was busy, and sent nothing. Perhaps it is stuck in an infinite loop
-          0   | SLEEPING                | STARTED node.js      | Perhaps an infinite loop blocked its event loop.
-          0   | SLEEPING                | STARTED LOGGED_ERROR | It was sleeping or waiting for a lock instead of reading its STDIN. Perhaps an exception
+          30  | READING                 | ENDED                | It was still at work, and had not sent anything yet.
+          0   | RUNNING RUNNING RUNNING | STARTED              | It was waiting for a processor or a disk.
+          400 | RUNNING                 | STARTED where        | It kept computing, but sent nothing. It is waiting at main.go:4. Look for a loop that never ends.
+          0   | SLEEPING                | STARTED              | It was sleeping or waiting for a lock instead of reading its STDIN.
           0   | READING                 | where peer           | It is waiting at main.go:4.
-          0   | READING                 | child                | Perhaps it is blocked waiting for a child process: sleep 8.
-          0   | READING                 | ASKED_FIRST ENDED    | It is waiting for more input instead of replying.
-          0   | READING                 | ENDED                | After its STDIN was closed, n0 exited without replying. Perhaps its replies were in a buffer
-          0   | READING                 | STARTED              | After its STDIN was closed, n0 kept running but did not reply. Perhaps it is stuck, does not read
+          0   | READING                 | ENDED_BY_DUMP ENDED  | It is waiting for more input instead of replying.
+          0   | READING                 | ENDED                | After its STDIN was closed, n0 exited without replying. Check that it reads each line, replies, and flushes STDOUT.
+          0   | READING                 | STARTED ENDED        | After its STDIN was closed, n0 exited without replying.
+          0   | READING                 | SPOKE ENDED          | After its STDIN was closed, n0 exited without replying.
+          0   | READING                 | STARTED              | After its STDIN was closed, n0 kept running but did not reply.
           """)
   void each_cause_has_its_sentence(long used, String looks, String facts, String sentence) {
-    assertThat(Cause.of(seen(used, 0, looks, facts)).sentence()).startsWith(sentence);
+    assertThat(Cause.of(seen(used, 0, looks, facts)).sentence()).isEqualTo(sentence);
   }
 
   @ParameterizedTest
@@ -108,16 +103,9 @@ class CauseTest {
       long used, long waited, String fact, boolean isNamed) {
     Cause cause = Cause.of(seen(used, waited, "RUNNING", fact));
     assertThat(cause.sentence().contains("machine is busy")).isEqualTo(isNamed);
-    assertThat(cause.sentence().contains("infinite loop")).isEqualTo(!isNamed);
+    assertThat(cause.sentence().contains("a loop")).isEqualTo(!isNamed);
     assertThat(cause.delayNanos())
         .isEqualTo(Cause.of(seen(used, waited, "RUNNING", "")).delayNanos());
-  }
-
-  @ParameterizedTest
-  @CsvSource({"STARTED ENDED", "SPOKE ENDED"})
-  void no_buffer_is_suspected_if_a_node_that_ended_has_sent_a_message(String facts) {
-    assertThat(Cause.of(seen(0, 0, "READING", facts)).sentence())
-        .isEqualTo("After its STDIN was closed, n0 exited without replying.");
   }
 
   @ParameterizedTest
@@ -125,25 +113,18 @@ class CauseTest {
       delimiter = '|',
       textBlock =
           """
-          node.py NEVER_FLUSHES | NOT_FLUSHED | Its output was stuck in a buffer. Flush STDOUT after each message: print(..., flush=True).
-          node.rb               | HELD_BACK   | Without a flush, replies stay in an output buffer. Flush STDOUT after each message: $stdout.sync = true.
-          node.js               | HELD_BACK   | }. The program may have read the requests but then slept or waited
-          STARTED               | HELD_BACK   | Go          Flush() on a bufio.Writer
+          /usr/bin/env python3 | Flush STDOUT after each message: print(..., flush=True). Handle each line
+          /usr/bin/env node    | Handle each line as soon as it arrives
+          /bin/sh              | Flush STDOUT after each message:~  Go      Flush() on a bufio.Writer~
           """)
-  void the_advice_about_a_buffer_fits_the_language_and_the_source(
-      String facts, FindingKind kind, String advice) {
-    Observation seen = seen(0, 0, "READING", "reply " + facts);
-    Finding finding = HeldBack.of(seen, Cause.of(seen), true);
-    assertThat(finding.what()).isEqualTo(kind);
-    assertThat(finding.message())
-        .startsWith(
-            "n0 held back 1 reply until its STDIN was closed. Its first reply after that was n0 ->"
-                + " c0 {")
-        .contains(advice);
+  void the_advice_about_a_buffer_fits_the_language(
+      String interpreter, String advice, @TempDir Path directory) throws IOException {
+    Path script = Files.writeString(directory.resolve("node"), "#!" + interpreter + "\n");
+    assertThat(HeldBack.advice(script)).startsWith(advice.replace('~', '\n'));
   }
 
   /**
-   * @param facts signs, the name of a source file, and which other parts the observation has
+   * @param facts signs, and which other parts the observation has
    */
   private static Observation seen(long used, long waited, String looks, String facts) {
     List<String> all = List.of(facts.split(" "));
@@ -158,12 +139,6 @@ class CauseTest {
             .collect(Collectors.toSet()),
         all.contains("reply") ? List.of(REPLY) : List.of(),
         Optional.of("is waiting at main.go:4").filter(where -> all.contains("where")),
-        Optional.of("sleep 8").filter(child -> all.contains("child")),
-        all.contains("peer") ? "It asked n1." : "",
-        all.stream()
-            .filter(fact -> fact.contains("."))
-            .findFirst()
-            .map(Path::of)
-            .flatMap(Language::of));
+        all.contains("peer") ? "It asked n1." : "");
   }
 }

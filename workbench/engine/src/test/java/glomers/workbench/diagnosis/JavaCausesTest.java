@@ -134,6 +134,6 @@ class JavaCausesTest {
   }
 
   private static List<LoggedException> exceptions(String log) {
-    return Stderr.of(log.lines().toList()).exceptions("n0");
+    return DeadThreads.in(new Stderr(log.lines().toList()), "n0");
   }
 }

@@ -6,19 +6,17 @@ import static org.assertj.core.api.Assertions.fail;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.workbench.cluster.Silence;
-import glomers.workbench.correct.Scripts;
+import glomers.workbench.cluster.process.NodeProcess;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.machine.Proc;
 import glomers.workbench.machine.ProcessTree;
 import glomers.workbench.message.Packet;
-import glomers.workbench.program.language.Languages;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +28,8 @@ class PostMortemTest {
 
   private final EventLoop loop = EventLoop.virtual();
   private final Map<String, Silence> found = new LinkedHashMap<>();
-  private final PostMortem postMortem = new PostMortem(loop, reply -> true, found::putAll);
+  private final PostMortem postMortem =
+      new PostMortem(loop, reply -> true, node -> "last words", found::putAll);
 
   @Test
   void replies_at_the_end_of_the_input_were_held_back_and_the_advice_is_given_once()
@@ -56,13 +55,13 @@ class PostMortemTest {
 
   @Test
   void the_reply_of_a_handler_that_was_logged_as_slow_was_not_held_back() throws Exception {
-    List<String> log =
-        List.of("STDIN ended while the node was still handling a message, at A.java:7");
-    postMortem.add(
-        "n0", new Fake(directory.resolve("node"), false, () -> reply("n0", "c0"), log), "");
+    Files.writeString(
+        directory.resolve("log"),
+        "STDIN ended while the node was still handling a message, at A.java:7");
+    add("n0", () -> reply("n0", "c0"));
     examine();
     assertThat(found.get("n0").heldBack()).isEmpty();
-    assertThat(found.get("n0").lastWords()).isEqualTo("last words");
+    assertThat(found.get("n0").lastWords()).endsWith("at A.java:7");
   }
 
   @Test
@@ -90,35 +89,6 @@ class PostMortemTest {
     assertThat(found.get("n0").isCertain()).isTrue();
   }
 
-  @Tag("slow")
-  @Test
-  void a_process_that_a_program_started_is_told_from_the_program_of_a_launcher() throws Exception {
-    Scripts.assumePython();
-    assertThat(child("print(); input()")).isEmpty();
-    assertThat(child("import subprocess; subprocess.Popen(['sleep', '99']); print(); input()"))
-        .hasValueSatisfying(command -> assertThat(command).endsWith("sleep 99"));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"python3.11, true", "Python, true", "my-python, false"})
-  void an_interpreter_has_several_names(Path file, boolean isInterpreter) {
-    assertThat(Languages.PYTHON.isInterpreter(file)).isEqualTo(isInterpreter);
-  }
-
-  /** What a Python program has started when it has printed a line. */
-  private static Optional<String> child(String program) throws Exception {
-    Process launcher =
-        new ProcessBuilder("sh", "-c", "\"$0\" -uc \"$1\"; exit 1", Scripts.pythonFile(), program)
-            .start();
-    try {
-      assertThat(launcher.inputReader().readLine()).isNotNull();
-      return PostMortem.child(ProcessTree.of(launcher.toHandle()));
-    } finally {
-      launcher.descendants().forEach(ProcessHandle::destroyForcibly);
-      launcher.destroyForcibly();
-    }
-  }
-
   private void add(String node, Runnable whenInputEnds) {
     postMortem.add(node, new Fake(directory.resolve("node"), false, whenInputEnds), "");
   }
@@ -134,13 +104,8 @@ class PostMortemTest {
         0, () -> postMortem.sent(node, Packet.of(Message.reply(node, dest, 1, new Body.InitOk()))));
   }
 
-  private record Fake(
-      Path program, boolean hasUnfinishedLine, Runnable whenInputEnds, List<String> logged)
-      implements PostMortem.Patient {
-    Fake(Path program, boolean hasUnfinishedLine, Runnable whenInputEnds) {
-      this(program, hasUnfinishedLine, whenInputEnds, List.of());
-    }
-
+  private record Fake(Path program, boolean hasUnfinishedLine, Runnable whenInputEnds)
+      implements NodeProcess {
     @Override
     public ProcessTree tree() {
       return new ProcessTree(List.of(), Proc.SYSTEM);
@@ -165,13 +130,13 @@ class PostMortemTest {
     public void expectThreads() {}
 
     @Override
-    public Stderr log() {
-      return Stderr.of(logged);
+    public Path log() {
+      return program.resolveSibling("log");
     }
 
     @Override
-    public String lastWords() {
-      return "last words";
+    public List<String> threads() {
+      return List.of();
     }
   }
 }

@@ -217,6 +217,6 @@ class ThreadDumpTest {
   }
 
   private static String words(String dump) {
-    return ThreadDump.words(Stderr.of(dump.lines().toList())).orElse("");
+    return ThreadDump.words(new Stderr(dump.lines().toList())).orElse("");
   }
 }

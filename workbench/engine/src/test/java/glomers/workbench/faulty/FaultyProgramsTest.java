@@ -6,6 +6,7 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.correct.Scripts;
+import glomers.workbench.diagnosis.DiagnosedCluster;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
@@ -57,7 +58,7 @@ class FaultyProgramsTest {
           """
           silent-at-init         | no-init-ok     | n0, n1, n2 (3 of 3 nodes) did not answer init within 4 s. After its STDIN was closed, n0 exited without replying
           no-newline             | no-init-ok     | Every message must end with a newline
-          never-flushes          | no-init-ok     | a buffer that it did not flush
+          never-flushes          | no-init-ok     | Check that it reads each line, replies, and flushes STDOUT
           flushes-at-its-end     | held-back      | print(..., flush=True)
           flushes-at-first       | held-back      | until its STDIN was closed
           silent-at-topology     | no-topology-ok | n0, n1, n2 (3 of 3 nodes) did not answer topology within 2 s. After its STDIN was closed, n0 exited without replying
@@ -70,6 +71,36 @@ class FaultyProgramsTest {
       throws Exception {
     Timeouts timeouts = SILENT.contains(fault) ? PATIENCE : LONG_TIMEOUTS;
     assertNamed(run(javaCommand(fault), timeouts), kind, words);
+  }
+
+  @Tag("slow")
+  @Test
+  void a_jvm_that_would_exit_with_its_input_shows_where_it_is_stuck() throws Exception {
+    String source =
+        """
+        class Stuck {
+          public static void main(String[] args) {
+            Thread worker = new Thread(() -> new java.util.concurrent.CompletableFuture<>().join());
+            worker.setDaemon(true);
+            worker.start();
+            java.util.Scanner in = new java.util.Scanner(System.in);
+            String[] init = in.nextLine().split("\\"(src|dest)\\":|,");
+            System.out.printf("{'src':%s,'dest':%s,'body':{'type':'init_ok','in_reply_to':1}}%n".replace('\\'', '"'), value(init, "n"), value(init, "c"));
+            while (in.hasNextLine()) in.nextLine();
+          }
+          static String value(String[] fields, String initial) {
+            return java.util.Arrays.stream(fields).filter(it -> it.matches("." + initial + "[0-9]+.")).findFirst().get();
+          }
+        }
+        """;
+    Path file = Files.writeString(directory.resolve("Stuck.java"), source);
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    // Our nodes write their thread dumps to STDERR, where the quotation must leave them out.
+    Outcome outcome =
+        run(List.of(java, "-XX:+DisplayVMOutputToStderr", file.toString()), LONG_TIMEOUTS);
+    assertNamed(
+        outcome, "no-topology-ok", "It is waiting at Stuck.java:3, in CompletableFuture.join.");
+    assertThat(outcome.findings().toString()).doesNotContain("Full thread dump");
   }
 
   @Tag("slow")
@@ -224,7 +255,9 @@ class FaultyProgramsTest {
     List<String> command = List.of("sh", "-c", late, "late", timedOut.toString());
     Scenario scenario = scenario(true);
     EventLoop loop = EventLoop.realTime();
-    Cluster processes = new ProcessCluster(loop, command, scenario.nodeIds(), directory);
+    Cluster processes =
+        new DiagnosedCluster(
+            loop, new ProcessCluster(loop, command, scenario.nodeIds(), directory));
     Cluster cluster = creatingWhenExamined(timedOut, processes);
     Outcome outcome =
         new TestRun(scenario, loop, cluster, PATIENCE, operation -> {}, Journal.NONE).run();

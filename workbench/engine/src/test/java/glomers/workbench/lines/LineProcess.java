@@ -1,6 +1,7 @@
 package glomers.workbench.lines;
 
 import glomers.workbench.cluster.process.ProcessCluster;
+import glomers.workbench.diagnosis.DiagnosedCluster;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.run.Outcome;
@@ -89,6 +90,13 @@ public final class LineProcess {
       throws InterruptedException {
     EventLoop loop = EventLoop.realTime();
     ProcessCluster cluster = new ProcessCluster(loop, command, scenario.nodeIds(), logs);
-    return new TestRun(scenario, loop, cluster, timeouts, operation -> {}, Journal.NONE).run();
+    return new TestRun(
+            scenario,
+            loop,
+            new DiagnosedCluster(loop, cluster),
+            timeouts,
+            operation -> {},
+            Journal.NONE)
+        .run();
   }
 }

@@ -20,19 +20,17 @@ class ProcessTreeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "S pipe_read,         S futex_wait_queue, false, READING",
-    "S hrtimer_nanosleep, S futex_wait_queue, false, SLEEPING",
-    "S futex_wait_queue,  S ep_poll,          false, READING",
-    "S futex_wait_queue,  S ep_poll,          true,  SLEEPING",
-    "S pipe_read,         R 0,                false, RUNNING",
-    "D io_schedule,       S futex_wait_queue, false, RUNNING"
+    "S pipe_read,         S futex_wait_queue, READING",
+    "S hrtimer_nanosleep, S futex_wait_queue, SLEEPING",
+    "S futex_wait_queue,  S ep_poll,          READING",
+    "S pipe_read,         R 0,                RUNNING",
+    "D io_schedule,       S futex_wait_queue, RUNNING"
   })
-  void linux_tells_what_threads_do(
-      String first, String second, boolean hasOneThread, Activity activity) throws IOException {
-    thread("", first);
+  void linux_tells_what_threads_do(String first, String second, Activity activity)
+      throws IOException {
     thread("task/1", first);
     thread("task/2", second);
-    assertThat(tree().activity(hasOneThread)).isEqualTo(activity);
+    assertThat(tree().activity()).isEqualTo(activity);
     assertThat(tree().waitedNanos()).isEqualTo(14);
   }
 
@@ -49,7 +47,7 @@ class ProcessTreeTest {
 
   @Test
   void what_another_system_does_not_tell_is_unknown() {
-    assertThat(tree().activity(false)).isEqualTo(Activity.UNKNOWN);
+    assertThat(tree().activity()).isEqualTo(Activity.UNKNOWN);
     assertThat(tree().waitedNanos()).isZero();
     assertThat(tree().residentMegabytes()).isEmpty();
   }

@@ -1,9 +1,8 @@
 package glomers.workbench.maelstrom;
 
+import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.history.MalformedReply;
 import glomers.workbench.maelstrom.LogEntries.Entry;
-import glomers.workbench.program.language.Languages;
-import glomers.workbench.program.language.Trait;
 import glomers.workbench.text.JvmOptionsFilter;
 import glomers.workbench.text.Printable;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +57,7 @@ final class JepsenLog {
   /**
    * A report that a node's process exited before the test ended.
    *
-   * @param stderrQuote a line from the node's STDERR, prefixed with ": "; may be empty
+   * @param stderrQuote a sentence that quotes the node's STDERR, after a full stop; may be empty
    */
   record Crash(String node, String text, String stderrQuote) {}
 
@@ -117,7 +116,7 @@ final class JepsenLog {
     return Optional.of("the test crashed: " + text);
   }
 
-  /** Quotes the first error in a crash report's STDERR section, or else its last line. */
+  /** Quotes a crash report's STDERR section. */
   private static String quoteStderr(String entry) {
     List<String> written =
         JvmOptionsFilter.text(entry.getBytes(StandardCharsets.UTF_8))
@@ -125,13 +124,8 @@ final class JepsenLog {
             .takeWhile(line -> !line.startsWith(STDERR_END))
             .dropWhile(line -> !line.equals(STDERR_BEGIN))
             .skip(1)
-            .filter(line -> !line.isBlank())
             .toList();
-    return written.stream()
-        .filter(line -> Languages.matches(Trait.Line.ERROR, line))
-        .findFirst()
-        .or(() -> written.stream().reduce((earlier, later) -> later))
-        .map(line -> ": " + Printable.text(line.strip(), MAX_CHARS))
-        .orElse("");
+    String quote = new Stderr(written).quote();
+    return quote.isEmpty() ? "" : ". From its STDERR:" + quote;
   }
 }

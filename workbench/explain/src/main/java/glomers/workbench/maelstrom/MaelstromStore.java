@@ -1,8 +1,9 @@
 package glomers.workbench.maelstrom;
 
 import glomers.workbench.cluster.LoggedException;
-import glomers.workbench.diagnosis.LastError;
+import glomers.workbench.diagnosis.DeadThreads;
 import glomers.workbench.diagnosis.LastWords;
+import glomers.workbench.diagnosis.RaceReport;
 import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -15,9 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
@@ -90,7 +89,7 @@ public final class MaelstromStore {
     String text = crash.text() + ". ";
     return Optional.of(Stderr.end(nodeLog(crash.node())))
         .filter(stderr -> !stderr.lines().isEmpty())
-        .map(stderr -> (text + LastWords.of(stderr, Optional.empty())).stripTrailing())
+        .map(stderr -> (text + LastWords.of(stderr)).stripTrailing())
         .map(
             description ->
                 new Finding(FindingKind.NODE_DIED, Optional.of(crash.node()), description));
@@ -106,8 +105,8 @@ public final class MaelstromStore {
         String node = file.getFileName().toString().replaceFirst("\\.log$", "");
         nodesWithLogs.add(node);
         Stderr stderr = Stderr.beginning(file);
-        exceptions.addAll(stderr.exceptions(node));
-        stderr.race(node).ifPresent(causes::add);
+        exceptions.addAll(DeadThreads.in(stderr, node));
+        RaceReport.in(stderr, node).ifPresent(causes::add);
       }
     } catch (IOException | UncheckedIOException e) {
       // The history can be checked without the node logs, so ignore the error.
@@ -147,30 +146,27 @@ public final class MaelstromStore {
   }
 
   /**
-   * Returns text that quotes the errors found at the end of silent nodes' logs. Each distinct error
-   * is quoted at most once, and each quotation starts with a newline. A node is not considered
-   * silent if Maelstrom stopped reading its output.
+   * Quotes the first log of a silent node that has an error, and names the other such nodes. The
+   * text starts with a newline, unless it is empty. A node is not considered silent if Maelstrom
+   * stopped reading its output.
    */
   public String lastErrors(Predicate<String> isSilent) {
-    // A finding already quotes the crashed node's error, so that error is not quoted again.
-    List<String> crashed = crashFinding.flatMap(Finding::node).stream().toList();
-    Stream<String> silent =
-        nodesWithLogs.stream().filter(isSilent.and(node -> !unread().contains(node)));
-    Map<String, List<String>> nodesByError = new LinkedHashMap<>();
-    StringBuilder text = new StringBuilder();
-    for (String node : Stream.concat(crashed.stream(), silent).distinct().toList()) {
-      for (LastError error : LastError.of(Stderr.end(nodeLog(node))).stream().toList()) {
-        if (!nodesByError.containsKey(error.fingerprint()) && !crashed.contains(node)) {
-          text.append("\nThe log of " + node + " ends with an error:\n  " + error.quote());
-        }
-        nodesByError.computeIfAbsent(error.fingerprint(), any -> new ArrayList<>()).add(node);
-      }
+    Optional<String> crashed = crashFinding.flatMap(Finding::node); // its finding quotes its log
+    List<String> nodes =
+        nodesWithLogs.stream()
+            .filter(node -> isSilent.test(node) && !unread().contains(node))
+            .filter(node -> !crashed.equals(Optional.of(node)))
+            .filter(node -> Stderr.end(nodeLog(node)).hasError())
+            .toList();
+    if (nodes.isEmpty()) {
+      return "";
     }
-    for (List<String> nodes : nodesByError.values().stream().filter(it -> it.size() > 1).toList()) {
-      text.append("\nThe error in " + nodes.remove(0) + "'s log also occurred on ");
-      text.append(String.join(", ", nodes));
-    }
-    return text.toString();
+    String others = String.join(", ", nodes.subList(1, nodes.size()));
+    return "\nFrom the STDERR of %s:%s%s"
+        .formatted(
+            nodes.get(0),
+            Stderr.end(nodeLog(nodes.get(0))).quote(),
+            others.isEmpty() ? "" : "\nOther nodes with an error in their logs: " + others);
   }
 
   List<LoggedException> exceptions() {

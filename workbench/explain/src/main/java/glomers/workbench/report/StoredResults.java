@@ -104,8 +104,10 @@ public record StoredResults(
   }
 
   private static Optional<Finding> finding(JsonNode stored) {
+    // A stored run may have another name for held-back.
+    String id = stored.path("kind").asString().replace("not-flushed", "held-back");
     return Stream.of(FindingKind.values())
-        .filter(kind -> kind.toString().equals(stored.path("kind").asString()))
+        .filter(kind -> kind.toString().equals(id))
         .findFirst()
         .map(
             kind ->

@@ -7,7 +7,7 @@ import { split } from "glomers/split";
 /**
  * @typedef {import("glomers/split").Line} Line
  * @typedef {import("glomers/split").Change} Change
- * @typedef {{label: string, args: string[], isOurs: boolean, before: number, file?: string, newer?: string[], lines?: Line[], changes?: Record<number, Change[]>}} Program
+ * @typedef {{label: string, args: string[], isOurs: boolean, before: number, whyNoCode?: string, file?: string, newer?: string[], lines?: Line[], changes?: Record<number, Change[]>}} Program
  */
 
 /** A wrapped line continues below its own indentation, but no further right than this, in characters. */
@@ -87,7 +87,7 @@ function pane(programs, chosen, side, onChange) {
   const show = (/** @type {Program} */ program, /** @type {string} */ sentence, /** @type {HTMLElement[]|undefined} */ lines) => {
     about.replaceChildren(program.isOurs ? "ours " : "yours ", program.file ? h("code", {}, program.file) : "");
     const stale = program.newer?.length ? `The binary is older than ${list(program.newer, Infinity)}, so this may not be the code that ran. ` : "";
-    said.textContent = lines ? (stale + sentence).trim() : "This program's source could not be found, or is too long to show.";
+    said.textContent = lines ? (stale + sentence).trim() : (program.whyNoCode ?? "");
     listing.replaceChildren(...(lines ?? []));
   };
   return { options, chosen: () => options.findIndex(({ selected }) => selected), show, article: h("article", {}, h("div", {}, h("p", { class: "controls" }, pick, about), said), listing) };

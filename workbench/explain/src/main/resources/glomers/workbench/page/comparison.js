@@ -5,7 +5,7 @@
 //   programs   {label, args, isOurs, notWrittenFor, before, file, newer, lines, changes}; notWrittenFor names the scenarios in which it
 //              does not count; before is the index of the program that it is compared with, or -1; changes say how its lines differ from those of
 //              ours, and of the user's previous program, in its language, by index; split.js describes a line and a change; without source, the
-//              last three are missing
+//              last four are missing, and whyNoCode says why
 //   panes      the indices of the two programs whose code is shown first
 //   aimsAtTargets  whether a program is written for a challenge with targets
 //   scenarios  {name, heading, settings, seed, nodes, targets, runs, journeys}; heading is the two lines above its column, or null for a single scenario;

@@ -13,6 +13,7 @@ import glomers.common.testing.FakeEnvironment;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.process.ProcessCluster;
+import glomers.workbench.diagnosis.DiagnosedCluster;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.loop.EventLoop;
@@ -55,7 +56,8 @@ class ThrownExceptionTest {
             "Error",
             Optional.empty(),
             Optional.empty(),
-            false);
+            false,
+            "");
 
     assertThat(ThrownText.of(thrown)).isEqualTo("During start-up, n0's timer task threw Error.");
   }
@@ -189,7 +191,9 @@ class ThrownExceptionTest {
   private List<LoggedException> log(List<String> entries) throws IOException {
     Files.writeString(
         directory.resolve("n0.log"), "ready\n" + String.join("\n", entries) + "\nmore\n");
-    return new ProcessCluster(EventLoop.virtual(), List.of(), List.of("n0", "n1"), directory)
+    return new DiagnosedCluster(
+            EventLoop.virtual(),
+            new ProcessCluster(EventLoop.virtual(), List.of(), List.of("n0", "n1"), directory))
         .exceptions();
   }
 

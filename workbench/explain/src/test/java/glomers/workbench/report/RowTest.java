@@ -98,6 +98,7 @@ class RowTest {
         error,
         Optional.of(SourceLocation.of(place.split(":", 2)[0], place.split(":", 2)[1])),
         Optional.empty(),
-        true);
+        true,
+        "");
   }
 }

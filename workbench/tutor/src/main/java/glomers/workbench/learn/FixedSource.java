@@ -1,35 +1,38 @@
 package glomers.workbench.learn;
 
 import glomers.workbench.learn.steps.Subject;
-import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.program.executable.BuildAdvice;
 import glomers.workbench.program.executable.BuildCommand;
-import glomers.workbench.program.executable.BuiltFile;
-import glomers.workbench.program.executable.Launch;
+import glomers.workbench.program.executable.Language;
+import glomers.workbench.program.executable.ProgramCode;
 import glomers.workbench.program.executable.ProgramFile;
-import glomers.workbench.program.executable.ProgramSources;
-import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Trait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An executable file, or a part of this workbook, which does not change. A save of one of its
- * source files is a save of the program; if somebody else builds it, only what they build is.
- * Thread-safe.
+ * An executable file, or a part of this workbook, which does not change. The executable is watched,
+ * with a script's siblings, and with the sources of its build command if it has one. Thread-safe.
  */
 public final class FixedSource implements Source {
+  private static final String NOT_REBUILT =
+      "Nothing was tested, because the build command did not update that file: ";
+
   private final Subject subject;
   private final Optional<BuildCommand> build;
-  private volatile Optional<Launch> launch = Optional.empty(); // at the last attempt
-  private volatile List<Path> recorded; // null until it is first needed
+  private final boolean isScript; // false if the first build has yet to create the executable
+  private volatile Optional<ProgramCode> code;
+
+  /**
+   * When each watched file had been modified at the end of the last build; empty during a build.
+   */
+  private volatile Optional<Map<Path, Long>> afterBuild = Optional.empty();
 
   /**
    * @param build builds the program at each save; empty if somebody else does, or if it needs none
@@ -37,6 +40,9 @@ public final class FixedSource implements Source {
   public FixedSource(Subject subject, Optional<BuildCommand> build) {
     this.subject = subject;
     this.build = build;
+    isScript =
+        executable().filter(Files::exists).filter(it -> !ProgramFile.isCompiled(it)).isPresent();
+    code = executable().map(ProgramCode::of);
   }
 
   /** A program that is not built here. */
@@ -54,55 +60,40 @@ public final class FixedSource implements Source {
     return executable();
   }
 
+  /** A build may write a script, so then a source file with the script's name is preferred. */
   @Override
   public Optional<Path> file() {
-    if (!recorded().isEmpty()) {
-      return built().flatMap(binary -> binary.mainAmong(recorded()));
+    if (build.isEmpty() || (isBinary() && !runningSources().isEmpty())) {
+      return code.flatMap(ProgramCode::main);
     }
-    try {
-      return executable().isPresent()
-          ? ProgramSources.toEdit(executable().get())
-          : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty(); // a file is being replaced
-    }
+    Comparator<Path> order =
+        Comparator.comparingInt(Path::getNameCount)
+            .thenComparing(executable().orElseThrow()::equals);
+    List<Path> sources =
+        watched().stream().filter(it -> Language.of(it).isPresent()).sorted(order).toList();
+    return code.flatMap(known -> known.mainAmong(sources));
   }
 
   @Override
-  public List<Path> runningSources() throws IOException {
-    List<Path> files = recorded().stream().filter(Files::exists).toList();
-    return files.isEmpty() ? sources() : files;
-  }
-
-  /** The source files that a binary's build recorded. They are cached, because a scan is slow. */
-  private List<Path> recorded() {
-    if (recorded == null) {
-      readRecords();
-    }
-    return recorded;
-  }
-
-  private void readRecords() {
-    recorded = built().map(BuiltFile::recordedSources).orElse(List.of());
+  public List<Path> runningSources() {
+    return code.map(ProgramCode::files).orElse(List.of()).stream().filter(Files::exists).toList();
   }
 
   /** An editor may have changed the first line of a script, or whether it is executable. */
   @Override
   public Attempt attempt() throws IOException {
-    Optional<BuildCommand.Failure> failure =
-        build.isPresent()
-            ? build.get().run(executable().orElseThrow(), this::launch)
-            : Optional.empty();
-    // A failed build may have deleted the binary, so its earlier records are kept.
-    if (failure.map(BuildCommand.Failure::built).orElse(true)) {
-      readRecords();
-    }
+    Optional<Long> before = executable().map(FixedSource::modified);
+    Optional<List<String>> failure = build.isPresent() ? build(build.get()) : Optional.empty();
     if (failure.isPresent()) {
-      Status status = failure.get().built() ? Status.REFUSED : Status.DOES_NOT_COMPILE;
-      return new Attempt.Broken(status, failure.get().lines());
+      return new Attempt.Broken(Status.DOES_NOT_COMPILE, failure.get());
     }
-    if (build.isEmpty()) {
-      launch();
+    code = executable().map(ProgramCode::of);
+    Optional<String> stale = code.flatMap(ProgramCode::staleness);
+    if (build.isPresent()
+        && stale.isPresent()
+        && before.equals(executable().map(FixedSource::modified))) {
+      return new Attempt.Broken(
+          Status.REFUSED, List.of(stale.get() + ".", NOT_REBUILT + build.get().line()));
     }
     return executable()
         .flatMap(ProgramFile::problem)
@@ -110,21 +101,34 @@ public final class FixedSource implements Source {
         .orElseGet(() -> new Attempt.Ready(subject));
   }
 
-  /** Finds out anew what the program starts. */
-  private Optional<BuiltFile> launch() {
-    Optional<Launch> found = executable().map(file -> Launch.of(file, subject.program().args()));
-    if (!Thread.currentThread().isInterrupted()) {
-      launch = found;
+  private Optional<List<String>> build(BuildCommand command) throws IOException {
+    afterBuild = Optional.empty();
+    try {
+      return command.run();
+    } finally {
+      afterBuild =
+          Optional.of(
+              watched().stream().collect(Collectors.toMap(file -> file, FixedSource::modified)));
     }
-    return found.flatMap(Launch::built);
   }
 
-  /** The classes that the program was seen to start, or else what its files show today. */
-  private Optional<BuiltFile> built() {
-    return launch
-        .flatMap(Launch::built)
-        .filter(seen -> !seen.classes().isEmpty())
-        .or(() -> executable().flatMap(BuiltFile::of));
+  /** Returns when a file was modified; 0 if it does not exist. */
+  private static long modified(Path file) {
+    return file.toFile().lastModified();
+  }
+
+  /** A build may write the executable, and files of its kind in or below its directory. */
+  @Override
+  public boolean isChangedByBuild(Path file) {
+    if (build.isEmpty()) {
+      return false;
+    }
+    Path own = executable().orElseThrow();
+    boolean mayBeOutput =
+        file.equals(own)
+            || (file.startsWith(own.getParent()) && WatchedFiles.hasExtensionOf(own, file));
+    return mayBeOutput
+        && afterBuild.map(times -> times.getOrDefault(file, 0L) == modified(file)).orElse(true);
   }
 
   /** A build that makes the file anew makes one that is not executable again. */
@@ -137,83 +141,49 @@ public final class FixedSource implements Source {
 
   @Override
   public Optional<String> remark() {
-    Optional<String> old =
-        executable()
-            .flatMap(
-                file ->
-                    launch
-                        .map(known -> known.remark(file))
-                        .orElseGet(() -> BuiltFile.remark(file)));
-    Optional<String> how =
-        executable()
-            .filter(file -> build.isEmpty())
-            .flatMap(file -> new BuildAdvice(file, Path.of("")).build())
-            .map(line -> "To rebuild on every save, add --build " + RepeatCommand.quoted(line));
-    return old.map(stale -> stale + how.map(line -> ".\n" + line).orElse("")).or(() -> how);
+    return code.filter(any -> build.isEmpty())
+        .flatMap(ProgramCode::staleness)
+        .map(stale -> stale + ".\nTo rebuild on every save, add --build with your build command.");
   }
 
   @Override
   public Optional<String> raceAdvice() {
     return executable()
-        .flatMap(BuiltFile::of)
-        .map(BuiltFile::file)
         .filter(file -> ProgramFile.isCompiled(file) && !ProgramFile.reportsRaces(file))
-        .flatMap(
-            file ->
-                new BuildAdvice(file, Path.of(""))
-                    .races()
-                    .map(line -> "to detect them, use --build " + RepeatCommand.quoted(line))
-                    .or(() -> Language.of(file).flatMap(known -> known.advice(Trait.Topic.RACES))))
-        .map(advice -> "These steps can miss races between threads; " + advice + ".");
-  }
-
-  /** What a build writes is watched only if somebody else builds. */
-  @Override
-  public List<Path> watched() throws IOException {
-    if (launch.isEmpty() && build.isEmpty()) {
-      launch(); // files that were added later would count as a save
-    }
-    Optional<BuiltFile> built = built();
-    List<Path> written =
-        built.filter(file -> build.isEmpty()).map(BuiltFile::files).orElse(List.of());
-    return executable().filter(written::contains).isPresent()
-        ? written
-        : Stream.concat(written.stream(), sources(built).stream()).toList();
+        .map(
+            any ->
+                "These steps can miss races between threads. To detect them, build with go build -race, or in C and C++ with -fsanitize=thread.");
   }
 
   @Override
-  public List<Path> sources() throws IOException {
-    return sources(built());
+  public List<Path> watched() {
+    Optional<Path> own = executable().filter(any -> isScript || build.isEmpty());
+    return Stream.concat(
+            own.stream()
+                .flatMap(file -> isScript ? WatchedFiles.beside(file).stream() : Stream.of(file)),
+            build.stream().flatMap(command -> WatchedFiles.below(command.directory()).stream()))
+        .distinct()
+        .toList();
   }
 
-  /**
-   * The program's project, the script that starts what is built, and the recorded sources with
-   * their projects. Also the project in which the build runs, if there are no such files, or if the
-   * binary was built elsewhere.
-   */
-  private List<Path> sources(Optional<BuiltFile> built) throws IOException {
-    if (executable().isEmpty()) {
-      return List.of();
-    }
-    Path own = executable().get();
-    Path program = built.map(BuiltFile::file).orElse(own);
-    List<Path> files = built.map(BuiltFile::project).orElse(new ProgramSources(own)).files();
-    boolean isWritten = Files.exists(own) && (built.isEmpty() || !own.equals(program));
-    Set<Path> all =
-        new LinkedHashSet<>(isWritten && !files.contains(own) ? List.of(own) : List.of());
-    all.addAll(files);
-    all.addAll(ProgramSources.withProjects(recorded()));
-    if (build.isPresent() && (all.isEmpty() || wasBuiltElsewhere())) {
-      all.addAll(ProgramSources.ofProject(build.get().directory()));
-    }
-    return List.copyOf(all);
+  @Override
+  public List<Path> sources() {
+    return build.isEmpty() && !isScript ? runningSources() : watched();
   }
 
-  /** Whether the binary has recorded sources, but none in the directory where the build runs. */
-  private boolean wasBuiltElsewhere() {
-    Path directory = build.orElseThrow().directory().toAbsolutePath();
-    return !recorded().isEmpty()
-        && recorded().stream().noneMatch(file -> file.startsWith(directory));
+  @Override
+  public String howToRerun() {
+    Optional<Path> unbuilt = executable().filter(any -> build.isEmpty());
+    if (unbuilt.filter(ProgramFile::isShellScript).isPresent()) {
+      return "Save your script or press r to run the steps again. To watch other files, add --build true.";
+    }
+    return unbuilt.isPresent() && isBinary()
+        ? "Edit and rebuild your program to run the steps again."
+        : Source.super.howToRerun();
+  }
+
+  private boolean isBinary() {
+    return executable().filter(ProgramFile::isCompiled).isPresent();
   }
 
   private Optional<Path> executable() {

@@ -3,6 +3,7 @@ package glomers.workbench.learn;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.process.ProcessCluster;
+import glomers.workbench.diagnosis.DiagnosedCluster;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.RealRun;
 import glomers.workbench.learn.steps.Subject;
@@ -82,7 +83,9 @@ public record ProgramSubject(
     NodeArchive.prepare(program, scenario.nodeCount());
     ProcessCluster cluster =
         new ProcessCluster(loop, NodeArchive.command(program), scenario.nodeIds(), logs);
-    TestRun test = new TestRun(scenario, loop, cluster, timeouts, call -> {}, journal);
+    TestRun test =
+        new TestRun(
+            scenario, loop, new DiagnosedCluster(loop, cluster), timeouts, call -> {}, journal);
     if (!run.has(RealRun.Trait.SILENT)) {
       test.shortenRecovery();
     }

@@ -68,9 +68,14 @@ public interface Source {
     return watched();
   }
 
-  /** Whether a save of the source is enough. */
-  default boolean isBuiltHere() throws IOException {
-    return watched().containsAll(sources());
+  /** Says what makes the steps run again. */
+  default String howToRerun() {
+    return "Edit and save your program to run the steps again.";
+  }
+
+  /** Whether the latest change to a watched file is the build's work, and so not a save. */
+  default boolean isChangedByBuild(Path file) {
+    return false;
   }
 
   /** The program has climbed to the top. */

@@ -6,17 +6,18 @@ import glomers.workbench.correct.Scripts;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuildCommand;
+import glomers.workbench.program.executable.ProjectFiles;
 import glomers.workbench.run.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FixedSourceTest {
@@ -80,12 +81,43 @@ class FixedSourceTest {
     Path module = Files.writeString(directory.resolve("go.mod"), "module node");
     FixedSource source = source(program, Optional.empty());
     assertThat(source.watched()).containsExactly(program);
-    assertThat(source.file()).contains(main);
-    assertThat(source.remark()).get().asString().contains("--build ", "go build -o node .");
-    FixedSource built =
-        source(
-            program, Optional.of(new BuildCommand("true", directory, directory.resolve("store"))));
+    assertThat(source.howToRerun()).startsWith("Edit and rebuild");
+    FixedSource built = source(program, Optional.of(new BuildCommand("true", directory)));
     assertThat(built.watched()).containsExactly(module, main);
+    assertThat(built.file()).contains(main);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "src/main.rs, true",
+    "internal/store/values.go, true",
+    "Makefile, true",
+    "main.o, false",
+    "main.d, false",
+    ".#main.go, false",
+    "target/debug/build/version.rs, false",
+    "node_modules/a/index.js, false",
+    ".cache/a.go, false",
+    "store/a.js, false"
+  })
+  void with_a_build_the_sources_below_its_directory_are_watched(String name, boolean isWatched)
+      throws Exception {
+    Path file = new ProjectFiles(directory).file(name, 1, "");
+    FixedSource source =
+        source(directory.resolve("node"), Optional.of(new BuildCommand("true", directory)));
+    assertThat(source.watched().contains(file)).isEqualTo(isWatched);
+  }
+
+  @Test
+  void a_shell_script_is_neither_run_nor_searched_for_other_files() throws Exception {
+    Path script = executable("run.sh", "#!/bin/sh\ntouch \"$0.ran\"; exec java Main.java\n");
+    Files.writeString(directory.resolve("Main.java"), "");
+    FixedSource source = source(script, Optional.empty());
+    assertThat(source.attempt()).isInstanceOf(Attempt.Ready.class);
+    assertThat(directory.resolve("run.sh.ran")).doesNotExist();
+    assertThat(source.watched()).containsExactly(script);
+    assertThat(source.runningSources()).isEmpty();
+    assertThat(source.howToRerun()).contains("--build");
   }
 
   @Test
@@ -97,7 +129,7 @@ class FixedSourceTest {
     Path added = Files.writeString(top.resolve("b/added.go"), "");
     Path program = Files.write(top.resolve("node"), ELF);
     Files.writeString(program, "/go/runtime/proc.go\0" + main + "\0", StandardOpenOption.APPEND);
-    FixedSource source = source(program, Optional.of(new BuildCommand("true", top, top)));
+    FixedSource source = source(program, Optional.of(new BuildCommand("true", top)));
     assertThat(source.file()).contains(main);
     assertThat(source.runningSources()).containsExactly(main);
     assertThat(SourceExcerpt.of(List.of("a/main.go:3: undefined"), source.sources())).hasSize(1);
@@ -105,33 +137,10 @@ class FixedSourceTest {
   }
 
   @Test
-  void the_file_to_edit_is_the_outermost_main_file_of_the_binarys_own_project() throws Exception {
-    Path top = directory.toRealPath();
-    StringBuilder names = new StringBuilder("/go/runtime/proc.go\0");
-    for (String name : List.of("app/main.go", "app/a/index.go", "lib/node.go", "copy/main.go")) {
-      Files.createDirectories(top.resolve(name).getParent());
-      Files.writeString(top.resolve(name), MAIN);
-      names.append(name.startsWith("copy") ? "" : top.resolve(name) + "\0");
-    }
-    for (Path project : List.of(top.resolve("app"), top.resolve("copy"))) {
-      Files.writeString(project.resolve("go.mod"), "module node");
-      Path program = Files.write(project.resolve("node"), ELF);
-      Files.writeString(program, names, StandardOpenOption.APPEND);
-      assertThat(source(program, Optional.empty()).file()).contains(project.resolve("main.go"));
-    }
-  }
-
-  @Test
   void how_to_find_races_is_said_unless_the_program_reports_them() throws Exception {
     Path program = Files.write(directory.resolve("late"), ELF);
-    Files.writeString(directory.resolve("main.go"), MAIN);
-    Files.writeString(directory.resolve("go.mod"), "module node");
     FixedSource source = source(program, Optional.empty());
-    assertThat(source.raceAdvice())
-        .get()
-        .asString()
-        .contains(
-            "to detect them, use --build 'cd " + directory + " && go build -race -o late .'.");
+    assertThat(source.raceAdvice()).get().asString().contains("go build -race");
     Files.writeString(program, "\0__tsan_read\0", StandardOpenOption.APPEND);
     assertThat(source.raceAdvice()).isEmpty();
     assertThat(source(executable("start", "#!/bin/sh\n"), Optional.empty()).raceAdvice()).isEmpty();
@@ -140,67 +149,17 @@ class FixedSourceTest {
   @Test
   void the_errors_of_a_build_are_the_answer() throws Exception {
     Path program = directory.resolve("node");
-    BuildCommand wrong =
-        new BuildCommand(
-            "echo 'main.go:3: no such name' >&2; exit 2", directory, directory.resolve("store"));
+    BuildCommand wrong = new BuildCommand("echo 'main.go:3: no such name' >&2; exit 2", directory);
     assertThat(((Attempt.Broken) source(program, Optional.of(wrong)).attempt()).lines())
         .containsExactly(
             "the build failed with exit status 2: " + wrong.line(), "main.go:3: no such name");
-    BuildCommand right =
-        new BuildCommand(
-            "printf '#!/bin/sh\\n' > node; chmod +x node", directory, directory.resolve("store"));
+    BuildCommand right = new BuildCommand("printf '#!/bin/sh\\n' > node; chmod +x node", directory);
     assertThat(source(program, Optional.of(right)).attempt()).isInstanceOf(Attempt.Ready.class);
-    BuildCommand forgets =
-        new BuildCommand(
-            "rm node; printf '#!/bin/sh\\n' > node", directory, directory.resolve("store"));
+    BuildCommand forgets = new BuildCommand("rm node; printf '#!/bin/sh\\n' > node", directory);
     assertThat(((Attempt.Broken) source(program, Optional.of(forgets)).attempt()).lines())
         .containsExactly(
             program + " is not executable: run chmod +x on it",
             "Append '&& chmod +x FILE' to your --build command.");
-  }
-
-  @Test
-  void a_program_in_typescript_is_watched_where_it_is_built() throws Exception {
-    Path types = Files.writeString(directory.resolve("tsconfig.json"), "{}");
-    Files.createDirectories(directory.resolve("src"));
-    Files.createDirectories(directory.resolve("dist"));
-    Path main = Files.writeString(directory.resolve("src/main.mts"), "");
-    Path values = Files.writeString(directory.resolve("src/values.tsx"), "");
-    Path program = executable("dist/main.mjs", "#!/usr/bin/env node\n");
-    FixedSource source = source(program, Optional.empty());
-    assertThat(source.watched()).containsExactly(program);
-    assertThat(source.file()).contains(main);
-    assertThat(source.remark()).get().asString().contains("--build ", "npx tsc");
-    FixedSource built =
-        source(
-            program, Optional.of(new BuildCommand("true", directory, directory.resolve("store"))));
-    assertThat(built.watched()).containsExactly(types, main, values);
-  }
-
-  @Test
-  void a_script_that_starts_a_compiled_program_is_watched_with_it() throws Exception {
-    Path program = Files.write(directory.resolve("built"), ELF);
-    Path script = executable("node", "#!/bin/sh\nexec \"${0%/*}/built\"\n");
-    Path main = Files.writeString(directory.resolve("main.go"), MAIN);
-    assertThat(source(script, Optional.empty()).watched()).containsExactly(program, script, main);
-    assertThat(
-            source(
-                    script,
-                    Optional.of(new BuildCommand("true", directory, directory.resolve("store"))))
-                .watched())
-        .containsExactly(script, main);
-  }
-
-  @Test
-  void an_old_program_is_not_tested_after_a_build_of_another() throws Exception {
-    Path program = Files.write(directory.resolve("late"), ELF);
-    Files.setLastModifiedTime(program, FileTime.fromMillis(1000));
-    Files.writeString(directory.resolve("main.go"), MAIN);
-    BuildCommand other = new BuildCommand("touch node", directory, directory.resolve("store"));
-    Attempt.Broken attempt = (Attempt.Broken) source(program, Optional.of(other)).attempt();
-    assertThat(attempt.status()).isEqualTo(Status.REFUSED);
-    assertThat(attempt.lines().get(0))
-        .startsWith("late is older than main.go, but was not updated by the build command");
   }
 
   @ParameterizedTest
@@ -210,7 +169,7 @@ class FixedSourceTest {
     Files.writeString(directory.resolve("main.ts"), "");
     Path program = directory.resolve("dist/main.js");
     String line = "mkdir -p %1$s && touch %1$s/main.js".formatted(output);
-    BuildCommand build = new BuildCommand(line, directory, directory.resolve("store"));
+    BuildCommand build = new BuildCommand(line, directory);
     assertThat(((Attempt.Broken) source(program, Optional.of(build)).attempt()).lines())
         .containsExactly(program + " does not exist");
   }

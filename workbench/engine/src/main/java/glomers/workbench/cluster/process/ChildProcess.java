@@ -1,7 +1,5 @@
 package glomers.workbench.cluster.process;
 
-import glomers.workbench.diagnosis.LastWords;
-import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.machine.Daemon;
 import glomers.workbench.machine.ProcessTree;
 import glomers.workbench.text.Directories;
@@ -169,13 +167,13 @@ public final class ChildProcess {
     return log.resolveSibling(name + ".disk").toAbsolutePath();
   }
 
-  Path program() {
+  public Path program() {
     return program;
   }
 
-  /** The end of its STDERR. */
-  Stderr log() {
-    return Stderr.end(log);
+  /** The file that holds its STDERR. */
+  public Path log() {
+    return log;
   }
 
   /** The process and its descendants, as far as they run now. */
@@ -202,10 +200,5 @@ public final class ChildProcess {
     return "exit status "
         + status
         + (signal > 0 && signal <= LAST_SIGNAL ? " (signal " + signal + ")" : "");
-  }
-
-  /** Describes the last lines of its STDERR. */
-  public String lastWords() {
-    return LastWords.of(program, log());
   }
 }

@@ -42,7 +42,7 @@ final class NodeOutput {
   private final Arrivals arrivals;
   private volatile long lastLineNanos = System.nanoTime() - UNFINISHED_NANOS;
   private final AtomicLong lineCount = new AtomicLong();
-  private volatile boolean expectsDump; // if true, further output is read as a thread dump
+  private volatile boolean expectsDump;
   private final Queue<String> dump = new ConcurrentLinkedQueue<>();
 
   NodeOutput(
@@ -71,7 +71,7 @@ final class NodeOutput {
     return lineCount.get() > 0;
   }
 
-  /** Treats all further output as a thread dump. May be called from any thread. */
+  /** Treats further lines as a thread dump, except messages. May be called from any thread. */
   void expectThreads() {
     expectsDump = true;
   }
@@ -101,7 +101,7 @@ final class NodeOutput {
   }
 
   private void receive(long number, byte[] line) throws InterruptedException {
-    if (expectsDump) {
+    if (expectsDump && (line.length == 0 || line[0] != '{')) {
       if (dump.size() < MAX_DUMP_LINES) {
         dump.add(new String(line, StandardCharsets.UTF_8));
       }

@@ -1,16 +1,11 @@
 package glomers.workbench.cluster.process;
 
 import glomers.workbench.cluster.Cluster;
-import glomers.workbench.cluster.LoggedException;
-import glomers.workbench.cluster.Silence;
-import glomers.workbench.diagnosis.PostMortem;
-import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.machine.Daemon;
-import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import glomers.workbench.program.executable.ProgramFile;
 import java.io.IOException;
@@ -25,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Nodes that run as processes, all of one program. Confined to the event-loop thread. */
 public final class ProcessCluster implements Cluster {
@@ -43,7 +37,6 @@ public final class ProcessCluster implements Cluster {
   private final Queue<Map.Entry<String, StampedLines>> stamped = new ConcurrentLinkedQueue<>();
   private ProcessGroup processes; // both null until the start
   private Listener listener;
-  private Optional<PostMortem> postMortem = Optional.empty();
   private Optional<Finding> leftRunning = Optional.empty();
 
   /**
@@ -60,7 +53,7 @@ public final class ProcessCluster implements Cluster {
 
   @Override
   public Map<String, Network.Endpoint> start(Listener test) {
-    listener = untilExamined(test);
+    listener = test;
     processes = new ProcessGroup();
     Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
     for (String id : nodeIds) {
@@ -98,7 +91,7 @@ public final class ProcessCluster implements Cluster {
       Limits limits = Limits.of(nodeIds.size());
       Optional<ProcessNode> started =
           processes
-              .start(command, logs.resolve(id + ".log"), restarts)
+              .start(command, log(id), restarts)
               .map(
                   child -> {
                     stamped.add(Map.entry(id, child.stderrLines()));
@@ -160,17 +153,6 @@ public final class ProcessCluster implements Cluster {
   }
 
   @Override
-  public void examine(
-      Map<String, String> silent,
-      Predicate<Packet> wasDue,
-      Consumer<Map<String, Silence>> whenDone) {
-    PostMortem examination = new PostMortem(loop, wasDue, whenDone);
-    postMortem = Optional.of(examination);
-    silent.forEach((id, peer) -> byId(id).ifPresent(node -> examination.add(id, node, peer)));
-    examination.begin();
-  }
-
-  @Override
   public String lastWords(String node) {
     return byId(node).map(ProcessNode::lastWords).orElse("");
   }
@@ -187,38 +169,18 @@ public final class ProcessCluster implements Cluster {
         .findFirst();
   }
 
-  @Override
-  public List<LoggedException> exceptions() {
-    return nodeIds.stream().flatMap(id -> log(id).exceptions(id).stream()).toList();
+  public List<String> nodeIds() {
+    return nodeIds;
   }
 
-  @Override
-  public List<Finding> races() {
-    return nodeIds.stream().flatMap(id -> log(id).race(id).stream()).toList();
+  /** Returns the file that holds the STDERR of all of a node's processes. */
+  public Path log(String node) {
+    return logs.resolve(node + ".log");
   }
 
-  private Stderr log(String id) {
-    return Stderr.beginning(logs.resolve(id + ".log"));
-  }
-
-  /**
-   * Passes on what the nodes do, until they are examined: from then on, it is not part of the test.
-   */
-  private Listener untilExamined(Listener test) {
-    return new Listener() {
-      @Override
-      public void sent(String node, Packet packet, long time) {
-        postMortem.ifPresentOrElse(
-            one -> one.sent(node, packet), () -> test.sent(node, packet, time));
-      }
-
-      @Override
-      public void add(String node, FindingKind kind, String message) {
-        if (postMortem.isEmpty()) {
-          test.add(node, kind, message);
-        }
-      }
-    };
+  /** Returns a node's latest process; empty if none has started. */
+  public Optional<NodeProcess> node(String id) {
+    return Optional.ofNullable(nodes.get(id));
   }
 
   private Optional<ProcessNode> byId(String node) {

@@ -1,8 +1,6 @@
 package glomers.workbench.cluster.process;
 
 import glomers.workbench.cluster.Cluster;
-import glomers.workbench.diagnosis.PostMortem;
-import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
@@ -15,13 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * One node that runs as a process. Messages pass through its STDIN and STDOUT; its STDERR goes to a
  * file. Confined to the event-loop thread, but for {@link #awaitExit}, on a thread of its own.
  */
-final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
+final class ProcessNode implements Network.Endpoint, NodeProcess {
   /** How long a node may take, after a pause, to read the input that has queued up. */
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -130,9 +127,13 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
   }
 
   @Override
-  public Stderr log() {
-    return Stderr.of(
-        Stream.concat(process.log().lines().stream(), stdout.threads().stream()).toList());
+  public List<String> threads() {
+    return List.copyOf(stdout.threads());
+  }
+
+  @Override
+  public Path log() {
+    return process.log();
   }
 
   @Override
@@ -189,17 +190,14 @@ final class ProcessNode implements Network.Endpoint, PostMortem.Patient {
     resumedAt = loop.now();
   }
 
-  /** Describes its last output: an unfinished line on STDOUT, and the last lines of STDERR. */
-  @Override
-  public String lastWords() {
+  /** Describes an unfinished line on its STDOUT; empty if there is none. */
+  String lastWords() {
     String unfinished = MalformedLines.quoted(stdout.unfinished());
-    String hint =
-        unfinished.isEmpty()
-            ? ""
-            : "Its STDOUT ends in a line without a newline: "
-                + unfinished
-                + "\nEvery message must end with a newline.";
-    return Phrases.sentences(hint, process.lastWords());
+    return unfinished.isEmpty()
+        ? ""
+        : "Its STDOUT ends in a line without a newline: "
+            + unfinished
+            + "\nEvery message must end with a newline.";
   }
 
   /** Returns a finding if the process has exited without the workbench causing it. */

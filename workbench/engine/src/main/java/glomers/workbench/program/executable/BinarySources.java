@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Scanner;
@@ -32,31 +33,16 @@ final class BinarySources {
       return (ProgramFile.contains(binary, GO_RUNTIME) ? ofGo(binary) : ofCargo(binary))
           .filter(name -> name.startsWith("/") && !name.matches(".*(/vendor|@v\\d+\\.[^/]*)/.*"))
           .map(name -> Path.of(name).normalize())
-          .filter(UserProject::isPlainFile)
+          // A symbolic link could point to a private file.
+          .filter(
+              file ->
+                  Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(file))
           .distinct()
           .sorted()
           .toList();
     } catch (IOException | InvalidPathException e) {
       return List.of(); // the recorded paths can't be read, so the sources are unknown
     }
-  }
-
-  /**
-   * Whether a binary with these recorded sources may depend on a file. Go records only the files
-   * whose code it kept, so the other files of the packages in use count, too, unless they are other
-   * programs.
-   */
-  static boolean mayUse(List<Path> recorded, Path file) {
-    String imported = "/" + file.getParent().getFileName() + "\"";
-    return recorded.contains(file)
-        || (file.toString().endsWith(".go")
-            && !ProgramSources.isTest(file)
-            && !ProgramFile.contains(file, "\nfunc main(")
-            && recorded.stream()
-                .anyMatch(
-                    used ->
-                        used.getParent().equals(file.getParent())
-                            || ProgramFile.contains(used, imported)));
   }
 
   /** Extracts the NUL-delimited source paths from a Go binary, excluding the standard library. */

@@ -1,27 +1,25 @@
 package glomers.workbench.program.executable;
 
 import glomers.workbench.program.RepeatCommand;
-import glomers.workbench.program.language.Languages;
-import glomers.workbench.program.language.Trait.Interpreter;
+import glomers.workbench.text.Printable;
 import glomers.workbench.text.TextFile;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Checks whether a file can be started as a program, without starting it. Thread-safe. */
 public final class ProgramFile {
   /** The bytes that some editors write at the beginning of a text in UTF-8. */
   private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
 
-  /** Enough bytes for a licence in comments. */
-  private static final int MOST_BEFORE_INTERPRETER = 4096;
+  private static final String SHELLS = "(a|ba|da|fi|m?k|pw|t?c|ya|z)?sh";
+
+  /** The header of every executable format has a zero among this many bytes. */
+  private static final int HEADER_BYTES = 64;
 
   private ProgramFile() {}
 
@@ -54,12 +52,7 @@ public final class ProgramFile {
     if (!Files.isExecutable(program)) {
       return Optional.of(program + " is not executable: run chmod +x on it");
     }
-    return CompiledProgram.problem(
-            CompiledProgram.header(program),
-            System.getProperty("os.name"),
-            System.getProperty("os.arch"))
-        .or(() -> interpreterProblem(TextFile.firstLine(program)))
-        .map(problem -> program + ": " + problem);
+    return firstLineProblem(TextFile.firstLine(program)).map(problem -> program + ": " + problem);
   }
 
   /**
@@ -70,23 +63,25 @@ public final class ProgramFile {
   public static boolean namesNoInterpreter(Path program) {
     String line = TextFile.firstLine(program);
     return Files.isReadable(program)
-        && isText(line)
+        && !isCompiled(program)
         && !line.startsWith("#!")
         && !line.startsWith("//");
   }
 
-  /** Whether such a file has a {@code #!} after blanks, empty lines or comments. */
-  public static boolean namesInterpreterTooLate(Path program) {
-    return TextFile.beginning(program, MOST_BEFORE_INTERPRETER)
-        .lines()
-        .map(String::strip)
-        .takeWhile(line -> line.isEmpty() || line.startsWith("#"))
-        .anyMatch(line -> line.matches("#! */.*"));
+  /** Whether a shell runs a file, because its first line names one, or names no interpreter. */
+  public static boolean isShellScript(Path program) {
+    return namesNoInterpreter(program) || names(TextFile.firstLine(program), SHELLS);
+  }
+
+  /** Whether a script's first line names any version of an interpreter, given as a pattern. */
+  static boolean names(String firstLine, String interpreter) {
+    return firstLine.matches("(?s)(#!|//)(.*[\\s/])?" + interpreter + "[\\d.]*(\\s.*)?");
   }
 
   /** Whether a file is a program that a compiler made, and no script. */
   public static boolean isCompiled(Path program) {
-    return CompiledProgram.is(CompiledProgram.header(program));
+    String header = TextFile.beginning(program, HEADER_BYTES);
+    return !header.startsWith("#!") && header.indexOf('\0') >= 0;
   }
 
   /** Whether a compiled program contains ThreadSanitizer, as those of {@code go build -race} do. */
@@ -114,81 +109,37 @@ public final class ProgramFile {
 
   /** Source code that must be compiled, unless its first line says how to run it. */
   private static Optional<String> sourceProblem(Path program) {
-    return Languages.ALL.stream()
-        .filter(language -> language.isSource(program))
-        .filter(language -> language.get(Interpreter.class).isEmpty())
-        .filter(language -> !TextFile.firstLine(program).matches("#!.*|//+usr/.*"))
-        .findFirst()
+    return Language.of(program)
+        .filter(language -> !language.hasInterpreter())
+        .filter(language -> !TextFile.firstLine(program).matches("(?s)#!.*|//+usr/.*"))
         .map(
             language ->
                 "%s is %s source code: compile it, and pass the executable instead"
                     .formatted(program, language));
   }
 
-  /** Describes why a command could not be started. */
+  /**
+   * Describes why a command could not be started. If a script's interpreter is missing, the system
+   * reports that as a missing file, so the script's first line is quoted.
+   */
   public static String whyNotStartable(List<String> command, IOException e) {
-    return problem(Path.of(command.get(0)))
-        .orElse(command.get(0) + " can't be started: " + e.getMessage());
+    Path program = Path.of(command.get(0));
+    String line = Printable.text(TextFile.firstLine(program), Integer.MAX_VALUE);
+    String advice =
+        line.startsWith("#!") ? ". Check the interpreter on its first line: " + line : "";
+    return problem(program).orElse(program + " can't be started: " + e.getMessage() + advice);
   }
 
-  private static Optional<String> interpreterProblem(String firstLine) {
+  private static Optional<String> firstLineProblem(String firstLine) {
     if (firstLine.startsWith(BYTE_ORDER_MARK + "#!")) {
       return Optional.of(
           "it begins with a byte order mark, which hides the #! on its first line. Save it without"
               + " the mark");
     }
-    if (!firstLine.startsWith("#!")) {
-      return Optional.empty();
-    }
-    if (firstLine.endsWith("\r")) {
+    if (firstLine.startsWith("#!") && firstLine.endsWith("\r")) {
       return Optional.of(
           "its first line has a Windows line ending (CRLF). Save it with Unix line endings (LF)");
     }
-    // The line has one character per byte, but paths are in UTF-8.
-    String line =
-        new String(firstLine.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-    List<String> words =
-        Stream.of(line.substring(2).split("\\s+")).filter(w -> !w.isEmpty()).toList();
-    if (words.isEmpty()) {
-      return Optional.of("its first line names no interpreter after #!");
-    }
-    if (!isProgram(words.get(0))) {
-      return Optional.of(
-          "its first line names an interpreter that is missing or not executable: "
-              + visible(words.get(0)));
-    }
-    boolean byPath = words.get(0).endsWith("/env") && words.size() > 1;
-    if (byPath && words.get(1).matches("[^-=][^=]*") && !isOnPath(words.get(1))) {
-      return Optional.of(
-          "its first line names an interpreter that is not on the PATH: " + visible(words.get(1)));
-    }
     return Optional.empty();
-  }
-
-  /** Marks characters such as a no-break space, which make a wrong name look right. */
-  private static String visible(String name) {
-    return name.replaceAll("[\\p{Z}\\p{Cf}]", "<invisible character>");
-  }
-
-  /** Whether a line is from a script, and not from a compiled program. */
-  private static boolean isText(String line) {
-    return line.chars()
-        .allMatch(next -> (next >= ' ' && next != 0x7f) || next == '\t' || next == '\r');
-  }
-
-  private static boolean isOnPath(String name) {
-    if (name.contains("/")) {
-      return isProgram(name);
-    }
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-        .anyMatch(directory -> isProgram(directory + "/" + name));
-  }
-
-  private static boolean isProgram(String name) {
-    try {
-      return Files.isRegularFile(Path.of(name)) && Files.isExecutable(Path.of(name));
-    } catch (InvalidPathException e) {
-      return false;
-    }
   }
 }

@@ -113,10 +113,10 @@ class ProcessNodeTest {
   }
 
   @Test
-  void a_death_after_much_output_on_stderr_is_reported_with_its_last_lines() throws Exception {
+  void a_death_after_much_output_on_stderr_is_reported_once_its_log_is_complete() throws Exception {
     run("yes 'a line of the log' | head -c 2000000 >&2; echo >&2; echo the reason >&2; exit 3", 1);
     assertThat(failures).singleElement().asString().startsWith("node-died: n0 died: exit status 3");
-    assertThat(failures.get(0)).endsWith("\n  the reason").hasSizeLessThan(500);
+    assertThat(process.log()).content().endsWith("\nthe reason\n");
   }
 
   @Test

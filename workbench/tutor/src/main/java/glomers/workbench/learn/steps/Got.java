@@ -7,9 +7,8 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.program.SourceLines;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.program.executable.BuiltFile;
+import glomers.workbench.program.executable.ProgramCode;
 import glomers.workbench.run.Outcome;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -103,12 +102,12 @@ public record Got(
         .min(Comparator.comparing(LoggedException::kind).thenComparing(thrown -> !thrown.ended()));
   }
 
-  /** Reads the source, preferring files recorded by the build, as others may be unrelated. */
+  /** Reads the source that is certainly the program's. */
   static SourceLines sourceOf(SystemUnderTest program) {
-    List<Path> recorded =
-        program.origin() instanceof SystemUnderTest.Executable file
-            ? BuiltFile.of(file.executable()).map(BuiltFile::recordedSources).orElse(List.of())
-            : List.of();
-    return recorded.isEmpty() ? SourceLines.of(program) : SourceLines.read(recorded);
+    return program
+        .origin()
+        .project()
+        .map(SourceLines::of)
+        .orElseGet(() -> SourceLines.read(ProgramCode.of(program.executable()).files()));
   }
 }

@@ -1,8 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Trait;
+import glomers.workbench.program.executable.Language;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +56,7 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
   public String taskFor(Optional<Path> file) {
     String concurrencyNote =
         file.flatMap(Language::of)
-            .flatMap(language -> language.advice(Trait.Topic.CONCURRENCY))
+            .flatMap(Language::concurrency)
             .map(text -> ", and " + text)
             .orElse("");
     return task.replace("%s", concurrencyNote);

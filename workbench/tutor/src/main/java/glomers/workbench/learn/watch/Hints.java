@@ -6,8 +6,7 @@ import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
-import glomers.workbench.program.language.Language;
-import glomers.workbench.program.language.Languages;
+import glomers.workbench.program.executable.Language;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +51,7 @@ public record Hints(String topic, List<String> texts) {
               .orElse(about);
     }
     Optional<Language> language = file.flatMap(Language::of);
-    boolean java = language.filter(Languages.JAVA::equals).isPresent();
+    boolean java = language.filter(Language.JAVA::equals).isPresent();
     return about.id().equals(failed.step().id())
         ? withChapter(about.id(), failed.guide().hintsFor(java), about)
         : of(about, java);

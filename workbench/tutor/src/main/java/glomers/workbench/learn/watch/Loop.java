@@ -79,8 +79,8 @@ public final class Loop {
    */
   public End run(boolean immediate) throws IOException, InterruptedException {
     this.immediate = immediate;
-    SaveWatch watch = new SaveWatch(climb.source()::watched);
-    SaveWatch sources = new SaveWatch(climb.source()::sources);
+    SaveWatch watch = new SaveWatch(climb.source()::watched, climb.source()::isChangedByBuild);
+    SaveWatch sources = new SaveWatch(climb.source()::sources, climb.source()::isChangedByBuild);
     watched = watch.words();
     try {
       restart(Optional.empty());
@@ -105,7 +105,7 @@ public final class Loop {
   private void checkSaves(SaveWatch watch, SaveWatch sources) throws IOException {
     boolean isEdited = sources.saved();
     if (watch.saved()) {
-      // A build may reveal other files to watch. Then name them, and claim no save.
+      // If a file was added or deleted, name the files again, and claim no save.
       boolean hasSameFiles = watched.equals(watch.words());
       watched = watch.words();
       restart(hasSameFiles ? Optional.of(watch.newestMillis()) : Optional.empty());
@@ -127,8 +127,7 @@ public final class Loop {
     if (climb.source().watched().isEmpty()) {
       out.println("No files are being watched. Press r to run the steps again.");
     } else if (!isGreen()) {
-      String next = climb.source().isBuiltHere() ? "Edit and save" : "Edit and rebuild";
-      out.println(next + " your program to run the steps again.");
+      out.println(Lines.wrapped(climb.source().howToRerun()));
     }
     out.println(keysLine());
     keys.addAll(early);

@@ -1,12 +1,16 @@
 package glomers.workbench.learn.watch;
 
+import glomers.workbench.text.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Notices saves: it looks at the times and sizes of a few files, again and again. That works on
@@ -20,6 +24,7 @@ final class SaveWatch {
   private static final int LOOKS_PER_LIST = 20;
 
   private final FileList files;
+  private final Predicate<Path> isIgnored;
   private List<Path> listed;
   private int looks;
   private Map<Path, List<Long>> seen;
@@ -30,7 +35,11 @@ final class SaveWatch {
     List<Path> list() throws IOException;
   }
 
-  SaveWatch(FileList files) throws IOException {
+  /**
+   * @param isIgnored whether the latest change to a file does not count as a save
+   */
+  SaveWatch(FileList files, Predicate<Path> isIgnored) throws IOException {
+    this.isIgnored = isIgnored;
     this.files = files;
     listed = files.list();
     seen = look();
@@ -47,7 +56,10 @@ final class SaveWatch {
     looks = 0;
     listed = files.list();
     Map<Path, List<Long>> now = look();
-    boolean changed = !now.equals(seen);
+    boolean changed =
+        Stream.concat(now.keySet().stream(), seen.keySet().stream())
+            .anyMatch(
+                file -> !Objects.equals(now.get(file), seen.get(file)) && !isIgnored.test(file));
     seen = now;
     return changed;
   }
@@ -64,7 +76,7 @@ final class SaveWatch {
     Path directory =
         files.stream()
             .map(Path::getParent)
-            .reduce(SaveWatch::common)
+            .reduce(Directories::common)
             .orElse(Path.of("").toAbsolutePath());
     String names =
         files.stream()
@@ -77,11 +89,6 @@ final class SaveWatch {
             files.isEmpty() ? "nothing" : names,
             more > 0 ? " and " + more + " more" : "",
             directory);
-  }
-
-  /** The directory that has both. */
-  private static Path common(Path one, Path other) {
-    return other.startsWith(one) ? one : common(one.getParent(), other);
   }
 
   private Map<Path, List<Long>> look() {

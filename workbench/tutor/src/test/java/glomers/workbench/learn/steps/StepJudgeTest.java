@@ -113,7 +113,8 @@ class StepJudgeTest {
                         "Error",
                         Optional.empty(),
                         Optional.empty(),
-                        true))
+                        true,
+                        ""))
             .toList();
     Findings findings = new Findings();
     Analysis.reportExceptions(thrown, findings);

@@ -6,14 +6,19 @@ import glomers.workbench.learn.FixedSource;
 import glomers.workbench.learn.ProgramSubject;
 import glomers.workbench.learn.Source;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.program.executable.BuildCommand;
 import glomers.workbench.run.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SaveWatchTest {
   @TempDir private Path directory;
@@ -22,14 +27,11 @@ class SaveWatchTest {
   void the_files_are_named_by_their_directory_and_many_are_counted() throws Exception {
     Path main = Files.writeString(directory.resolve("main.py"), "#!/usr/bin/env python3\n");
     assertThat(words(main)).isEqualTo("watching main.py in " + directory);
-    Files.createDirectories(directory.resolve("more"));
     for (String name : new String[] {"a", "b", "c", "d", "e", "f"}) {
-      Files.writeString(directory.resolve("more/" + name + ".py"), "");
+      Files.writeString(directory.resolve(name + ".py"), "");
     }
     assertThat(words(main))
-        .isEqualTo(
-            "watching main.py, more/a.py, more/b.py, more/c.py, more/d.py and 2 more in "
-                + directory);
+        .isEqualTo("watching main.py, a.py, b.py, c.py, d.py and 2 more in " + directory);
   }
 
   @Test
@@ -50,7 +52,8 @@ class SaveWatchTest {
             () -> {
               lists.incrementAndGet();
               return List.copyOf(files);
-            });
+            },
+            file -> false);
     files.add(Files.writeString(directory.resolve("b.py"), ""));
     int saves = 0;
     for (int look = 0; look < 40; look++) {
@@ -60,14 +63,41 @@ class SaveWatchTest {
     assertThat(lists).hasValue(3);
   }
 
+  /** Otherwise each build would start the next one. */
+  @ParameterizedTest
+  @ValueSource(strings = {".", "lib", "dist"})
+  void what_the_build_writes_is_not_a_save_but_an_edit_of_the_same_file_is(String output)
+      throws Exception {
+    Path main = Files.writeString(directory.resolve("main.ts"), "");
+    Path script = Files.createDirectories(directory.resolve(output)).normalize().resolve("main.js");
+    Files.writeString(script, "#!/usr/bin/env node\n");
+    String line = "cd %s && echo >> main.js && echo >> values.js".formatted(output);
+    Source source = source(script, Optional.of(new BuildCommand(line, directory)));
+    SaveWatch watch = watch(source);
+    for (Path edited : List.of(main, script)) {
+      source.attempt();
+      assertThat(watch.saved()).isFalse();
+      Files.setLastModifiedTime(edited, FileTime.fromMillis(1000));
+      assertThat(watch.saved()).isTrue();
+    }
+    assertThat(source.file()).contains(main);
+  }
+
   private String words(Path program) throws Exception {
     return watch(program).words();
   }
 
   private SaveWatch watch(Path program) throws Exception {
+    return watch(source(program, Optional.empty()));
+  }
+
+  private Source source(Path program, Optional<BuildCommand> build) {
     SystemUnderTest system = SystemUnderTest.executable("node", program, List.of());
-    Source source =
-        new FixedSource(new ProgramSubject(system, directory, Timeouts.MAELSTROM, List.of()));
-    return new SaveWatch(source::watched);
+    return new FixedSource(
+        new ProgramSubject(system, directory, Timeouts.MAELSTROM, List.of()), build);
+  }
+
+  private static SaveWatch watch(Source source) throws Exception {
+    return new SaveWatch(source::watched, source::isChangedByBuild);
   }
 }

@@ -1,0 +1,79 @@
+package glomers.workbench.diagnosis;
+
+import glomers.workbench.cluster.JavaTrace;
+import glomers.workbench.cluster.LoggedException;
+import glomers.workbench.cluster.LoggedException.Source;
+import glomers.workbench.finding.SourceLocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the exceptions that a process has survived. They are easy to miss: a node whose retry
+ * thread has died looks healthy until a message is lost.
+ */
+public final class DeadThreads {
+  /** Matches the line with which Java, Python or Rust reports the end of a thread or a task. */
+  private static final Pattern HEADING =
+      Pattern.compile(
+          "(?U)Exception in thread \"[^\"]*\" (?:[\\w.$]*[.$])?(?<java>\\w+)(?::.*)?"
+              + "|Exception in thread (?!\").+:"
+              + "|(?<task>future: <Task finished .* exception=.+>)"
+              + "|thread '.*' (?:\\(\\d+\\) )?(?<panic>panicked) at .*");
+
+  private static final int MAX_REPORT_LINES = 100;
+
+  private DeadThreads() {}
+
+  /** Returns the exceptions that ended a thread or a task, and those that our library caught. */
+  public static List<LoggedException> in(Stderr log, String node) {
+    List<String> lines = log.lines();
+    List<LoggedException> all = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher heading = HEADING.matcher(lines.get(i));
+      if (heading.matches()) {
+        all.add(exception(node, heading, lines.subList(i, lines.size())));
+      }
+    }
+    all.addAll(LoggedException.in(lines, node, OptionalLong.empty()));
+    return LoggedException.reconciled(all);
+  }
+
+  /** Only a Java trace is interpreted, as in a simulation. Any other report is quoted. */
+  private static LoggedException exception(String node, Matcher heading, List<String> rest) {
+    OptionalLong time = OptionalLong.empty();
+    String name = heading.group("java");
+    if (name != null) {
+      JavaTrace trace = new JavaTrace(rest.subList(1, rest.size()));
+      Optional<SourceLocation> place = trace.place().or(() -> placeOfAnyCause(trace));
+      return new LoggedException(
+          node, time, Source.THREAD, "", name, place, trace.cause(), true, "");
+    }
+    Source source = heading.group("task") == null ? Source.THREAD : Source.TASK;
+    String what = heading.group("panic") == null ? "an exception" : "a panic";
+    return new LoggedException(
+        node, time, source, "", what, Optional.empty(), Optional.empty(), true, quote(rest));
+  }
+
+  private static Optional<SourceLocation> placeOfAnyCause(JavaTrace trace) {
+    List<String> own =
+        trace.lines().stream().takeWhile(it -> it.matches("\\s.*|Caused by:.*")).toList();
+    return StackFormat.ownLocations(StackFormat.JVM.frames(String.join("\n", own))).stream()
+        .findFirst();
+  }
+
+  /** Quotes a report, which ends with the line after its last indented one. */
+  private static String quote(List<String> rest) {
+    int end = 2;
+    for (int i = 1; i < Math.min(rest.size(), MAX_REPORT_LINES); i++) {
+      if (HEADING.matcher(rest.get(i)).matches()) {
+        break;
+      }
+      end = rest.get(i).startsWith(" ") ? i + 2 : end;
+    }
+    return new Stderr(rest.subList(0, Math.min(rest.size(), end))).quote();
+  }
+}
