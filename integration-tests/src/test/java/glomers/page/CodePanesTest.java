@@ -196,18 +196,22 @@ class CodePanesTest {
   }
 
   @Test
-  void a_script_has_no_diff_and_a_binary_file_no_source() throws Exception {
+  void a_script_has_no_diff_and_a_shell_script_no_code() throws Exception {
     String start = "#!/bin/sh\nexec '" + HOME.resolve("part-3a/node") + "'\n";
-    Executables.make(Files.writeString(directory.resolve("script"), start));
-    Executables.make(Files.writeString(directory.resolve("binary"), start + "\0"));
+    Executables.make(Files.writeString(directory.resolve("wrapper"), start));
+    Executables.make(
+        Files.writeString(directory.resolve("script"), "#!/usr/bin/env false\nexit(1)\n"));
     try (Browser page =
-        compare("--bin", "script", "--bin", "binary", "--challenge", "3a", "--time-limit", "0.5")) {
-      assertThat(chosen(page)).containsExactly("script", "3a");
-      assertThat(page.texts(LEFT + ".text")).singleElement().asString().startsWith("exec ");
+        compare(
+            "--bin", "script", "--bin", "wrapper", "--challenge", "3a", "--time-limit", "0.5")) {
+      page.select("pick-left", "script");
+      assertThat(page.texts(LEFT + ".text")).contains("exit(1)");
       assertThat(page.one("#show-differences").isDisplayed()).isFalse();
-      page.select("pick-left", "binary");
+      page.select("pick-left", "wrapper");
       assertThat(page.texts("#code .difference"))
-          .containsExactly("This program's source could not be found, or is too long to show.", "");
+          .first()
+          .isEqualTo(
+              "This program is a shell script, which may start any other program, so no code is shown.");
       assertThat(page.count(LEFT + ".line")).isZero();
       assertThat(page.complaints()).isEmpty();
     }

@@ -178,9 +178,9 @@ class AnalyzeCommandTest {
       quoteCharacter = '`',
       textBlock =
           """
-          clojure.lang.ExceptionInfo: Node n2 crashed with exit status 1. Before crashing, it wrote to STDOUT:~~hello~~And to STDERR:~~starting~panic: no map~~goroutine 1 [running]:~~Full STDERR logs are available in /n2.log~ | n2 crashed with exit status 1: panic: no map
+          clojure.lang.ExceptionInfo: Node n2 crashed with exit status 1. Before crashing, it wrote to STDOUT:~~hello~~And to STDERR:~~starting~panic: no map~~goroutine 1 [running]:~~Full STDERR logs are available in /n2.log~ | n2 crashed with exit status 1. From its STDERR: starting panic: no map goroutine 1 [running]:
           clojure.lang.ExceptionInfo: Node n0 crashed with exit status -1. Before crashing, it wrote to STDOUT:~~~~And to STDERR:~~~~Full STDERR logs are available in /n0.log~ | n0 crashed with exit status -1
-          clojure.lang.ExceptionInfo: Node n0 crashed with exit status 3. Before crashing, it wrote to STDOUT:~~~~And to STDERR:~~one~the last~~Full STDERR logs are available in /n0.log~ | n0 crashed with exit status 3: the last
+          clojure.lang.ExceptionInfo: Node n0 crashed with exit status 3. Before crashing, it wrote to STDOUT:~~~~And to STDERR:~~one~the last~~Full STDERR logs are available in /n0.log~ | n0 crashed with exit status 3. From its STDERR: one the last
           clojure.lang.ExceptionInfo: Expected node n1 to respond to an init message, but node did not respond.~{:type :init-failed} | the test crashed: Expected node n1 to respond to an init message, but node did not respond.
           clojure.lang.ExceptionInfo: Client read timeout~\tat maelstrom.workload.broadcast$fn__1$topology_BANG___2.invoke(broadcast.clj:19) | a node did not answer the topology request within 5 s
           java.io.IOException: Cannot run program "/x": error=13, Permission denied~ at java.lang | the test crashed: Cannot run program "/x": error=13, Permission denied

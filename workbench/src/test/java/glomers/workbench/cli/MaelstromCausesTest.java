@@ -45,7 +45,7 @@ class MaelstromCausesTest {
           no-in-reply-to    | 1 | reply-without-in-reply-to | n0 -> c6 {"type":"broadcast_ok"}
           endless-retry     | 0 | not-quiet      | 853 messages per second until the test ended
           java-exception    | 1 | exception      | n0's RPC callback threw NullPointerException at BroadcastNode.java:85
-          task-dies         | 1 | exception      | n0's task threw TimeoutError at task-dies.py:13
+          task-dies         | 1 | exception      | task-dies.py", line 13, in rpc
           go-hello-race     | 1 | invalid-dest   | n16, which Maelstrom had not started yet: n1 -> n16 {"type":"hello"}. Wait for the topology message before sending to other nodes
           body-as-text      | 1 | malformed-line | n0's STDOUT encodes the message or its body as a JSON string instead of an object
           go-crash          | 1 | node-died      | fatal error: concurrent map writes

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code analyze} quotes the log of a node that went silent, if it ends with an error. */
+/** {@code analyze} quotes the log of a node that went silent, if it has an error. */
 @Tag("golden")
 class QuotedLogsTest {
   private static final String PANIC =
@@ -31,7 +31,7 @@ class QuotedLogsTest {
     unpack(store);
     CommandLineRun run = analyze("--strict");
     assertThat(run.out())
-        .containsSubsequence("  unfinished", "The log of n0 ends with an error:\n", error, place)
+        .containsSubsequence("  unfinished", "From the STDERR of n0:\n", error, place)
         .doesNotContain("crashed");
     assertThat(run.status()).isEqualTo(2);
   }
@@ -67,7 +67,7 @@ class QuotedLogsTest {
   }
 
   @Test
-  void nodes_with_the_error_of_the_crashed_node_share_its_quote() throws Exception {
+  void after_a_crash_other_nodes_with_errors_are_only_named() throws Exception {
     unpack("go-no-handler");
     assertGolden("shared-quote", analyze().out());
     Files.delete(run().resolve("net-journal/0.fressian"));
@@ -75,12 +75,12 @@ class QuotedLogsTest {
   }
 
   @Test
-  void only_the_same_error_at_the_same_line_shares_a_quote() throws Exception {
+  void only_the_first_log_with_an_error_is_quoted() throws Exception {
     unpack("sigint");
     Files.writeString(run().resolve("node-logs/n0.log"), "I have a plan\n" + PANIC.formatted(1, 7));
     Files.writeString(run().resolve("node-logs/n1.log"), PANIC.formatted(1, 8));
     Files.writeString(run().resolve("node-logs/n2.log"), PANIC.formatted(25, 7));
-    assertGolden("same-line", analyze().out());
+    assertGolden("first-log", analyze().out());
   }
 
   @Test

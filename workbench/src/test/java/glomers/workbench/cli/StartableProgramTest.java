@@ -35,8 +35,7 @@ class StartableProgramTest {
     Scripts.executable(directory.resolve("python"), "values = []\nprint(values)\n");
     CommandLineRun run = test("python");
     assertThat(run.out())
-        .contains(
-            "node-died", "does not begin with #!, so it was run as a shell script. For Python,");
+        .contains("node-died", "does not begin with #!, so it was run as a shell script.");
     assertThat(run.status()).isEqualTo(1);
   }
 

@@ -25,13 +25,10 @@ class UnstartableProgramTest {
     Files.createDirectory(directory.resolve("folder"));
     Files.writeString(directory.resolve("plain"), "#!/bin/sh\n");
     script("windows", "#!/bin/sh\r\n");
-    script("nothing", "#!\n");
     script("gone", "#!/no/such/interpreter -u\n");
     script("unknown", "#!/usr/bin/env no-such-interpreter\n");
     script("marked", "\ufeff#!/bin/sh\n");
     script("accented", "#!/no/such/café/sh\n");
-    script("wide", "#!/usr/bin/env sh\u3000\n");
-    script("pasted", "#!/usr/bin/env\u00a0sh\n");
     script("nested", "#!" + directory.resolve("gone") + "\n");
   }
 
@@ -42,13 +39,8 @@ class UnstartableProgramTest {
     "plain, is not executable: run chmod +x on it",
     "windows, its first line has a Windows line ending",
     "marked, it begins with a byte order mark",
-    "nothing, its first line names no interpreter",
-    "gone, its first line names an interpreter that is missing or not executable:"
-        + " /no/such/interpreter",
+    "gone, Check the interpreter on its first line: #!/no/such/interpreter -u",
     "accented, /no/such/café/sh",
-    "unknown, its first line names an interpreter that is not on the PATH: no-such-interpreter",
-    "wide, not on the PATH: sh<invisible character>",
-    "pasted, /usr/bin/env<invisible character>sh",
     "nested, can't be started: "
   })
   void it_is_refused_in_a_line_that_says_why_and_nothing_is_stored(String file, String why)
@@ -60,10 +52,17 @@ class UnstartableProgramTest {
   @ParameterizedTest
   @ValueSource(strings = {"compare", "learn --once", "bench", "maelstrom"})
   void every_command_refuses_it_at_once(String command) throws Exception {
-    assertRefused(command, "gone", "an interpreter that is missing or not executable");
     assertRefused(command, "plain", "is not executable");
     assertRefused(command, "windows", "its first line has a Windows line ending");
     assertThat(tests()).isEmpty();
+  }
+
+  @Test
+  void an_interpreter_that_is_not_on_the_path_is_named_by_the_log() throws Exception {
+    CommandLineRun run = CommandLineRun.of(directory, "test", "--bin", "unknown");
+    assertThat(run.out())
+        .containsSubsequence("node-died", "From its STDERR:", "no-such-interpreter");
+    assertThat(run.status()).isOne();
   }
 
   @Test

@@ -14,8 +14,8 @@ public final class LastWords {
 
   private static final Predicate<String> LACKS_FILE =
       Pattern.compile(
-              "(?i)no such file|(FileNotFound|NoSuchFile)Exception|/\\S*: not found|can't cd"
-                  + "|cannot find (main )?module|unable to access jarfile|could not find `Cargo"
+              "(?im)^(?!.*env: ).*no such file|(FileNotFound|NoSuchFile)Exception|/\\S*: not found|can't cd"
+                  + "|cannot find (main )?module|unable to access jarfile (?!/)|could not find `Cargo"
                   + "|go\\.mod file not found|no Go files in")
           .asPredicate();
 

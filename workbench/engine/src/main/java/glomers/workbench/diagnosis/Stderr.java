@@ -61,9 +61,10 @@ public record Stderr(List<String> lines) {
     }
   }
 
-  /** Whether a line looks like the beginning of an error. */
+  /** Whether the log seems to have an error, apart from Python's reports of Ctrl-C. */
   public boolean hasError() {
-    return lines.stream().anyMatch(IS_ERROR);
+    long interrupts = lines.stream().filter(line -> line.startsWith("KeyboardInterrupt")).count();
+    return lines.stream().filter(IS_ERROR).count() > interrupts;
   }
 
   /** Returns the lines from the first one that matches; none if no line does. */

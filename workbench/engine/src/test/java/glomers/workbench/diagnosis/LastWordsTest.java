@@ -103,6 +103,7 @@ class LastWordsTest {
           true  | java.nio.file.NoSuchFileException: config.json
           true  | /home/me/run.sh: 2: exec: bin/node: not found
           false | /home/me/run.sh: 2: python4: not found
+          false | /usr/bin/env: 'python4': No such file or directory
           """)
   void if_a_file_is_missing_the_working_directory_is_named(boolean isNamed, String line) {
     assertThat(describe(line).startsWith("Nodes start in the temporary directory"))

@@ -151,22 +151,24 @@ public final class MaelstromStore {
    * stopped reading its output.
    */
   public String lastErrors(Predicate<String> isSilent) {
-    Optional<String> crashed = crashFinding.flatMap(Finding::node); // its finding quotes its log
-    List<String> nodes =
-        nodesWithLogs.stream()
-            .filter(node -> isSilent.test(node) && !unread().contains(node))
-            .filter(node -> !crashed.equals(Optional.of(node)))
-            .filter(node -> Stderr.end(nodeLog(node)).hasError())
-            .toList();
+    Optional<String> crashed = crashFinding.flatMap(Finding::node);
+    List<String> nodes = new ArrayList<>(nodesWithLogs);
+    nodes.removeIf(
+        node ->
+            !isSilent.test(node)
+                || unread().contains(node)
+                || !Stderr.end(nodeLog(node)).hasError());
     if (nodes.isEmpty()) {
       return "";
     }
-    String others = String.join(", ", nodes.subList(1, nodes.size()));
-    return "\nFrom the STDERR of %s:%s%s"
-        .formatted(
-            nodes.get(0),
-            Stderr.end(nodeLog(nodes.get(0))).quote(),
-            others.isEmpty() ? "" : "\nOther nodes with an error in their logs: " + others);
+    String quoted = crashed.orElse(nodes.get(0)); // the finding about a crash has its own quotation
+    nodes.remove(quoted);
+    return (crashed.isPresent()
+            ? ""
+            : "\nFrom the STDERR of " + quoted + ":" + Stderr.end(nodeLog(quoted)).quote())
+        + (nodes.isEmpty()
+            ? ""
+            : "\nOther nodes with an error in their logs: " + String.join(", ", nodes));
   }
 
   List<LoggedException> exceptions() {

@@ -132,11 +132,11 @@ class MistakesTest {
           """
           fails when it starts        | init      | no_such_module
           ends no line                | init      | without a newline
-          does not flush              | init      | in a buffer that it did not flush
+          does not flush              | init      | replies, and flushes STDOUT
           answers late                | stores    | It replied eventually, so it may just be slow
           exits                       | stores    | n0 died: exit status 0
           fails                       | stores    | KeyError
-          loses its thread            | stores    | thread threw RuntimeError (dictionary changed
+          loses its thread            | stores    | RuntimeError: dictionary changed
           joins no parts              | lines     | JSONDecodeError
           skips broken parts          | lines     | keep reading until a newline arrives
           notes another peer's answer | partition | n4

@@ -69,7 +69,7 @@ public record ProgramCode(Path executable, List<Path> files) {
   public List<Path> newer() {
     long built = executable.toFile().lastModified();
     return files.stream()
-        .filter(file -> built > 0 && file.toFile().lastModified() > built)
+        .filter(file -> executable.toFile().exists() && file.toFile().lastModified() > built)
         .toList();
   }
 

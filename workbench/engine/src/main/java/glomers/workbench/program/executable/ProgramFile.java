@@ -124,7 +124,8 @@ public final class ProgramFile {
    */
   public static String whyNotStartable(List<String> command, IOException e) {
     Path program = Path.of(command.get(0));
-    String line = Printable.text(TextFile.firstLine(program), Integer.MAX_VALUE);
+    byte[] first = TextFile.firstLine(program).getBytes(StandardCharsets.ISO_8859_1);
+    String line = Printable.text(first, first.length);
     String advice =
         line.startsWith("#!") ? ". Check the interpreter on its first line: " + line : "";
     return problem(program).orElse(program + " can't be started: " + e.getMessage() + advice);

@@ -408,6 +408,13 @@ class LoopTest {
     }
 
     @Override
+    public String howToRerun() {
+      return sources.contains(path)
+          ? Source.super.howToRerun()
+          : "Edit and rebuild your program to run it.";
+    }
+
+    @Override
     public Optional<String> remark() {
       return sources.contains(path)
           ? Optional.empty()
