@@ -207,7 +207,8 @@ class AnalyzeCommandTest {
     CommandLineRun json = CommandLineRun.of(directory, "analyze", ".", "--json");
     JsonNode results = new JsonMapper().readTree(json.out());
     assertThat(results.path("valid?").asBoolean(true)).isFalse();
-    assertThat(results.at("/findings/0/message").asString()).endsWith(reason);
+    assertThat(results.at("/findings/0/message").asString().replaceAll("\\s+", " "))
+        .endsWith(reason);
   }
 
   @Test

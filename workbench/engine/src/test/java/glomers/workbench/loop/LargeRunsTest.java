@@ -30,7 +30,7 @@ class LargeRunsTest {
   /** Returns true once a thread has ended, and false once it waits. */
   private static boolean ends(Thread thread) {
     while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
     return !thread.isAlive();
   }
