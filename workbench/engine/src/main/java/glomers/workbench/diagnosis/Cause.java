@@ -34,15 +34,15 @@ record Cause(Kind kind, String sentence, Form form, long delayNanos) {
     IDLE
   }
 
-  /**
-   * Puts an observation into words. If the machine was busy, that is all that is said about a
-   * running process.
-   */
+  /** Puts an observation into words. If the machine was busy, a running process gets no advice. */
   static Cause of(Observation observation) {
     Cause cause = infer(observation);
     boolean wasRunning = cause.kind == Kind.SPINNING || cause.kind == Kind.SLOW;
     String busy = "This machine is busy: the node spent most of its time waiting for a processor.";
-    String sentence = wasRunning && observation.wasStarved() ? busy : cause.sentence;
+    String sentence =
+        wasRunning && observation.wasStarved()
+            ? Phrases.sentences(busy, describeLocation(observation))
+            : cause.sentence;
     return new Cause(cause.kind, sentence, cause.form, cause.delayNanos);
   }
 

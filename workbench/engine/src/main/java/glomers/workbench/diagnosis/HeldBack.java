@@ -16,8 +16,11 @@ final class HeldBack {
   private static final String FLUSH = "Flush STDOUT after each message";
 
   private static final String DO_NOT_WAIT =
-      "Handle each line as soon as it arrives, without waiting for more input. Note that select()"
-          + " and poll() do not see lines that are already in the program's input buffer.";
+      "Handle each line as soon as it arrives, without waiting for more input.";
+
+  private static final String IF_FLUSHED =
+      "If your program does that already, check whether it waits for more input before it replies:"
+          + " select() and poll() do not see lines that are already in its input buffer.";
 
   private HeldBack() {}
 
@@ -39,10 +42,13 @@ final class HeldBack {
     Optional<Language> language = ProgramCode.of(program).language();
     if (language.isEmpty()) {
       String rows = Stream.of(Language.values()).map(HeldBack::row).collect(Collectors.joining());
-      return FLUSH + ":" + rows + "\n" + DO_NOT_WAIT;
+      return FLUSH + ":" + rows + "\n" + IF_FLUSHED;
     }
-    Optional<String> flush = language.get().flush().map(call -> FLUSH + ": " + call + ".");
-    return Phrases.sentences(flush.orElse(""), DO_NOT_WAIT);
+    return language
+        .get()
+        .flush()
+        .map(call -> FLUSH + ": " + call + ". " + IF_FLUSHED)
+        .orElse(DO_NOT_WAIT);
   }
 
   private static String row(Language language) {

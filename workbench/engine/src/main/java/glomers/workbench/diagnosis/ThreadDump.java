@@ -71,12 +71,14 @@ final class ThreadDump {
             .flatMap(stack -> summarize(stack).stream())
             .toList();
     // Busy threads keep the others waiting, so prefer them. An idle main thread is often just
-    // waiting for other threads or for input, so it is the last choice.
+    // waiting for other threads or for input, so it is the last choice, unless it wants a lock.
     boolean anyBusy = summaries.stream().anyMatch(ThreadSummary::isBusy);
     boolean anyNonMain = summaries.stream().anyMatch(summary -> !summary.isMain);
     List<ThreadSummary> shown =
         summaries.stream()
-            .filter(summary -> anyBusy ? summary.isBusy : !summary.isMain || !anyNonMain)
+            .filter(
+                summary ->
+                    anyBusy ? summary.isBusy : !summary.isMain || summary.awaitsLock || !anyNonMain)
             .toList();
     // Show one thread that is waiting for a lock, and then the threads that may hold that lock.
     return Stream.concat(

@@ -101,7 +101,8 @@ class CauseTest {
   })
   void a_busy_machine_is_named_but_changes_no_verdict(
       long used, long waited, String fact, boolean isNamed) {
-    Cause cause = Cause.of(seen(used, waited, "RUNNING", fact));
+    Cause cause = Cause.of(seen(used, waited, "RUNNING", fact + " where"));
+    assertThat(cause.sentence().contains("main.go:4")).isEqualTo(used > 50 || isNamed);
     assertThat(cause.sentence().contains("machine is busy")).isEqualTo(isNamed);
     assertThat(cause.sentence().contains("a loop")).isEqualTo(!isNamed);
     assertThat(cause.delayNanos())
@@ -113,7 +114,7 @@ class CauseTest {
       delimiter = '|',
       textBlock =
           """
-          /usr/bin/env python3 | Flush STDOUT after each message: print(..., flush=True). Handle each line
+          /usr/bin/env python3 | Flush STDOUT after each message: print(..., flush=True). If your program does that already
           /usr/bin/env node    | Handle each line as soon as it arrives
           /bin/sh              | Flush STDOUT after each message:~  Go      Flush() on a bufio.Writer~
           """)

@@ -21,6 +21,29 @@ class ThreadDumpTest {
       """;
 
   @Test
+  void a_main_thread_that_waits_for_a_lock_comes_before_a_sleeping_thread() {
+    assertThat(
+            words(
+                """
+                SIGQUIT: quit
+
+                goroutine 1 [sync.Mutex.Lock]:
+                sync.(*Mutex).Lock(...)
+                \t/usr/local/go/src/sync/mutex.go:46
+                main.main()
+                \t/home/me/node.go:30 +0x4b
+
+                goroutine 6 [sleep]:
+                time.Sleep(0x3b9aca00)
+                \t/usr/local/go/src/runtime/time.go:195 +0x125
+                main.tick()
+                \t/home/me/node.go:44 +0x1d
+                """))
+        .isEqualTo(
+            "is waiting at node.go:30, in Mutex.Lock. Another thread is waiting at node.go:44, in time.Sleep");
+  }
+
+  @Test
   void a_handler_in_go_waits_for_an_answer() {
     assertThat(
             words(

@@ -11,6 +11,6 @@ public final class ThrownText {
   public static String of(LoggedException thrown) {
     long time = thrown.time().orElse(0);
     String when = time < 0 ? "During start-up, " : "At " + seconds(time) + ", ";
-    return thrown.withQuote((thrown.time().isPresent() ? when : "") + thrown.words() + ".");
+    return (thrown.time().isPresent() ? when : "") + thrown.words() + ".";
   }
 }

@@ -57,7 +57,7 @@ public record Got(
   static Got of(Finding failure, Outcome outcome, Subject subject) {
     List<Got> parts = new ArrayList<>();
     primaryException(outcome)
-        .ifPresent(it -> parts.add(new Got(ThrownText.of(it), it.locations())));
+        .ifPresent(it -> parts.add(new Got(it.withQuote(ThrownText.of(it)), it.locations())));
     // Any exception has already been described, so don't repeat it.
     if (!failure.is(FindingKind.EXCEPTION)) {
       parts.add(new Got(failure.message(), failure.locations()));
