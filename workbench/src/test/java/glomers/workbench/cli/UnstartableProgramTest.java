@@ -39,7 +39,7 @@ class UnstartableProgramTest {
     "plain, is not executable: run chmod +x on it",
     "windows, its first line has a Windows line ending",
     "marked, it begins with a byte order mark",
-    "gone, Check the interpreter on its first line: #!/no/such/interpreter -u",
+    "gone, names an interpreter that is missing or not executable: /no/such/interpreter",
     "accented, /no/such/café/sh",
     "nested, can't be started: "
   })
@@ -52,6 +52,7 @@ class UnstartableProgramTest {
   @ParameterizedTest
   @ValueSource(strings = {"compare", "learn --once", "bench", "maelstrom"})
   void every_command_refuses_it_at_once(String command) throws Exception {
+    assertRefused(command, "gone", "an interpreter that is missing or not executable");
     assertRefused(command, "plain", "is not executable");
     assertRefused(command, "windows", "its first line has a Windows line ending");
     assertThat(tests()).isEmpty();

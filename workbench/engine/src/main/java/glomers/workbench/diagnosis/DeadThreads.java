@@ -65,14 +65,16 @@ public final class DeadThreads {
         .findFirst();
   }
 
-  /** Quotes a report, which ends with the line after its last indented one. */
+  /** Quotes a report, which ends with the line after its stack trace, or after its heading. */
   private static String quote(List<String> rest) {
     int end = 2;
     for (int i = 1; i < Math.min(rest.size(), MAX_REPORT_LINES); i++) {
-      if (HEADING.matcher(rest.get(i)).matches()) {
+      String line = rest.get(i);
+      if (HEADING.matcher(line).matches()) {
         break;
       }
-      end = rest.get(i).startsWith(" ") ? i + 2 : end;
+      boolean isCode = line.startsWith("    ") && end == i + 1;
+      end = isCode || line.matches(" +(File \"|[|+]).*") ? i + 2 : end;
     }
     return new Stderr(rest.subList(0, Math.min(rest.size(), end))).quote();
   }

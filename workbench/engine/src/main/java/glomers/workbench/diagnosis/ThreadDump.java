@@ -65,8 +65,9 @@ final class ThreadDump {
    * the output shows no thread stuck in that code.
    */
   static Optional<String> words(Stderr output) {
+    List<String> stacks = output.from(HEADING.asMatchPredicate()).paragraphs();
     List<ThreadSummary> summaries =
-        output.from(HEADING.asMatchPredicate()).paragraphs().stream()
+        stacks.stream()
             .filter(READS_INPUT.asPredicate().negate())
             .flatMap(stack -> summarize(stack).stream())
             .toList();
@@ -80,6 +81,10 @@ final class ThreadDump {
                 summary ->
                     anyBusy ? summary.isBusy : !summary.isMain || summary.awaitsLock || !anyNonMain)
             .toList();
+    // A node that still reads may have forgotten to reply, and its other threads may just be idle.
+    boolean mayBeIdle =
+        stacks.stream().anyMatch(READS_INPUT.asPredicate())
+            && shown.stream().noneMatch(it -> it.isBusy || it.awaitsLock);
     // Show one thread that is waiting for a lock, and then the threads that may hold that lock.
     return Stream.concat(
             shown.stream().filter(ThreadSummary::awaitsLock).limit(1),
@@ -87,7 +92,8 @@ final class ThreadDump {
         .map(ThreadSummary::text)
         .distinct()
         .limit(MAX_THREADS)
-        .reduce((first, next) -> first + ". Another thread " + next);
+        .reduce((first, next) -> first + ". Another thread " + next)
+        .map(text -> mayBeIdle ? "is still reading its STDIN. Another thread " + text : text);
   }
 
   private record ThreadSummary(boolean isMain, boolean isBusy, boolean awaitsLock, String text) {}

@@ -51,7 +51,7 @@ class DeadThreadsTest {
   @ParameterizedTest
   @MethodSource("reports")
   void a_report_is_quoted_without_the_rest_of_the_log(String what, String report) {
-    assertThat(words("ready\n" + report + "stored 7\n"))
+    assertThat(words("ready\n" + report + "stored 7\n    values: 1\n"))
         .containsExactly(
             what + ", and never ran again. From its STDERR:\n" + report.indent(2).stripTrailing());
   }

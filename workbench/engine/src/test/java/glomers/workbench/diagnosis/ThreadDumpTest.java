@@ -102,7 +102,8 @@ class ThreadDumpTest {
                 \tat Node.lambda$main$0(Node.java:5)
                 """
                     .replace("#1 ", "#" + main + " ")))
-        .isEqualTo("is waiting at Node.java:3, in CompletableFuture.join");
+        .isEqualTo(
+            "is still reading its STDIN. Another thread is waiting at Node.java:3, in CompletableFuture.join");
   }
 
   @Test

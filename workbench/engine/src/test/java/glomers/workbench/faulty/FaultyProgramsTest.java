@@ -99,7 +99,9 @@ class FaultyProgramsTest {
     Outcome outcome =
         run(List.of(java, "-XX:+DisplayVMOutputToStderr", file.toString()), LONG_TIMEOUTS);
     assertNamed(
-        outcome, "no-topology-ok", "It is waiting at Stuck.java:3, in CompletableFuture.join.");
+        outcome,
+        "no-topology-ok",
+        "It is still reading its STDIN. Another thread is waiting at Stuck.java:3, in CompletableFuture.join.");
     assertThat(outcome.findings().toString()).doesNotContain("Full thread dump");
   }
 

@@ -11,9 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,21 +23,16 @@ public final class FixedSource implements Source {
       "Nothing was tested, because the build command did not update that file: ";
 
   private final Subject subject;
-  private final Optional<BuildCommand> build;
+  private final Optional<WatchedBuild> build;
   private final boolean isScript; // false if the first build has yet to create the executable
   private volatile Optional<ProgramCode> code;
-
-  /**
-   * When each watched file had been modified at the end of the last build; empty during a build.
-   */
-  private volatile Optional<Map<Path, Long>> afterBuild = Optional.empty();
 
   /**
    * @param build builds the program at each save; empty if somebody else does, or if it needs none
    */
   public FixedSource(Subject subject, Optional<BuildCommand> build) {
     this.subject = subject;
-    this.build = build;
+    this.build = build.map(command -> new WatchedBuild(command, executable().orElseThrow()));
     isScript =
         executable().filter(Files::exists).filter(it -> !ProgramFile.isCompiled(it)).isPresent();
     code = executable().map(ProgramCode::of);
@@ -82,8 +75,9 @@ public final class FixedSource implements Source {
   /** An editor may have changed the first line of a script, or whether it is executable. */
   @Override
   public Attempt attempt() throws IOException {
-    Optional<Long> before = executable().map(FixedSource::modified);
-    Optional<List<String>> failure = build.isPresent() ? build(build.get()) : Optional.empty();
+    Optional<Long> before = executable().map(WatchedBuild::modified);
+    Optional<List<String>> failure =
+        build.isPresent() ? build.get().run(this::watched) : Optional.empty();
     if (failure.isPresent()) {
       return new Attempt.Broken(Status.DOES_NOT_COMPILE, failure.get());
     }
@@ -91,7 +85,7 @@ public final class FixedSource implements Source {
     Optional<String> stale = code.flatMap(ProgramCode::staleness);
     if (build.isPresent()
         && stale.isPresent()
-        && before.equals(executable().map(FixedSource::modified))) {
+        && before.equals(executable().map(WatchedBuild::modified))) {
       return new Attempt.Broken(
           Status.REFUSED, List.of(stale.get() + ".", NOT_REBUILT + build.get().line()));
     }
@@ -101,34 +95,9 @@ public final class FixedSource implements Source {
         .orElseGet(() -> new Attempt.Ready(subject));
   }
 
-  private Optional<List<String>> build(BuildCommand command) throws IOException {
-    afterBuild = Optional.empty();
-    try {
-      return command.run();
-    } finally {
-      afterBuild =
-          Optional.of(
-              watched().stream().collect(Collectors.toMap(file -> file, FixedSource::modified)));
-    }
-  }
-
-  /** Returns when a file was modified; 0 if it does not exist. */
-  private static long modified(Path file) {
-    return file.toFile().lastModified();
-  }
-
-  /** A build may write the executable, and files of its kind in or below its directory. */
   @Override
   public boolean isChangedByBuild(Path file) {
-    if (build.isEmpty()) {
-      return false;
-    }
-    Path own = executable().orElseThrow();
-    boolean mayBeOutput =
-        file.equals(own)
-            || (file.startsWith(own.getParent()) && WatchedFiles.hasExtensionOf(own, file));
-    return mayBeOutput
-        && afterBuild.map(times -> times.getOrDefault(file, 0L) == modified(file)).orElse(true);
+    return build.filter(it -> it.hasWritten(file)).isPresent();
   }
 
   /** A build that makes the file anew makes one that is not executable again. */
@@ -161,7 +130,7 @@ public final class FixedSource implements Source {
     return Stream.concat(
             own.stream()
                 .flatMap(file -> isScript ? WatchedFiles.beside(file).stream() : Stream.of(file)),
-            build.stream().flatMap(command -> WatchedFiles.below(command.directory()).stream()))
+            build.stream().flatMap(it -> it.sources().stream()))
         .distinct()
         .toList();
   }

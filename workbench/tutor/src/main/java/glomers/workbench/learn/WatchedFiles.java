@@ -58,7 +58,7 @@ final class WatchedFiles {
   }
 
   /** Whether a file has the extension of another; false if the other has none. */
-  static boolean hasExtensionOf(Path other, Path file) {
+  private static boolean hasExtensionOf(Path other, Path file) {
     String name = other.getFileName().toString();
     int dot = name.lastIndexOf('.');
     return dot > 0 && file.toString().endsWith(name.substring(dot));

@@ -3,6 +3,7 @@ package glomers.workbench.program.executable;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.text.Printable;
 import glomers.workbench.text.TextFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -118,17 +119,10 @@ public final class ProgramFile {
                     .formatted(program, language));
   }
 
-  /**
-   * Describes why a command could not be started. If a script's interpreter is missing, the system
-   * reports that as a missing file, so the script's first line is quoted.
-   */
+  /** Describes why a command could not be started. */
   public static String whyNotStartable(List<String> command, IOException e) {
-    Path program = Path.of(command.get(0));
-    byte[] first = TextFile.firstLine(program).getBytes(StandardCharsets.ISO_8859_1);
-    String line = Printable.text(first, first.length);
-    String advice =
-        line.startsWith("#!") ? ". Check the interpreter on its first line: " + line : "";
-    return problem(program).orElse(program + " can't be started: " + e.getMessage() + advice);
+    return problem(Path.of(command.get(0)))
+        .orElse(command.get(0) + " can't be started: " + e.getMessage());
   }
 
   private static Optional<String> firstLineProblem(String firstLine) {
@@ -141,6 +135,14 @@ public final class ProgramFile {
       return Optional.of(
           "its first line has a Windows line ending (CRLF). Save it with Unix line endings (LF)");
     }
-    return Optional.empty();
+    // The system would report a missing interpreter as if the script itself were missing.
+    String line =
+        new String(firstLine.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    return Optional.of(line.replaceFirst("#!\\s*(/\\S+).*", "$1"))
+        .filter(interpreter -> line.matches("#!\\s*/.*") && !new File(interpreter).canExecute())
+        .map(
+            it ->
+                "its first line names an interpreter that is missing or not executable: "
+                    + Printable.text(it, it.length()));
   }
 }

@@ -65,7 +65,7 @@ final class ClimbPage {
   void showBroken(List<String> lines) throws IOException {
     Map<String, Object> data = data(List.of());
     data.put("broken", lines);
-    data.put("source", SourceExcerpt.of(lines, source.sources()));
+    data.put("source", SourceExcerpt.of(lines, source.runningSources()));
     write(data);
   }
 

@@ -71,7 +71,7 @@ class SaveWatchTest {
     Path main = Files.writeString(directory.resolve("main.ts"), "");
     Path script = Files.createDirectories(directory.resolve(output)).normalize().resolve("main.js");
     Files.writeString(script, "#!/usr/bin/env node\n");
-    String line = "cd %s && echo >> main.js && echo >> values.js".formatted(output);
+    String line = "cd %s && echo >> main.js && echo > values.js".formatted(output);
     Source source = source(script, Optional.of(new BuildCommand(line, directory)));
     SaveWatch watch = watch(source);
     for (Path edited : List.of(main, script)) {
@@ -81,6 +81,17 @@ class SaveWatchTest {
       assertThat(watch.saved()).isTrue();
     }
     assertThat(source.file()).contains(main);
+  }
+
+  @Test
+  void a_source_that_gets_new_contents_during_a_build_is_a_save() throws Exception {
+    Path script = Files.writeString(directory.resolve("node.py"), "#!/usr/bin/env python3\n");
+    Files.writeString(directory.resolve("values.py"), "");
+    Source source =
+        source(script, Optional.of(new BuildCommand("echo edited > values.py", directory)));
+    SaveWatch watch = watch(source);
+    source.attempt();
+    assertThat(watch.saved()).isTrue();
   }
 
   private String words(Path program) throws Exception {
