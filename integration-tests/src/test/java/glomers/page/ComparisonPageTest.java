@@ -3,8 +3,6 @@ package glomers.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
-import glomers.acceptance.Executables;
-import glomers.docs.Shell;
 import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +10,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -343,21 +339,18 @@ class ComparisonPageTest {
     Files.writeString(
         own,
         Files.readString(MULTI).replace("MultiNodeBroadcast", "Mine").replaceFirst("}\n$", main));
-    String classes = directory.resolve("mine/classes").toString();
-    String path = Shell.classPath(Optional.of(Path.of(classes)));
-    assertThat(
-            ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-cp", path, "-d", classes, own.toString()))
-        .isZero();
-    Path options = Files.writeString(directory.resolve("options"), "-cp \"" + path + "\"");
-    Path node = directory.resolve("mine/node");
-    String script =
-        "#!/bin/sh\nexec '%s/bin/java' '@%s' glomers.part3b.Mine\n"
-            .formatted(System.getProperty("java.home"), options);
-    Files.writeString(node, script);
-    Executables.make(node);
+    String project = directory.resolve("mine").toString();
     CommandRun run =
-        run("--bin", node.toString(), "--node-count", "2", "--time-limit", "2", "--rate", "20");
+        run(
+            "--program",
+            project,
+            "--real",
+            "--node-count",
+            "2",
+            "--time-limit",
+            "2",
+            "--rate",
+            "20");
     try (Browser page = Browser.open(page())) {
       assertThat(page.texts(".scoreboard tbody th")).as(run.output()).hasSize(5).startsWith("mine");
       page.one("#show-asides").click();
