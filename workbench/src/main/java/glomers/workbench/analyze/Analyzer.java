@@ -113,14 +113,15 @@ final class Analyzer {
     Optional<MaelstromStore.Failure> failure = store.failure(!history.isEmpty());
     String quotes = has(findings, FindingKind.NO_ANSWER) ? "" : errors;
     failure.ifPresent(it -> findings.add(new Finding(FindingKind.UNFINISHED, it.text() + quotes)));
-    missingResults().ifPresent(findings::add);
+    Optional<Finding> missingResults = missingResults();
+    missingResults.ifPresent(findings::add);
     List<Finding> storedFindings = stored.map(StoredResults::findings).orElse(List.of());
     // Kinds may share a stored identifier, so the new findings are judged before they are replaced.
     Optional<Finding> objection =
         objection(Stream.concat(storedFindings.stream(), findings.stream()).toList(), silent);
     findings.removeIf(finding -> has(storedFindings, finding.what()));
     findings.addAll(0, storedFindings);
-    boolean isRefuted = missingResults().isPresent() && objection.isPresent();
+    boolean isRefuted = missingResults.isPresent() && objection.isPresent();
     Verdict verdict = isRefuted ? Verdict.INVALID : verdict(findings, failure, strict);
     return new AnalyzedRun(
         history,

@@ -18,8 +18,8 @@ enum StackFormat {
   SANITIZER(
       "#\\d+ (?<function>.+?) (?<file>[^ :\\n]+):(?<line>\\d+)\\b.*", "/rustc/| /usr/|<null>");
 
-  private final String frame;
-  private final String library;
+  private final Pattern frame;
+  private final Pattern library;
 
   /**
    * A frame of a stack.
@@ -36,19 +36,18 @@ enum StackFormat {
    * @param library matches a part of a frame that is not in the program's own code
    */
   StackFormat(String frame, String library) {
-    this.frame = "(?mU)^[ \\t]*" + frame + "$";
-    this.library = library;
+    this.frame = Pattern.compile("(?mU)^[ \\t]*" + frame + "$");
+    this.library = Pattern.compile(library);
   }
 
   /** Returns the frames of a stack, innermost first. */
   List<Frame> frames(String stack) {
-    Pattern isLibrary = Pattern.compile(library);
     List<Frame> frames = new ArrayList<>();
-    for (Matcher next = Pattern.compile(frame).matcher(stack); next.find(); ) {
+    for (Matcher next = frame.matcher(stack); next.find(); ) {
       String function = next.group("function").replaceAll("^.*/|[(*)]", "");
       int dot = function.lastIndexOf('.', function.lastIndexOf('.') - 1);
       SourceLocation location = SourceLocation.of(next.group("file"), next.group("line"));
-      boolean isOwn = !isLibrary.matcher(next.group()).find();
+      boolean isOwn = !library.matcher(next.group()).find();
       frames.add(new Frame(function.substring(dot + 1), location, isOwn));
     }
     return frames;

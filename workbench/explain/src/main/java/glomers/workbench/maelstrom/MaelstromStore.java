@@ -161,14 +161,15 @@ public final class MaelstromStore {
     if (nodes.isEmpty()) {
       return "";
     }
-    String quoted = crashed.orElse(nodes.get(0)); // the finding about a crash has its own quotation
-    nodes.remove(quoted);
-    return (crashed.isPresent()
-            ? ""
-            : "\nFrom the STDERR of " + quoted + ":" + Stderr.end(nodeLog(quoted)).quote())
-        + (nodes.isEmpty()
-            ? ""
-            : "\nOther nodes with an error in their logs: " + String.join(", ", nodes));
+    String quote = "";
+    if (crashed.isPresent()) {
+      nodes.remove(crashed.get()); // the finding about the crash has its own quotation
+    } else {
+      String first = nodes.remove(0);
+      quote = "\nFrom the STDERR of " + first + ":" + Stderr.end(nodeLog(first)).quote();
+    }
+    String others = "\nOther nodes with an error in their logs: " + String.join(", ", nodes);
+    return nodes.isEmpty() ? quote : quote + others;
   }
 
   List<LoggedException> exceptions() {

@@ -73,10 +73,7 @@ public record ProgramCode(Path executable, List<Path> files) {
         .toList();
   }
 
-  /**
-   * Returns a warning if the executable may lack the latest edits. Timestamps do not prove this, so
-   * the warning does not affect the verdict.
-   */
+  /** Returns a warning if the executable may lack the latest edits, judging by timestamps. */
   public Optional<String> staleness() {
     return newer().stream()
         .findFirst()

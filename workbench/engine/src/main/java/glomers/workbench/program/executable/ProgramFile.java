@@ -11,11 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Checks whether a file can be started as a program, without starting it. Thread-safe. */
 public final class ProgramFile {
   /** The bytes that some editors write at the beginning of a text in UTF-8. */
   private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
+
+  private static final Pattern INTERPRETER = Pattern.compile("#!\\s*(/\\S+).*");
 
   private static final String SHELLS = "(a|ba|da|fi|m?k|pw|t?c|ya|z)?sh";
 
@@ -138,11 +142,12 @@ public final class ProgramFile {
     // The system would report a missing interpreter as if the script itself were missing.
     String line =
         new String(firstLine.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-    return Optional.of(line.replaceFirst("#!\\s*(/\\S+).*", "$1"))
-        .filter(interpreter -> line.matches("#!\\s*/.*") && !new File(interpreter).canExecute())
-        .map(
-            it ->
-                "its first line names an interpreter that is missing or not executable: "
-                    + Printable.text(it, it.length()));
+    Matcher interpreter = INTERPRETER.matcher(line);
+    if (!interpreter.matches() || new File(interpreter.group(1)).canExecute()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "its first line names an interpreter that is missing or not executable: "
+            + Printable.text(interpreter.group(1), line.length()));
   }
 }
