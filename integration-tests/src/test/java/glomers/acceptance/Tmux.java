@@ -77,8 +77,17 @@ final class Tmux implements AutoCloseable {
     return builder.redirectErrorStream(true).start();
   }
 
+  /**
+   * Kills what still runs in the shell, and then the server. After a mere hangup, a command could
+   * live long enough to write into the directory while the test deletes it.
+   */
   @Override
   public void close() throws IOException {
+    long pid = Long.parseLong(run("display-message", "-p", "#{pane_pid}").strip());
+    ProcessHandle shell = ProcessHandle.of(pid).orElseThrow();
+    List<ProcessHandle> commands = shell.children().toList();
+    shell.descendants().forEach(ProcessHandle::destroyForcibly);
+    commands.forEach(it -> it.onExit().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join());
     run("kill-server");
   }
 }
