@@ -10,6 +10,8 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -34,11 +36,23 @@ public final class RecordMapper {
   private static final String KEYS = ": a map's keys must be strings, numbers or enums";
   private static final String OPAQUE = " is not supported. Use a list, a map or a record";
 
+  /** Tries each class only once, because a search starts a program's nodes many times. */
+  private static final ClassValue<Boolean> PREPARED =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          // Most records can't be read without fields, which is no fault of their type.
+          read(new Unbound("", "{}"), type.asSubclass(Body.class));
+          return true;
+        }
+      };
+
   private RecordMapper() {}
 
   private static JsonMapper mapper() {
     JsonMapper.Builder mapper =
-        JsonMapper.builder()
+        JsonMapper.builder(
+                JsonFactory.builder().recyclerPool(JsonRecyclerPools.threadLocalPool()).build())
             .propertyNamingStrategy(new SnakeCase())
             .addModule(new SimpleModule().setDeserializerModifier(new OpaqueClassCheck()))
             // The fields in JSON are the record's components, not the results of its other methods.
@@ -73,7 +87,7 @@ public final class RecordMapper {
     BodyFormat.require(
         !BodyFormat.OF_STORES.containsKey(BodyFormat.type(type)),
         type.getSimpleName() + " is a key-value store message, so it can't have a handler");
-    read(new Unbound("", "{}"), type); // most records can't be read without fields
+    PREPARED.get(type);
   }
 
   /** Clears Jackson's caches, which keep a finished program's classes and static fields alive. */

@@ -40,6 +40,7 @@ public final class Packet {
   private byte[] json; // the encoded body; null until first used
   private Message message; // the decoded message; null until first used
   private Optional<List<?>> shown = Optional.empty(); // the values, if it answers a read
+  private int size; // of the encoded body, if that is known without encoding it
   private boolean fingerprinted;
   private long fingerprint;
 
@@ -88,7 +89,24 @@ public final class Packet {
         return new Packet(parsed.header, CODEC.encodeBody(whole), whole);
       }
     }
-    return parseWritten(CODEC.encode(whole));
+    return fields.length > RecentBodies.MAX_BYTES
+        ? parseWritten(CODEC.encode(whole))
+        : ofSmall(whole);
+  }
+
+  /** Makes the packet for a small message without parsing it, if a like one was parsed lately. */
+  private static Packet ofSmall(Message whole) {
+    RecentBodies.Parsed like = RecentBodies.like(whole);
+    if (like.body().isEmpty()) {
+      return parseWritten(CODEC.encode(whole));
+    }
+    Packet packet = new Packet(like.headerOf(whole), null, null);
+    // As from a parser, each message has names of its own, which differ if compared by ==.
+    String src = new String(whole.src());
+    String dest = new String(whole.dest());
+    packet.message = new Message(src, dest, whole.msgId(), whole.inReplyTo(), like.body().get());
+    packet.size = like.sizeOf(whole);
+    return packet;
   }
 
   private static Message withFields(Message message, byte[] fields) {
@@ -106,7 +124,7 @@ public final class Packet {
     return parseWritten(AnyValues.line(src, dest, body));
   }
 
-  private static Packet parseWritten(byte[] line) {
+  static Packet parseWritten(byte[] line) {
     try {
       return parse(line);
     } catch (MalformedMessageException e) {
@@ -122,6 +140,10 @@ public final class Packet {
   public static Packet parse(byte[] line) throws MalformedMessageException {
     Envelope envelope = Envelope.parse(line);
     return new Packet(envelope.header(), envelope.body(), null);
+  }
+
+  Envelope.Header header() {
+    return header;
   }
 
   public String src() {
@@ -293,11 +315,11 @@ public final class Packet {
   }
 
   /**
-   * The memory that the encoded body takes, in bytes; 0 if the workbench made the message and has
-   * not encoded it yet.
+   * The memory that the encoded body takes, in bytes; 0 if the body is predefined, and has not been
+   * encoded yet.
    */
   public int heldBytes() {
-    return json == null ? 0 : json.length;
+    return json == null ? size : json.length;
   }
 
   /** The line, without a newline, that delivers this message to a process. */
