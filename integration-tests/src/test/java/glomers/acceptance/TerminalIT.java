@@ -38,7 +38,7 @@ class TerminalIT {
           test 3a --time-limit 600             | running       | Stopped: no verdict.
           compare --real                       | running       | Stopped: no verdict.
           simulate 3c --seeds 10000000         | 0% .* left    | Stopped: no verdict.
-          simulate 3c --exhaustive --values 8  | exhaustively  | glomers: stopped
+          simulate 3c --exhaustive --max-moves 9 | exhaustively | glomers: stopped
           bench 3a                             | round         | glomers: stopped
           simulate 3a --time-limit 86400 --rate 50 | simulating second | Stopped: no verdict.
           """)

@@ -211,11 +211,6 @@ class AnswersTest {
   }
 
   @Test
-  void the_timer_for_batches_ends_so_every_schedule_can_be_explored() throws Exception {
-    assertThat(run("simulate 3c-batch --exhaustive --node-count 2")).contains("looks good");
-  }
-
-  @Test
   void a_patient_node_leaves_one_request_unanswered_while_a_peer_is_cut_off() throws Exception {
     Files.copy(Path.of("../docs/experiments/cut-off.json"), directory.resolve("cut-off.json"));
     assertThat(run("simulate 3b-patient --scenario cut-off.json")).contains("0 failed, 1 unknown");

@@ -2,10 +2,13 @@ package glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.game.Rules;
 import glomers.workbench.play.Opponent;
 import glomers.workbench.play.PlayServer;
+import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.ProgramWord;
 import glomers.workbench.runner.Programs;
+import glomers.workbench.scenario.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,13 +136,43 @@ class PlayPageTest {
     Files.writeString(
         directory.resolve("BroadcastNode.java"),
         source.replace("values.add(value);", "node.log(\"" + markup + "\");"));
-    Opponent own = Opponent.of(new ProgramWord(".", directory).program(), List.of());
+    Opponent own = Opponent.of(new ProgramWord(".", directory).program(), List.of(), Rules.FREE);
     try (PlayServer free = PlayServer.start(Optional.of(own));
         Browser page = Browser.open(free.address() + "?moves=give n0")) {
       assertThat(page.one(".events").getText()).contains(markup);
       assertThat(page.one(".source").getText()).contains(markup);
       assertThat(page.count("#mine")).isZero();
     }
+  }
+
+  @Test
+  void a_player_who_gives_up_is_shown_a_win_or_told_what_was_covered() throws Exception {
+    try (PlayServer free = freeGame("docs/mistakes/3c-three-tries", 2);
+        Browser page = Browser.open(free.address())) {
+      assertThat(page.texts(".lane-names span")).containsExactly("n0", "n1");
+      assertThat(page.texts("button.cut")).containsExactly("cut n0-n1");
+      page.one("#search").click();
+      page.waitUntil("return document.querySelector('#show-found') !== null");
+      assertThat(page.one("#found").getText()).contains("the shortest has 3 moves");
+      AccessibilityTest.assertAccessible(page);
+      page.one("#show-found").click();
+      assertThat(page.one(".ending").getText())
+          .contains("give n0; cut n0-n1; wait long; end", "You win.");
+    }
+    try (PlayServer free = freeGame("3c", 1);
+        Browser page = Browser.open(free.address() + "?moves=give n0;wait long;end")) {
+      page.one("#search").click();
+      page.waitUntil("return document.querySelector('#found').textContent.includes('no win')");
+      assertThat(page.one("#found").getText()).contains("up to 5 moves on 1 node");
+      assertThat(page.count("#show-found")).isZero();
+      assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  private static PlayServer freeGame(String word, int nodes) throws Exception {
+    NamedProgram program = new ProgramWord(word, Programs.HOME).program();
+    return PlayServer.start(
+        Optional.of(Opponent.of(program, List.of(), Rules.free(nodes, Topology.GRID))));
   }
 
   /** Also takes the README's picture, which differs with the machine's fonts. */

@@ -27,6 +27,11 @@ class PlayCommandTest {
           3c,--moves,give n0; drop n0-n1; deliver all,--,--relay,origin   | 0   | flood = false
           docs/mistakes/3b-echo,--moves,give n0; end                      | 2   | This game can't be judged.
           3b,--moves,give n0; fly                                         | 254 | is not a move
+          3b,--node-count,2,--moves,give n0; give n2                      | 0   | this game has only 2 nodes
+          3b-topology,--topology,line,--moves,give n0; drop n0-n1; end    | 1   | n1 and n2 lack it
+          3b-topology,--moves,give n0; drop n0-n1; end                    | 1   | but n1 lacks it
+          3b,--node-count,4                                               | 254 | --node-count must be from 1 to 3
+          --topology,line                                                 | 254 | a puzzle has its own cluster
           --puzzle,8                                                      | 254 | --puzzle must be from 1 to 7
           3b,--puzzle,1                                                   | 254 | either PROGRAM or --puzzle
           docs/nodes/node.py                                              | 254 | The puzzles need no program

@@ -2,6 +2,7 @@ package glomers.play;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.game.Rules;
 import glomers.workbench.play.Opponent;
 import glomers.workbench.play.PlayServer;
 import glomers.workbench.runner.ProgramWord;
@@ -70,7 +71,7 @@ class PlayServerTest {
     String wrong =
         Files.readString(Programs.HOME.resolve("docs/mistakes/3c-three-tries/BroadcastNode.java"));
     Path file = Files.writeString(directory.resolve("BroadcastNode.java"), wrong);
-    Opponent own = Opponent.of(new ProgramWord(".", directory).program(), List.of());
+    Opponent own = Opponent.of(new ProgramWord(".", directory).program(), List.of(), Rules.FREE);
     try (ServedGame game = new ServedGame(PlayServer.start(Optional.of(own)))) {
       String moves = "give n0; cut n0-n1; wait; wait; end";
       Files.writeString(file, wrong.replace("tries < 3", "tries <"));

@@ -5,6 +5,7 @@ import glomers.workbench.runner.NearestWord;
 import glomers.workbench.runner.ProgramWord;
 import glomers.workbench.scenario.Format;
 import glomers.workbench.scenario.Setting;
+import glomers.workbench.scenario.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class ArgumentErrors {
   /** What an argument accepts, by the label of its value in the help. */
   private static final Map<String, String> TAKES =
       Map.ofEntries(
+          Map.entry("SPEC", Settings.TOPOLOGY.format().takes()),
           Map.entry("N", "a whole number, such as 5"),
           Map.entry("N|A..B", "a number of seeds, such as 1000, or a range, such as 5..9"),
           Map.entry("I/N", "a shard, such as 0/4 (the first of four)"),

@@ -1,20 +1,23 @@
 package glomers.workbench.cli;
 
-import glomers.common.node.NodeProgram;
-import glomers.workbench.explore.Bound;
-import glomers.workbench.explore.Exploration;
+import glomers.workbench.game.Bound;
+import glomers.workbench.game.Exploration;
+import glomers.workbench.game.Rules;
+import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UsageException;
+import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Settings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The {@code --exhaustive} flag, and the flags that bound its state space. */
+/** The {@code --exhaustive} flag, and the flags that bound its search. */
 @HelpSection.In(HelpSection.EXHAUSTIVE)
 final class ExhaustiveFlags {
   private static final String EXHAUSTIVE = "--exhaustive";
@@ -25,6 +28,7 @@ final class ExhaustiveFlags {
           "--program",
           "--node-count",
           "--topology",
+          "--challenge",
           "--workload",
           "--json",
           "--store",
@@ -32,7 +36,7 @@ final class ExhaustiveFlags {
           "--open");
 
   private static final Set<String> OWN =
-      Set.of("--values", "--cuts", "--timers", "--early-timers", "--overtaking", "--max-states");
+      Set.of("--values", "--cuts", "--timers", "--max-moves", "--max-states");
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -40,42 +44,38 @@ final class ExhaustiveFlags {
   @Option(
       names = EXHAUSTIVE,
       description =
-          "Try every order of events in a small cluster, by default with 3 nodes. The other flags"
-              + " in this section tune the search.")
+          "Play all short games of the command play, and show a shortest win. Nodes crash only in"
+              + " the challenge crash. The other flags in this section tune the search.")
   private boolean exhaustive;
+
+  @Option(
+      names = "--max-moves",
+      paramLabel = "N",
+      description = "The most moves in a game, not counting end (default: 5).")
+  private int maxMoves = Bound.DEFAULT.maxMoves();
 
   @Option(
       names = "--values",
       paramLabel = "N",
-      description = "How many values to broadcast (default: 2).")
+      description = "The most values in a game (default: 3).")
   private int values = Bound.DEFAULT.values();
 
   @Option(
       names = "--cuts",
       paramLabel = "N",
-      description = "The maximum number of partitions per run (default: 1).")
+      description = "The most cuts and drops in a game (default: no limit).")
   private int cuts = Bound.DEFAULT.cuts();
 
   @Option(
       names = "--timers",
       paramLabel = "N",
-      description =
-          "How many timers may fire during a run (default: 1). Any other timers fire at the end, in"
-              + " order.")
+      description = "The most waits in a game (default: no limit).")
   private int timers = Bound.DEFAULT.timers();
-
-  @Option(names = "--early-timers", description = "Let timers fire while messages are in flight.")
-  private boolean earlyTimers;
-
-  @Option(
-      names = "--overtaking",
-      description = "Let messages on the same link overtake each other.")
-  private boolean overtaking;
 
   @Option(
       names = "--max-states",
       paramLabel = "N",
-      description = "Give up after this many states (default: 50000000).")
+      description = "Give up after this many states (default: 5000000).")
   private long maxStates = Bound.DEFAULT.maxStates();
 
   /** Whether {@code --exhaustive} is given. */
@@ -85,7 +85,7 @@ final class ExhaustiveFlags {
       if (exhaustive && !name.equals(EXHAUSTIVE) && !OWN.contains(name) && !SHARED.contains(name)) {
         throw new UsageException(
             name
-                + " can't be used with --exhaustive, which tries every order of events instead of"
+                + " can't be used with --exhaustive, which plays all short games instead of"
                 + " simulating one run");
       }
       if (!exhaustive && OWN.contains(name)) {
@@ -95,19 +95,36 @@ final class ExhaustiveFlags {
     return exhaustive;
   }
 
-  /** Returns the exploration of a program within the flags' bound. */
-  Exploration exploration(Supplier<NodeProgram> node, List<String> args, ScenarioFlags flags) {
+  /**
+   * Returns the exploration of a program within the flags' bound.
+   *
+   * @param own the program's own challenge, which {@code --challenge} overrides
+   */
+  Exploration exploration(SystemUnderTest system, Optional<String> own, ScenarioFlags flags) {
     Optional<Long> nodes = flags.value(Settings.NODE_COUNT);
-    return Exploration.of(node)
-        .args(args)
-        .nodes(nodes.map(ExhaustiveFlags::clamped).orElse(Bound.DEFAULT.nodes()))
+    Optional<Challenge> challenge =
+        flags.value(Settings.CHALLENGE).or(() -> own.flatMap(Challenge::of));
+    return Exploration.of(Programs.inProcess(system))
+        .args(system.args())
+        .nodes(nodes.map(ExhaustiveFlags::clamped).orElse(Rules.FREE.nodes()))
+        .topology(flags.value(Settings.TOPOLOGY).orElse(Rules.FREE.topology()))
+        .crashes(challenge.equals(Optional.of(Challenge.CRASH)))
+        .maxMoves(maxMoves)
         .values(values)
         .cuts(cuts)
         .timers(timers)
-        .earlyTimers(earlyTimers)
-        .overtaking(overtaking)
-        .maxStates(maxStates)
-        .topology(flags.value(Settings.TOPOLOGY).orElse(Bound.DEFAULT.topology()));
+        .maxStates(maxStates);
+  }
+
+  /** Returns the given flags that decide the search, as words. */
+  List<String> words(ScenarioFlags flags) {
+    List<String> words = new ArrayList<>(List.of(EXHAUSTIVE));
+    words.addAll(flags.words());
+    command.commandLine().getParseResult().matchedOptions().stream()
+        .distinct()
+        .filter(option -> OWN.contains(option.longestName()))
+        .forEach(it -> words.addAll(List.of(it.longestName(), it.getValue().toString())));
+    return words;
   }
 
   /** The nearest count that fits; one that does not is out of every bound. */

@@ -1,21 +1,19 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.game.Move;
+import glomers.workbench.game.Rules;
 import glomers.workbench.play.GameText;
 import glomers.workbench.play.Opponent;
-import glomers.workbench.play.PlayServer;
 import glomers.workbench.play.Puzzle;
 import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.ProgramWord;
-import glomers.workbench.runner.StopSignal;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.runner.UserException;
-import glomers.workbench.runner.WebBrowser;
-import java.io.IOException;
+import glomers.workbench.scenario.Topology;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,7 +25,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Lets you be the network, and try to break a program.",
       "It serves a page for your browser until you press Ctrl-C. Without PROGRAM, the page has seven puzzles.",
-      "With --moves, the exit status is 1 if you have won, 2 if the game can't be judged, and otherwise 0."
+      "If it prints a game, the exit status is 1 if you have won, 2 if the game can't be judged, and otherwise 0."
     },
     customSynopsis = "glomers play [PROGRAM] [flags] [-- node args]",
     footerHeading = "%nExamples:%n",
@@ -59,8 +57,21 @@ final class PlayCommand implements Callable<Integer> {
   @Option(
       names = "--moves",
       paramLabel = "MOVES",
-      description = "Print the game with these moves, separated by semicolons, and serve no page.")
+      description =
+          "Print the game with these moves, separated by semicolons. With --open, serve it instead.")
   private Optional<String> moves = Optional.empty();
+
+  @Option(
+      names = "--node-count",
+      paramLabel = "N",
+      description = "The number of nodes in a game against PROGRAM, at most 3 (default: 3).")
+  private Optional<Integer> nodes = Optional.empty();
+
+  @Option(
+      names = "--topology",
+      paramLabel = "SPEC",
+      description = "The topology to suggest to PROGRAM: ${COMPLETION-CANDIDATES} (default: grid).")
+  private Topology topology; // null if it is not given
 
   @Option(names = "--open", description = "Open the page in your browser.")
   private boolean open;
@@ -71,8 +82,9 @@ final class PlayCommand implements Callable<Integer> {
     Optional<List<Move>> parsed = moves.map(PlayCommand::parse);
     Optional<Opponent> own =
         word.isPresent() ? Optional.of(opponent(word.get())) : Optional.empty();
-    if (parsed.isEmpty()) {
-      serve(own);
+    if (parsed.isEmpty() || open) {
+      new ServedGame(own, puzzle, parsed.orElse(List.of()))
+          .serve(glomers.stop(), open, System.out::println);
       return 0;
     }
     return own.isPresent()
@@ -89,8 +101,9 @@ final class PlayCommand implements Callable<Integer> {
           "--puzzle must be from 1 to " + Puzzle.ALL.size() + ", but is " + puzzle.get());
     } else if (word.isEmpty() && !glomers.nodeArgs().isEmpty()) {
       throw new UsageException("the arguments after -- are for PROGRAM, and a puzzle takes none");
-    } else if (open && moves.isPresent()) {
-      throw new UsageException("--open can't be used with --moves, which serves no page");
+    } else if (word.isEmpty() && (nodes.isPresent() || topology != null)) {
+      throw new UsageException(
+          "--node-count and --topology are for PROGRAM, and a puzzle has its own cluster");
     }
   }
 
@@ -107,26 +120,16 @@ final class PlayCommand implements Callable<Integer> {
         new ProgramWord(name, glomers.directory())
             .find()
             .orElseThrow(() -> new UsageException(ProgramWord.unknownInSimulation(name)));
-    return Opponent.of(program, glomers.nodeArgs());
+    return Opponent.of(program, glomers.nodeArgs(), rules());
   }
 
-  private void serve(Optional<Opponent> own) throws UserException {
-    CountDownLatch stopped = new CountDownLatch(1);
-    StopSignal.Running running = glomers.stop().running(stopped::countDown);
-    try (PlayServer server = PlayServer.start(own)) {
-      String address = server.address() + puzzle.map(number -> "?puzzle=" + number).orElse("");
-      System.out.println("Open this address in your browser. To stop the game, press Ctrl-C here.");
-      System.out.println(address);
-      if (open) {
-        WebBrowser.open(address);
-      }
-      stopped.await();
-    } catch (IOException e) {
-      throw new UserException("can't serve the page on 127.0.0.1: " + e.getMessage());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      running.over();
+  private Rules rules() {
+    try {
+      return Rules.free(
+          nodes.orElse(Rules.FREE.nodes()),
+          Objects.requireNonNullElse(topology, Rules.FREE.topology()));
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(e.getMessage());
     }
   }
 }

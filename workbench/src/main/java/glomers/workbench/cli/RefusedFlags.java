@@ -73,8 +73,7 @@ final class RefusedFlags {
           Map.entry("--values", VIRTUAL),
           Map.entry("--cuts", VIRTUAL),
           Map.entry("--timers", VIRTUAL),
-          Map.entry("--early-timers", VIRTUAL),
-          Map.entry("--overtaking", VIRTUAL),
+          Map.entry("--max-moves", VIRTUAL),
           Map.entry("--max-states", VIRTUAL),
           Map.entry("--real", NOT_THERE + ", which always runs real processes"));
 

@@ -1,9 +1,13 @@
 package glomers.workbench.cli;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.game.Exploration;
+import glomers.workbench.game.ExplorationResult;
+import glomers.workbench.play.Opponent;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.VerdictText;
 import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NamedProgram.Executable;
 import glomers.workbench.runner.NamedProgram.Ours;
@@ -24,7 +28,6 @@ import glomers.workbench.simulate.SeedSweep;
 import glomers.workbench.simulate.SingleRun;
 import glomers.workbench.simulate.ThreadReport;
 import glomers.workbench.text.Lines;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -112,12 +115,7 @@ final class SimulateCommand implements Callable<Integer> {
     Supplier<NodeProgram> node = Programs.inProcess(system);
     system.warnings().forEach(warning -> System.err.println(Lines.wrapped("warning: " + warning)));
     if (exhaustive.wanted()) {
-      try {
-        return new ExhaustiveRun(system, node, output)
-            .run(exhaustive.exploration(node, system.args(), flags));
-      } catch (IOException e) {
-        throw new UserException(e);
-      }
+      return explore(named, system, output);
     }
     Scenario scenario =
         read.map(given -> flags.over(given.scenario()))
@@ -140,6 +138,21 @@ final class SimulateCommand implements Callable<Integer> {
         new SingleRun.Options(picture.request(), logStderr, brief.isGiven(), shrink.isGiven());
     return new SingleRun(system, node, output, glomers.stop())
         .run(scenario, arguments.command("simulate", system, scenario), options);
+  }
+
+  /** Searches for a win. With {@code --open}, it then serves that game. */
+  private int explore(Optional<NamedProgram> named, SystemUnderTest system, Output output)
+      throws UserException {
+    Exploration exploration =
+        exhaustive.exploration(system, named.flatMap(NamedProgram::challenge), flags);
+    ExplorationResult explored =
+        new ExhaustiveRun(system, exploration, exhaustive.words(flags), output).run();
+    if (output.opensPage() && named.isPresent() && explored.counterexample().isPresent()) {
+      Opponent own = Opponent.of(named.get(), glomers.nodeArgs(), exploration.rules());
+      new ServedGame(Optional.of(own), Optional.empty(), explored.counterexample().get().moves())
+          .serve(glomers.stop(), true, output::say);
+    }
+    return VerdictText.exitStatus(explored.verdict());
   }
 
   /** The program that the command line names. */

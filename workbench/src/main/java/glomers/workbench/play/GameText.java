@@ -33,13 +33,24 @@ public final class GameText {
 
   /** Prints a free game, and returns the exit status. */
   public static int print(Opponent opponent, List<Move> moves) throws UserException {
-    return status(print(opponent, Rules.FREE, moves));
+    return status(print(opponent, opponent.rules, moves));
   }
 
   private static Position print(Opponent opponent, Rules rules, List<Move> moves)
       throws UserException {
     Position position = opponent.play(rules, moves);
     opponent.requireNotRefused(position);
+    printRows(position);
+    position.exceptions().forEach(GameText::say);
+    position
+        .verdict()
+        .ifPresentOrElse(
+            GameText::say, () -> say("The game goes on. Add the move end to see who has won."));
+    return position;
+  }
+
+  /** Prints what has happened, and the state of a game that goes on. */
+  public static void printRows(Position position) {
     List<String> lines = new ArrayList<>();
     position.rows().forEach(row -> addRow(row, lines));
     lines.add("");
@@ -47,12 +58,6 @@ public final class GameText {
       addState(position, lines);
     }
     lines.forEach(System.out::println);
-    position.exceptions().forEach(GameText::say);
-    position
-        .verdict()
-        .ifPresentOrElse(
-            GameText::say, () -> say("The game goes on. Add the move end to see who has won."));
-    return position;
   }
 
   private static void addRow(Position.Row row, List<String> lines) {

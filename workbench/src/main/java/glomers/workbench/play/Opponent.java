@@ -1,5 +1,6 @@
 package glomers.workbench.play;
 
+import glomers.workbench.game.Exploration;
 import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
@@ -14,6 +15,7 @@ import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NotSimulatedException;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UserException;
+import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +32,7 @@ public final class Opponent {
 
   final String name;
   final String idea; // what it does, in words that follow its name
+  final Rules rules; // of a free game against it
   private final NamedProgram program;
   private final List<String> args;
   private SystemUnderTest system; // null until a version has been loaded
@@ -37,8 +40,9 @@ public final class Opponent {
   private List<SourceFile> tried = List.of(); // the latest version, even if it can't be loaded
   private Optional<String> problem = Optional.empty(); // why that version can't be loaded
 
-  private Opponent(String name, String idea, NamedProgram program, List<String> args) {
+  private Opponent(String name, String idea, NamedProgram program, List<String> args, Rules rules) {
     this.name = name;
+    this.rules = rules;
     this.idea = idea;
     this.program = program;
     this.args = args;
@@ -53,7 +57,7 @@ public final class Opponent {
           OurProgram.named(it.name())
               .<NamedProgram>map(NamedProgram.Ours::new)
               .orElseGet(() -> new NamedProgram.Project(path, Optional.empty(), Optional.empty()));
-      all.put(it.name(), new Opponent(it.name(), it.idea(), program, List.of()));
+      all.put(it.name(), new Opponent(it.name(), it.idea(), program, List.of(), Rules.FREE));
     }
     return all;
   }
@@ -63,7 +67,8 @@ public final class Opponent {
    *
    * @throws UserException if it does not compile, or the game can't run it
    */
-  public static Opponent of(NamedProgram program, List<String> args) throws UserException {
+  public static Opponent of(NamedProgram program, List<String> args, Rules rules)
+      throws UserException {
     if (program instanceof NamedProgram.Executable file) {
       file.refuseJavaSource();
       throw refusal(
@@ -74,9 +79,9 @@ public final class Opponent {
         program instanceof NamedProgram.Ours
             ? program.name()
             : new JavaProject(program.path()).name();
-    Opponent opponent = new Opponent(name, "", program, args);
+    Opponent opponent = new Opponent(name, "", program, args, rules);
     try {
-      opponent.requireNotRefused(opponent.play(Rules.FREE, TRIAL));
+      opponent.requireNotRefused(opponent.play(rules, TRIAL));
     } catch (NotSimulatedException e) {
       throw refusal(e.getMessage());
     }
@@ -111,6 +116,15 @@ public final class Opponent {
       problem = Optional.of(e.getMessage());
     }
     return Game.play(Programs.inProcess(system), system.args(), rules, moves);
+  }
+
+  /** Returns the search for a win against the version that was last played. */
+  Exploration exploration() {
+    return Exploration.of(Programs.inProcess(system))
+        .args(system.args())
+        .nodes(rules.nodes())
+        .topology(rules.topology())
+        .crashes(program.challenge().equals(Optional.of(Challenge.CRASH.id())));
   }
 
   private void reload() throws UserException {

@@ -1,9 +1,15 @@
 package glomers.workbench.play;
 
+import glomers.workbench.checker.Verdict;
+import glomers.workbench.game.Exploration;
+import glomers.workbench.game.ExplorationResult;
+import glomers.workbench.game.ExplorationResult.Counterexample;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Rules;
 import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.report.ExplorationText;
+import glomers.workbench.report.Row;
 import glomers.workbench.runner.UserException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,8 +45,8 @@ final class PageData {
     for (String piece : Move.split(query.getOrDefault("moves", ""))) {
       Move.parse(piece).ifPresentOrElse(moves::add, () -> errors.add(Move.unknown(piece) + "."));
     }
-    Rules rules = puzzle.map(Puzzle::rules).orElse(Rules.FREE);
     Opponent first = puzzle.map(it -> ours.get(it.program())).or(() -> own).orElseThrow();
+    Rules rules = puzzle.map(Puzzle::rules).orElse(first.rules);
     Position position = first.play(rules, moves);
     boolean isFinished = puzzle.filter(it -> it.isFinishedBy(position)).isPresent();
     List<Object> games = new ArrayList<>(List.of(game(first, position)));
@@ -67,6 +73,25 @@ final class PageData {
         .forEach(it -> others.put(it.name, it.idea));
     data.put("others", others);
     data.put("games", games);
+    return data;
+  }
+
+  /** Looks for a win in the free game, without keeping other requests waiting. */
+  Optional<Map<String, Object>> search() {
+    Optional<Exploration> exploration;
+    synchronized (this) {
+      exploration = own.map(Opponent::exploration);
+    }
+    return exploration.map(PageData::search);
+  }
+
+  private static Map<String, Object> search(Exploration exploration) {
+    ExplorationResult explored = exploration.run();
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("isWon", explored.verdict() == Verdict.INVALID);
+    data.put("moves", explored.counterexample().map(Counterexample::steps));
+    data.put("bound", ExplorationText.bound(exploration.rules(), exploration.bound()));
+    data.put("coverage", ExplorationText.coverage(explored).stream().map(Row::text).toList());
     return data;
   }
 

@@ -62,6 +62,10 @@ public final class PlayServer implements AutoCloseable {
     }
   }
 
+  private interface Answer {
+    Object get() throws UserException;
+  }
+
   private PlayServer(HttpServer server, PageData data) {
     this.server = server;
     this.data = data;
@@ -111,7 +115,11 @@ public final class PlayServer implements AutoCloseable {
           "Open the whole address that the command play has printed. It changes with each start.");
     }
     String name = path.equals(root) ? "index.html" : path.substring(root.length());
-    return name.equals("game") ? game(exchange.getRequestURI().getRawQuery()) : file(name);
+    return switch (name) {
+      case "game" -> json(() -> data.of(parameters(exchange.getRequestURI().getRawQuery())));
+      case "search" -> json(data::search);
+      default -> file(name);
+    };
   }
 
   private static Response file(String name) throws IOException {
@@ -124,15 +132,19 @@ public final class PlayServer implements AutoCloseable {
     }
   }
 
-  private Response game(String query) {
+  private static Map<String, String> parameters(String query) {
     Map<String, String> parameters = new LinkedHashMap<>();
     for (String pair : (query == null ? "" : query).split("&", -1)) {
       String[] sides = (pair + "=").split("=", -1);
       parameters.put(sides[0], URLDecoder.decode(sides[1], UTF_8));
     }
+    return parameters;
+  }
+
+  private static Response json(Answer answer) {
     try {
       return new Response(
-          200, "application/json", JsonMapper.shared().writeValueAsString(data.of(parameters)));
+          200, "application/json", JsonMapper.shared().writeValueAsString(answer.get()));
     } catch (UserException e) {
       return Response.error(500, e.getMessage());
     } catch (RuntimeException | OutOfMemoryError e) {

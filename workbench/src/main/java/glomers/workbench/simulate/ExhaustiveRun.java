@@ -1,113 +1,111 @@
 package glomers.workbench.simulate;
 
-import glomers.common.node.NodeProgram;
-import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Recording;
-import glomers.workbench.explore.Bound;
-import glomers.workbench.explore.Exploration;
-import glomers.workbench.explore.ExplorationResult;
-import glomers.workbench.page.CounterexamplePage;
-import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.finding.Phrases;
+import glomers.workbench.game.Exploration;
+import glomers.workbench.game.ExplorationResult;
+import glomers.workbench.game.ExplorationResult.Counterexample;
+import glomers.workbench.game.Move;
+import glomers.workbench.game.Rules;
+import glomers.workbench.play.GameText;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.ExplorationText;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Row;
-import glomers.workbench.report.Store;
-import glomers.workbench.report.VerdictText;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Paint;
 import glomers.workbench.runner.ProgressLine;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.text.Lines;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
-/** {@code glomers simulate --exhaustive}: runs every schedule of a small state space. */
-public record ExhaustiveRun(SystemUnderTest system, Supplier<NodeProgram> node, Output output) {
-  /**
-   * Explores, prints the result, stores a counterexample, and returns the exit status.
-   *
-   * @throws IOException if it can't be stored
-   */
-  public int run(Exploration exploration) throws IOException {
-    ExplorationResult explored;
+/**
+ * {@code glomers simulate --exhaustive}: plays all short games against a program.
+ *
+ * @param flags the flags that repeat the search
+ */
+public record ExhaustiveRun(
+    SystemUnderTest system, Exploration exploration, List<String> flags, Output output) {
+  /** Searches, and prints the result. */
+  public ExplorationResult run() {
+    String bound = bound();
+    output.say(Lines.wrapped(system.title() + ": playing " + bound));
     long begin = System.nanoTime();
+    ExplorationResult explored = search();
+    double seconds = (System.nanoTime() - begin) / 1e9;
+    String repeat = RepeatCommand.of("simulate", system, flags);
+    if (output.json()) {
+      Map<String, Object> results = ExplorationText.json(explored, bound);
+      explored.counterexample().ifPresent(game -> results.put("counterexample", json(game)));
+      results.put("command", repeat);
+      System.out.println(Results.json(results));
+      return explored;
+    }
+    List<Row> rows = new ArrayList<>();
+    explored.counterexample().ifPresent(game -> GameText.printRows(game.position()));
+    explored.counterexample().ifPresent(game -> rows.addAll(describe(game)));
+    rows.addAll(ExplorationText.coverage(explored));
+    rows.add(new Row("took", String.format(Locale.ROOT, "%.1f s", seconds)));
+    Paint paint = Paint.stdout();
+    System.out.print(paint.block(Row.block(rows), explored.verdict(), List.of()));
+    explored
+        .counterexample()
+        .ifPresent(game -> System.out.println(Row.exact("to play it", playCommand(game))));
+    System.out.println(Row.repeating(repeat));
+    System.out.println(paint.lastLine(explored.verdict()));
+    return explored;
+  }
+
+  private String bound() {
     try {
-      String title = system.title() + ": " + ExplorationText.bound(exploration.bound());
-      output.say(Lines.wrapped(title));
-      try (ProgressLine line = new ProgressLine(system.title() + " exhaustively:")) {
-        explored = exploration.onProgress(states -> line.show(states + " states")).run();
-        if (explored.verdict() == Verdict.INVALID && LoadedProgram.stopPooling(node)) {
-          explored = exploration.run(); // pooled classes can be wrong
-        }
-      }
+      return ExplorationText.bound(exploration.rules(), exploration.bound());
     } catch (IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
     }
-    double seconds = (System.nanoTime() - begin) / (double) TimeUnit.SECONDS.toNanos(1);
-    String repeat = command(exploration.bound());
-    Map<String, Object> results = ExplorationText.json(explored, repeat);
-    Optional<Path> page = store(explored, results);
-    if (output.json()) {
-      System.out.println(Results.json(results));
-    } else {
-      Paint paint = Paint.stdout();
-      System.out.print(paint.block(ExplorationText.block(explored), explored.verdict(), List.of()));
-      System.out.println(new Row("took", String.format(Locale.ROOT, "%.1f s", seconds)));
-      page.ifPresent(file -> System.out.println(Row.exact("report", file)));
-      System.out.println(Row.repeating(repeat));
-      System.out.println(paint.lastLine(explored.verdict()));
-    }
-    output.open(page);
-    return VerdictText.exitStatus(explored.verdict());
   }
 
-  /** Writes the page of a counterexample, if there is one. */
-  private Optional<Path> store(ExplorationResult explored, Map<String, Object> results)
-      throws IOException {
-    if (explored.counterexample().isEmpty() || !output.wantsPage()) {
-      return Optional.empty();
+  private ExplorationResult search() {
+    try (ProgressLine line = new ProgressLine(system.title() + " exhaustively:")) {
+      return exploration
+          .onProgress(
+              (moves, percent, states) ->
+                  line.show(
+                      "%s%% of the games of %s, %s states"
+                          .formatted(percent, Phrases.count(moves, "move"), states)))
+          .run();
     }
-    Store directory = Store.create(output.store().path(), "exhaustive-" + system.name());
-    directory.writeResults(results);
-    CounterexamplePage.write(
-        directory.counterexample(),
-        system.title() + ": " + ExplorationText.bound(explored.bound()),
-        explored,
-        Recording.of(directory.messages(), explored.counterexample().get().run()),
-        results);
-    directory.makeLatest();
-    return Optional.of(directory.counterexample());
   }
 
-  private String command(Bound bound) {
-    List<String> flags = new ArrayList<>(List.of("--exhaustive"));
-    add(flags, "--node-count", bound.nodes());
-    add(flags, "--values", bound.values());
-    add(flags, "--cuts", bound.cuts());
-    add(flags, "--timers", bound.timers());
-    if (bound.earlyTimers()) {
-      flags.add("--early-timers");
-    }
-    if (bound.overtaking()) {
-      flags.add("--overtaking");
-    }
-    add(flags, "--max-states", bound.maxStates());
-    if (bound.topology() != Bound.DEFAULT.topology()) {
-      add(flags, "--topology", bound.topology());
-    }
-    return RepeatCommand.of("simulate", system, flags);
+  private static List<Row> describe(Counterexample game) {
+    List<Row> rows = new ArrayList<>();
+    rows.add(new Row("game", Move.join(game.moves())));
+    game.position().exceptions().forEach(text -> rows.add(new Row("exception", text)));
+    rows.add(new Row(game.isWon() ? "fails" : "unclear", game.problem()));
+    return rows;
   }
 
-  private static void add(List<String> flags, String flag, Object value) {
-    flags.addAll(List.of(flag, value.toString()));
+  private Map<String, Object> json(Counterexample game) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    map.put("problem", game.problem());
+    map.put("steps", game.steps());
+    map.put("command", playCommand(game));
+    return map;
+  }
+
+  private String playCommand(Counterexample game) {
+    Rules rules = exploration.rules();
+    List<String> words = new ArrayList<>();
+    if (rules.nodes() != Rules.FREE.nodes()) {
+      words.addAll(List.of("--node-count", Integer.toString(rules.nodes())));
+    }
+    if (rules.topology() != Rules.FREE.topology()) {
+      words.addAll(List.of("--topology", rules.topology().toString()));
+    }
+    words.addAll(List.of("--moves", Move.join(game.moves())));
+    return RepeatCommand.ofGame(system, words);
   }
 }

@@ -19,7 +19,7 @@ function button(data, go, move, isPossible = data.games[0].position.possible.inc
   return h("button", { id, class: `move ${move.split(" ")[0]}`, "aria-disabled": !isPossible && "true", click }, move);
 }
 
-/** The three nodes. While the game goes on, the fields that the last move changed are marked. */
+/** The nodes. While the game goes on, the fields that the last move changed are marked. */
 export function nodes(/** @type {Position} */ position) {
   const cards = position.nodes.map((node) =>
     h(
@@ -72,7 +72,7 @@ export function controls(data, go) {
   /** @type {(moves: string[], text: string) => HTMLElement} */
   const row = (moves, text) => h("li", {}, h("span", { class: "buttons" }, moves.map((move) => button(data, go, move))), h("span", {}, text));
   const each = (/** @type {string} */ move) => position.nodes.map((node) => `${move} ${node.name}`);
-  const links = LINKS.map((link) => `${position.possible.includes(`heal ${link}`) ? "heal" : "cut"} ${link}`);
+  const links = LINKS.filter((link) => position.nodes.some(({ name }) => link.endsWith(name))).map((link) => `${position.possible.includes(`heal ${link}`) ? "heal" : "cut"} ${link}`);
   const left = values - position.values.length;
   /** @type {(id: string, text: string, moves: string[]) => HTMLElement} */
   const back = (id, text, moves) => h("button", { id, "aria-disabled": data.moves.length === 0 && "true", click: () => data.moves.length > 0 && go({ moves }) }, text);
@@ -85,8 +85,8 @@ export function controls(data, go) {
       { class: "actions" },
       row(each("give"), left === 0 ? "You have nothing left to give." : `A client gives ${101 + position.values.length} to that node (${left} left).`),
       attacks.includes("crash") ? row(each("crash"), "It restarts at once, without its memory. Messages in flight stay.") : null,
-      attacks.includes("cut") ? row(links, "A cut link loses messages both ways, even those in flight.") : null,
-      row(["wait"], "Time passes until a timer sends something. Messages in flight stay."),
+      attacks.includes("cut") && links.length > 0 ? row(links, "A cut link loses messages both ways, even those in flight.") : null,
+      row(["wait", "wait long"], "Time passes until a timer sends something, or for two whole minutes. Messages in flight stay."),
       row(["end"], "All links heal, and all messages arrive. The program gets two minutes to recover, and then you see who has won."),
     ),
     flight(data, go),

@@ -5,7 +5,6 @@ import { lineLink } from "./listing.js";
 
 /** @import { Arrow, Detail, Position, Row } from "./types.js" */
 
-const NODES = ["n0", "n1", "n2"];
 const ON_LANE = ["START", "GIVE", "ARRIVAL", "TIMER", "READ"];
 /** How far along its way a message is drawn if it was lost, or is still in flight. */
 const PART_WAY = 0.72;
@@ -15,7 +14,8 @@ const PART_WAY = 0.72;
  * @param {number} game which of the page's games it is
  * @param {string} [cause] a regular expression for the events to highlight; without it, those in which a node gets a value after the end, or reads its disk
  */
-export function diagram({ rows, arrows }, game, cause) {
+export function diagram({ rows, arrows, nodes }, game, cause) {
+  const all = nodes.map(({ name }) => name);
   const end = rows.findIndex((row) => row.kind === "END");
   let clock = "";
   const items = rows.map((row, i) => {
@@ -32,9 +32,9 @@ export function diagram({ rows, arrows }, game, cause) {
   });
   const lanes = shape("svg", { "aria-hidden": "true" });
   const list = h("ol", {}, items, rows.length === 0 ? h("li", {}, "Nothing yet. Time runs downwards, and each message will be an arrow.") : null);
-  const names = h("div", { class: "lane-names", "aria-hidden": "true" }, NODES.map((node) => h("span", {}, node)));
+  const names = h("div", { class: "lane-names", "aria-hidden": "true" }, all.map((node) => h("span", {}, node)));
   const figure = h("div", { class: "events" }, lanes, list);
-  new window.ResizeObserver(() => lanes.replaceChildren(...draw(rows, arrows, items, lanes.clientWidth, list.offsetHeight))).observe(list);
+  new window.ResizeObserver(() => lanes.replaceChildren(...draw(all, rows, arrows, items, lanes.clientWidth, list.offsetHeight))).observe(list);
   return h("div", { class: "diagram" }, names, figure);
 }
 
@@ -58,11 +58,11 @@ function shape(tag, attributes, text = "") {
   return element;
 }
 
-/** @type {(rows: Row[], arrows: Arrow[], items: HTMLElement[], width: number, height: number) => SVGElement[]} */
-function draw(rows, arrows, items, width, height) {
-  const x = (/** @type {string} */ node) => ((NODES.indexOf(node) + 0.5) * width) / NODES.length;
+/** @type {(all: string[], rows: Row[], arrows: Arrow[], items: HTMLElement[], width: number, height: number) => SVGElement[]} */
+function draw(all, rows, arrows, items, width, height) {
+  const x = (/** @type {string} */ node) => ((all.indexOf(node) + 0.5) * width) / all.length;
   const tops = items.map((item) => item.offsetTop + 14);
-  const shapes = NODES.map((node) => shape("path", { class: "node-lane", d: `M${x(node)},0V${height}` }));
+  const shapes = all.map((node) => shape("path", { class: "node-lane", d: `M${x(node)},0V${height}` }));
   for (const { src, dest, sent, ended, isLost, isReply } of arrows) {
     const arrives = ended >= 0 && !isLost;
     const [x1, y1] = [x(src), tops[sent]];

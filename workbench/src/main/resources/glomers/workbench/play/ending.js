@@ -2,6 +2,7 @@
 // The end of a game: who has won and why, and what to do next.
 import { h, prose } from "./dom.js";
 import { linesOf } from "./listing.js";
+import { giveUp } from "./search.js";
 
 /** @import { Data, Ending, Go, Puzzle } from "./types.js" */
 
@@ -44,7 +45,7 @@ export function ending(data, go) {
     h("p", { class: "note" }, puzzle === null ? `A free game against ${game.name}` : `Puzzle ${number}: ${puzzle.title}`, ". Your moves: ", h("code", {}, moves.join("; "))),
     h("h2", { id: "heading", tabindex: -1 }, headline),
     h("p", { class: "said" }, reasons(data, 0)),
-    told === null ? advice(data) : lesson(data, told, go),
+    told === null ? advice(data, go) : lesson(data, told, go),
     h("p", { class: "buttons" }, moves.length > 0 ? retry : null),
   );
 }
@@ -58,12 +59,14 @@ export function others(data, go) {
 }
 
 /** What to try after a game that did not finish a puzzle. */
-function advice(/** @type {Data} */ { puzzle, games: [{ position }] }) {
+function advice(/** @type {Data} */ { puzzle, games: [{ position }] }, /** @type {Go} */ go) {
   if (puzzle !== null) {
     return [h("p", { class: "goal" }, h("strong", {}, "Your goal: "), puzzle.goal), hint(puzzle)];
   }
   const isKept = position.verdict?.result === "NOT_WON";
-  return h("p", {}, isKept ? "One game proves little, because other moves may still win." : "Change the program, save it, and reload this page to play the same moves again.");
+  return isKept
+    ? [h("p", {}, "One game proves little, because other moves may still win."), giveUp(go)]
+    : h("p", {}, "Change the program, save it, and reload this page to play the same moves again.");
 }
 
 /** @type {(data: Data, told: Ending, go: Go) => HTMLElement} */

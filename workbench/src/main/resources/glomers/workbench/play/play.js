@@ -5,13 +5,14 @@ import { diagram } from "./diagram.js";
 import { h, prose } from "./dom.js";
 import { ending, hint, others, outcome } from "./ending.js";
 import { listing } from "./listing.js";
+import { giveUp } from "./search.js";
 
 /** @import { Change, Data, Game } from "./types.js" */
 
 const FREE_STORY =
-  "You decide what happens to each message between these three nodes, and when time passes. " +
+  "You decide what happens to each message between these nodes, and when time passes. " +
   "After you change the program, reload this page, and your moves are played against the new version.";
-const FREE_GOAL = 'Make a node lack a value for which a client has heard "ok", or list a value twice.';
+const FREE_GOAL = 'Make a node lack a value for which a client has heard "ok", list a value twice, or leave a client without an answer.';
 
 const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const root = byId("game");
@@ -113,7 +114,7 @@ function playing(data) {
   );
   const history = h("div", { class: "follows", tabindex: 0, role: "region", "aria-label": "What has happened" }, diagram(game.position, 0));
   const world = h("section", { class: "world" }, h("h2", {}, "The nodes"), nodes(game.position), history);
-  return [h("div", { class: "columns playing" }, h("div", { class: "moves" }, task, controls(data, go)), world, code(data))];
+  return [h("div", { class: "columns playing" }, h("div", { class: "moves" }, task, controls(data, go), puzzle === null ? giveUp(go) : null), world, code(data))];
 }
 
 /** @param {Data} data */

@@ -46,7 +46,6 @@ class DeterminismRulesTest {
           "run..",
           "explain",
           "shrink",
-          "explore",
           "trace",
           "game");
 

@@ -46,7 +46,7 @@ class LayersTest {
           List.of("races"),
           List.of("interleaving"),
           List.of("explain"),
-          List.of("maelstrom", "shrink", "explore"),
+          List.of("maelstrom", "shrink"),
           List.of("trace"),
           List.of("game"),
           List.of("report"),
@@ -57,7 +57,8 @@ class LayersTest {
           List.of("learn.watch"),
           List.of("bench"),
           List.of("runner"),
-          List.of("simulate", "compare", "analyze", "play"),
+          List.of("play"),
+          List.of("simulate", "compare", "analyze"),
           List.of("cli"));
 
   private static final String ROOT = "glomers.workbench";

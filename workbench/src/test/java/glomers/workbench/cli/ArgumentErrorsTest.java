@@ -87,8 +87,8 @@ class ArgumentErrorsTest {
           test --bin ''             | invalid value '' for --bin: expected a file
           test 3b --store ''        | invalid value '' for --store: expected a directory
           simulate --scenario ''    | invalid value '' for --scenario: expected a file
-          simulate relay --exhaustive --node-count 3000000000 | --node-count must be from 1 to 8 with --exhaustive
-          simulate relay --exhaustive --node-count -3000000000 | --node-count must be from 1 to 8 with --exhaustive
+          simulate relay --exhaustive --node-count 3000000000 | --node-count must be from 1 to 3 in a game
+          simulate relay --exhaustive --node-count -3000000000 | --node-count must be from 1 to 3 in a game
           simulate relay --exhaustive --values 3000000000 | --values takes a whole number, but 3000000000 is too large
           simulate relay --exhaustive --cuts -99999999999 | --cuts takes a whole number, but -99999999999 is too small
           test 3b --test-count 3000000000 | --test-count takes a whole number, but 3000000000 is too large
@@ -115,10 +115,11 @@ class ArgumentErrorsTest {
           test 3a --test-count 3 --open | --open needs a single run, so it can't be used with --test-count
           test 3a --test-count 0    | --test-count must be from 1 to 10000, but is 0
           test 3a -w echo           | --workload must be 'broadcast', but is 'echo'
-          simulate relay --exhaustive --seed 1 | --seed can't be used with --exhaustive, which tries every order of events instead of simulating one run
-          simulate relay --exhaustive --nemesis loss | --nemesis can't be used with --exhaustive, which tries every order of events instead of simulating one run
+          simulate relay --exhaustive --seed 1 | --seed can't be used with --exhaustive, which plays all short games instead of simulating one run
+          simulate relay --exhaustive --nemesis loss | --nemesis can't be used with --exhaustive, which plays all short games instead of simulating one run
           simulate relay --values 2 | --values needs --exhaustive
-          simulate relay --exhaustive --cuts 9 | --cuts must be from 0 to 8
+          simulate relay --exhaustive --cuts -1 | --cuts must be at least 0
+          simulate relay --exhaustive --max-moves 201 | --max-moves must be from 1 to 200
           simulate relay --nodes=a,a | --nodes can't include 'a' twice
           simulate relay --nodes=c1 | --nodes can't include 'c1': names that start with 'c' are reserved for clients
           simulate relay --nodes=a,lin-kv | --nodes can't include 'lin-kv': that is the name of a Maelstrom service

@@ -16,17 +16,17 @@ class ExhaustiveFlagsTest {
   @TempDir private Path directory;
 
   @Test
-  void a_failing_schedule_is_printed_with_the_command_that_repeats_it() throws Exception {
-    CommandLineRun run = simulate("--exhaustive", "--node-count", "2", "--values", "1");
-    assertGolden("failing-schedule", run.out().replaceAll("(?m)^ +took .*\n", ""));
+  void a_win_is_printed_as_its_game_with_the_commands_that_repeat_it() throws Exception {
+    CommandLineRun run = simulate("--exhaustive", "--node-count", "2", "--topology", "line");
+    assertGolden("win", run.out().replaceAll("(?m)^ +took .*\n", ""));
     assertThat(run.status()).isEqualTo(1);
   }
 
   @Test
   void json_is_the_same_to_the_byte_each_time() throws Exception {
-    String[] words = {"--exhaustive", "--cuts", "0", "--overtaking", "--json"};
+    String[] words = {"--exhaustive", "--cuts", "0", "--max-moves", "4", "--json"};
     CommandLineRun run = simulate(words);
-    assertThat(run.out()).startsWith("{\n  \"valid?\" : true,").contains("\"schedules\" : ");
+    assertThat(run.out()).startsWith("{\n  \"valid?\" : true,").contains("\"covered\" : 4,");
     assertThat(run.status()).isZero();
     assertThat(simulate(words).out()).isEqualTo(run.out());
   }
@@ -34,8 +34,21 @@ class ExhaustiveFlagsTest {
   @Test
   void a_bound_that_is_hit_leaves_the_verdict_unknown() throws Exception {
     CommandLineRun run = simulate("--exhaustive", "--cuts", "0", "--max-states", "3");
-    assertThat(run.out()).contains("  unfinished    the search exceeded 3 states\n");
+    assertThat(run.out()).contains("  unfinished    The search exceeded 3 states.\n");
     assertThat(run.status()).isEqualTo(2);
+  }
+
+  @Test
+  void a_search_without_a_win_says_what_it_has_covered() throws Exception {
+    CommandLineRun run =
+        simulate("--exhaustive", "--cuts", "0", "--timers", "1", "--max-moves", "3");
+    assertGolden("no-win", run.out().replaceAll("(?m)^ +took .*\n", ""));
+  }
+
+  @Test
+  void nodes_crash_only_in_the_challenge_crash() throws Exception {
+    assertThat(simulate("--exhaustive", "--cuts", "0", "--challenge", "crash").out())
+        .contains("with crashes", "give n0; crash n0; end");
   }
 
   private CommandLineRun simulate(String... flags) throws Exception {

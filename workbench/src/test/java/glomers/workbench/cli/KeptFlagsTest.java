@@ -37,7 +37,7 @@ class KeptFlagsTest {
       test simulate learn maelstrom : 3a
       simulate : 3b --seeds 10 --shard 1/2 --shrink --svg FILE --svg-value 1
       simulate : 3c --exhaustive --values 2 --cuts 1 --timers 1 --max-states 9
-      simulate : --overtaking --early-timers
+      simulate : --max-moves 4
       simulate : --program DIR --races --json
       compare : --bin FILE --real
       compare : --seeds 5..9 --shard 0/2

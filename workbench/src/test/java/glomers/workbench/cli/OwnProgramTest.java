@@ -111,8 +111,9 @@ class OwnProgramTest {
         .contains("to repeat it  ./glomers simulate --program mine --node-count 5 ");
     CommandLineRun explored = glomers("simulate", "--program", "mine", "--exhaustive");
     assertThat(explored.out())
-        .contains("final read lacks value 0, which was acknowledged")
-        .contains("to repeat it  ./glomers simulate --program mine --exhaustive ");
+        .contains("n0 acknowledged 101, but n1 and n2 lack it")
+        .contains("to play it    ./glomers play mine --moves 'give n0; end'\n")
+        .contains("to repeat it  ./glomers simulate --program mine --exhaustive\n");
   }
 
   @Tag("slow")

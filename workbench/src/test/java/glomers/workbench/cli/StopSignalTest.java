@@ -138,7 +138,7 @@ class StopSignalTest {
 
   @Test
   void a_command_without_results_says_that_it_was_stopped() throws Exception {
-    Process process = start("simulate", "relay", "--exhaustive", "--values=8");
+    Process process = start("simulate", "relay", "--exhaustive", "--cuts=0", "--max-moves=99");
     assertThat(process.inputReader(StandardCharsets.UTF_8).readLine()).startsWith("relay: ");
     signal("TERM", List.of(), process.pid());
     assertThat(process.waitFor()).isEqualTo(143);

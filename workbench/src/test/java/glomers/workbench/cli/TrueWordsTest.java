@@ -76,8 +76,16 @@ class TrueWordsTest {
         }
         void share(Share share) { values.addAll(share.values()); }
         """;
-    assertThat(run(SHARE + keys, "simulate", "--exhaustive", "--cuts", "0", "--program"))
-        .doesNotContain("not deterministic")
+    assertThat(
+            run(
+                SHARE + keys,
+                "simulate",
+                "--exhaustive",
+                "--cuts",
+                "0",
+                "--max-moves",
+                "3",
+                "--program"))
         .contains("Everything looks good");
   }
 

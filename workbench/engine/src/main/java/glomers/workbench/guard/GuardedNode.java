@@ -1,7 +1,5 @@
 package glomers.workbench.guard;
 
-import java.util.Optional;
-
 /** A node whose program a {@link ProgramGuard} calls. It is notified on the simulation's thread. */
 public interface GuardedNode {
   String id();
@@ -14,9 +12,4 @@ public interface GuardedNode {
 
   /** Reports a blocking call, while that call is still on the stack. */
   default void blocked() {}
-
-  /** Returns the node's own orders, if a replay of this node alone must draw the same ones. */
-  default Optional<Orders> orders() {
-    return Optional.empty();
-  }
 }

@@ -38,7 +38,7 @@ public final class Orders {
 
   private long hashCount;
 
-  public Orders(long seed) {
+  Orders(long seed) {
     this.seed = seed;
   }
 

@@ -27,8 +27,7 @@ public final class ProgramFrames {
           "glomers.workbench.program.",
           "glomers.workbench.races.",
           "glomers.workbench.run.",
-          "glomers.workbench.trace.",
-          "glomers.workbench.explore.");
+          "glomers.workbench.trace.");
 
   /** Stands in the names of methods that a rewritten program has in addition to its own. */
   public static final String ADDED = "$probed";

@@ -309,7 +309,7 @@ public final class ProgramGuard {
   }
 
   Orders orders() {
-    return node == null ? orders : node.orders().orElse(orders);
+    return orders;
   }
 
   /** The node whose code runs. Called on the simulation's thread. */

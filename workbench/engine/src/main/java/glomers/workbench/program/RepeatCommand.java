@@ -61,15 +61,26 @@ public final class RepeatCommand {
 
   /** Lets the program climb the ladder of {@code learn} again, with some flags. */
   public static String ofClimb(SystemUnderTest system, List<String> flags) {
-    List<String> words = new ArrayList<>(List.of("learn"));
+    List<String> words = withProgram("learn", system, flags);
+    words.add("--once");
+    return of(words, system.args());
+  }
+
+  /** Plays against the program, with some flags. */
+  public static String ofGame(SystemUnderTest system, List<String> flags) {
+    return of(withProgram("play", system, flags), system.args());
+  }
+
+  /** Returns the words of a command that takes a directory without {@code --program}. */
+  private static List<String> withProgram(String verb, SystemUnderTest system, List<String> flags) {
+    List<String> words = new ArrayList<>(List.of(verb));
     if (system.origin() instanceof SystemUnderTest.FromSource program) {
       words.add(program.word().orElse(word(program.directory())));
     } else {
       words.addAll(system.words());
     }
     words.addAll(flags);
-    words.add("--once");
-    return of(words, system.args());
+    return words;
   }
 
   /** Runs the steps of {@code learn} as processes, for the Java program that a word names. */

@@ -59,6 +59,24 @@ final class Clients {
     }
   }
 
+  /** Returns the request for a node's values, and forgets its answers to earlier reads. */
+  Packet askToRead(String node) {
+    reads.remove(node);
+    waiting.values().removeIf(it -> it.body() instanceof Body.Read && it.dest().equals(node));
+    return request(node, new Body.Read());
+  }
+
+  /** Returns the values whose broadcast has got no reply, not even an error. */
+  List<Value> unanswered() {
+    List<Value> unanswered = new ArrayList<>();
+    for (Message request : waiting.values()) {
+      if (request.body() instanceof Body.Broadcast given) {
+        unanswered.add(values.get(VALUES.indexOf(given.message())));
+      }
+    }
+    return unanswered;
+  }
+
   /** Whether each read has got a reply, even if that is an error. */
   boolean haveAllReads() {
     return waiting.values().stream().noneMatch(request -> request.body() instanceof Body.Read);

@@ -1,7 +1,6 @@
 package glomers.workbench.game;
 
 import glomers.common.node.NodeProgram;
-import glomers.common.protocol.Body;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.game.Move.Kind;
 import glomers.workbench.game.Position.Field;
@@ -22,32 +21,31 @@ import java.util.function.Supplier;
 
 /** Plays moves against a program. The same program and moves always give the same position. */
 public final class Game {
-  /** The longest {@code wait}, and the time that the program gets after {@code end}. */
-  private static final long TWO_MINUTES = Scenario.seconds(120);
+  /** More timers than a game may have, so that its ending is never shortened. */
+  static final int ALL_TIMERS = Integer.MAX_VALUE;
 
   /** How long a node may take to answer the read that shows what it holds during the game. */
   private static final long PEEK_NANOS = Scenario.seconds(1);
 
   private static final List<Move> CANDIDATES =
       Move.parseAll(
-          "give n0; give n1; give n2; crash n0; crash n1; crash n2; deliver all; wait; end;"
+          "give n0; give n1; give n2; crash n0; crash n1; crash n2; deliver all; wait; wait long; end;"
               + "cut n0-n1; cut n0-n2; cut n1-n2; heal n0-n1; heal n0-n2; heal n1-n2");
 
-  private final ProgramGuard guard = new ProgramGuard();
   private final Rules rules;
-  private final Table table;
+  final Table table;
   private final Timeline timeline;
   private final Links links;
   private final List<String> crashes = new ArrayList<>();
   private final Map<String, Map<String, String>> fieldsBefore = new LinkedHashMap<>(); // by node
   private Optional<Verdict> verdict = Optional.empty();
-  private String playing = ""; // the move whose events have no rows yet
   private int moves;
   private Position present; // null until the game waits for late answers to its own reads
 
-  private Game(Supplier<NodeProgram> program, List<String> args, Rules rules) {
-    this.rules = rules;
-    table = new Table(program, args, guard);
+  /** Creates a game, which has rows and fields only if it is described. */
+  Game(Setup setup, boolean isDescribed, ProgramGuard guard) {
+    rules = setup.rules();
+    table = new Table(setup, isDescribed, guard);
     timeline = table.timeline;
     links = table.links;
   }
@@ -58,9 +56,9 @@ public final class Game {
    */
   public static Position play(
       Supplier<NodeProgram> program, List<String> args, Rules rules, List<Move> moves) {
-    Game game = new Game(program, args, rules);
-    Position position =
-        game.guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.text()));
+    ProgramGuard guard = new ProgramGuard();
+    Game game = new Game(new Setup(program, args, rules), true, guard);
+    Position position = guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.text()));
     boolean isClean =
         position.exceptions().isEmpty()
             && (position.verdict().isEmpty() || position.hasResult(Result.NOT_WON));
@@ -69,20 +67,42 @@ public final class Game {
         : position;
   }
 
-  private Position play(List<Move> all) {
+  /** Starts the nodes, and makes the moves. */
+  void apply(List<Move> all) {
     table.start();
-    endMove();
+    table.endMove();
     for (int i = 0; i < all.size() && table.halted().isEmpty(); i++) {
       play(all.get(i));
     }
-    if (verdict.isPresent() || table.halted().isPresent()) {
+  }
+
+  /** Ends the game after at most so many timers. Returns whether that has shortened its ending. */
+  boolean end(int maxTimers) {
+    Ending ending = new Ending(table, rules, crashes);
+    verdict = Optional.of(ending.play(maxTimers));
+    return ending.isShortened();
+  }
+
+  /** Returns how the game has ended; empty if it goes on. */
+  Optional<Verdict> verdict() {
+    return table.halted().or(() -> verdict);
+  }
+
+  /** Returns the moves that can come next, except those that name a message. */
+  List<Move> possible() {
+    return CANDIDATES.stream().filter(move -> objection(move).isEmpty()).toList();
+  }
+
+  private Position play(List<Move> all) {
+    apply(all);
+    if (verdict().isPresent()) {
       return position();
     }
     // A read can change a node, so the nodes are read only when all else has been recorded.
     Position position = position();
-    sendReads();
+    table.sendReads();
     table.settle();
-    List<Position.Node> asked = Move.NODES.stream().map(this::node).toList();
+    List<Position.Node> asked = rules.nodeIds().stream().map(this::node).toList();
     // A late answer counts, but whatever else happens meanwhile is in the game's future.
     present = position.with(asked, table.nodes.exceptions(), table.halted());
     table.pass(PEEK_NANOS, table.clients::haveAllReads);
@@ -94,34 +114,32 @@ public final class Game {
 
   private Position abandon(String reason) {
     table.halt(reason + ".");
-    endMove();
+    table.endMove();
     return present == null ? position() : present;
   }
 
   private void play(Move move) {
-    playing = move.toString();
+    timeline.beginMove(move);
     Optional<String> objection = objection(move);
     if (objection.isPresent()) {
       timeline.begin(Row.Kind.SKIPPED, "Skipped, because " + objection.get());
     } else {
-      Move.NODES.forEach(node -> fieldsBefore.put(node, table.nodes.fields(node)));
-      apply(move);
+      if (timeline.isExamining()) {
+        rules.nodeIds().forEach(node -> fieldsBefore.put(node, table.nodes.fields(node)));
+      }
+      make(move);
     }
     moves++;
-    endMove();
-  }
-
-  private void endMove() {
-    table.settle();
-    timeline.endMove(playing);
-    links.endMove();
-    playing = "";
+    table.endMove();
   }
 
   /** Returns why a move is impossible, in words that follow "because"; empty if it is possible. */
   private Optional<String> objection(Move move) {
-    if (verdict.isPresent() || table.halted().isPresent()) {
+    if (verdict().isPresent()) {
       return Optional.of("the game is over");
+    } else if (Math.max(Move.NODES.indexOf(move.node()), Move.NODES.indexOf(move.peer()))
+        >= rules.nodes()) {
+      return Optional.of("this game has only " + Phrases.count(rules.nodes(), "node"));
     } else if (moves >= Rules.MAX_MOVES && move.kind() != Kind.END) {
       return Optional.of("a game has at most " + Rules.MAX_MOVES + " moves before its end");
     } else if (!rules.allows(move.kind())) {
@@ -132,10 +150,10 @@ public final class Game {
 
   /** Returns what in the position rules out a move that the rules allow; otherwise null. */
   private String obstacle(Move move) {
-    List<String> origins = table.clients.values().stream().map(Value::origin).toList();
+    List<Value> values = table.clients.values();
     return switch (move.kind()) {
       case GIVE ->
-          origins.size() < rules.values()
+          values.size() < rules.values()
               ? null
               : "you may give only " + Phrases.count(rules.values(), "value");
       case DELIVER, DROP ->
@@ -149,14 +167,16 @@ public final class Game {
         if (crashes.size() == rules.crashes()) {
           yield "this puzzle allows no further crash";
         }
-        boolean isProtected = rules.protectsOrigins() && origins.contains(move.node());
+        boolean isProtected =
+            rules.protectsOrigins()
+                && values.stream().anyMatch(it -> it.origin().equals(move.node()));
         yield isProtected ? "this puzzle does not let the origin of a value crash" : null;
       }
-      case WAIT, END -> null;
+      case WAIT, WAIT_LONG, END -> null;
     };
   }
 
-  private void apply(Move move) {
+  private void make(Move move) {
     String node = move.node();
     switch (move.kind()) {
       case GIVE -> {
@@ -165,16 +185,20 @@ public final class Game {
         table.deliver(table.clients.give(node));
       }
       case DELIVER -> table.deliver(List.of(links.find(move).orElseThrow()));
-      case DELIVER_ALL -> table.deliver(links.inFlight(any -> true));
+      case DELIVER_ALL -> table.deliver(links.inFlight());
       case DROP -> links.drop(links.find(move).orElseThrow());
       case CUT -> links.cut(node, move.peer());
       case HEAL -> links.heal(node, move.peer());
       case WAIT -> waitForTimer();
+      case WAIT_LONG -> {
+        timeline.begin(Row.Kind.WAIT, "You wait for two minutes");
+        table.pass(Table.TWO_MINUTES, () -> false);
+      }
       case CRASH -> {
         crashes.add(node);
         table.crash(node);
       }
-      case END -> end();
+      case END -> end(ALL_TIMERS);
     }
   }
 
@@ -182,7 +206,7 @@ public final class Game {
     Timeline.Event waiting = timeline.begin(Row.Kind.WAIT, "Time passes");
     long begin = table.now();
     long sent = table.sent();
-    table.pass(TWO_MINUTES, () -> table.sent() > sent);
+    table.pass(Table.TWO_MINUTES, () -> table.sent() > sent);
     if (table.halted().isEmpty()) {
       waiting.title =
           table.sent() > sent
@@ -191,46 +215,16 @@ public final class Game {
     }
   }
 
-  private void end() {
-    timeline.begin(
-        Row.Kind.END, "From here on, the network is perfect. The program has two minutes");
-    table.makePerfect();
-    table.pass(TWO_MINUTES, () -> false);
-    endMove();
-    List<String> rescues = Rescues.in(timeline.rows(), links.arrows());
-    List<Value> values = table.clients.values();
-    long timers = table.nodes.firedTimers();
-    long sent = table.sentBetweenNodes();
-    sendReads();
-    table.pass(TWO_MINUTES, table.clients::haveAllReads);
-    // A read may itself start a repair, which comes too late for that read.
-    boolean wasBusy = table.sentBetweenNodes() > sent || table.nodes.firedTimers() > timers;
-    Judge.Outlook outlook =
-        table.nodes.drainTimers()
-            ? Judge.Outlook.TIMER_LEFT
-            : wasBusy ? Judge.Outlook.UNKNOWN : Judge.Outlook.NOTHING_LEFT;
-    Judge judge = new Judge(values, table.clients::read, crashes, outlook);
-    verdict = Optional.of(judge.decide(rules.goal(), rescues));
-  }
-
-  private void sendReads() {
-    for (int i = 0; i < Move.NODES.size() && table.halted().isEmpty(); i++) {
-      String node = Move.NODES.get(i);
-      timeline.begin(Row.Kind.READ, "A client reads " + node, node);
-      table.deliver(table.clients.request(node, new Body.Read()));
-    }
-  }
-
   private Position position() {
     return new Position(
         timeline.rows(),
         links.arrows(),
-        Move.NODES.stream().map(this::node).toList(),
+        rules.nodeIds().stream().map(this::node).toList(),
         table.clients.values(),
         links.describeFlight(),
-        CANDIDATES.stream().filter(move -> objection(move).isEmpty()).map(Move::toString).toList(),
+        possible().stream().map(Move::toString).toList(),
         table.nodes.exceptions(),
-        table.halted().or(() -> verdict));
+        verdict());
   }
 
   private Position.Node node(String name) {

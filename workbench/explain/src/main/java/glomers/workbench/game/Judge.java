@@ -16,14 +16,18 @@ import java.util.function.Predicate;
  * Decides from the final reads whether the player has won, and says why.
  *
  * @param values the values that were given, as of the moment when the reads began
+ * @param unanswered those of them whose broadcast has got no answer
  * @param reads returns a node's final read; empty if the node gave no proper answer
  * @param crashes the nodes that have crashed
+ * @param period how long the network has been perfect, in words
  */
 record Judge(
+    Rules rules,
     List<Value> values,
+    List<Value> unanswered,
     Function<String, Optional<List<String>>> reads,
     List<String> crashes,
-    Outlook outlook) {
+    String period) {
   private static final int MAX_LISTED = 5;
 
   /** Whether a missing value can still arrive. */
@@ -33,22 +37,42 @@ record Judge(
     UNKNOWN
   }
 
+  Judge {
+    unanswered = unanswered.stream().filter(it -> !crashes.contains(it.origin())).toList();
+  }
+
+  /** Whether something is missing, and more time could mend all that is wrong. */
+  boolean mayBeLate() {
+    return isAnythingMissing() && duplicates().isEmpty() && invented().isEmpty();
+  }
+
+  private boolean isAnythingMissing() {
+    return !unanswered.isEmpty() || !missing(Outlook.UNKNOWN).isEmpty();
+  }
+
   /**
    * Judges the game.
    *
    * @param rescues how values still arrived after the end; told only if the player has not won
    */
-  Verdict decide(Rules.Goal goal, List<String> rescues) {
-    List<String> silent = Move.NODES.stream().filter(node -> reads.apply(node).isEmpty()).toList();
-    if (!silent.isEmpty()) {
-      return new Verdict(
-          Result.NOT_JUDGED,
-          names(silent) + " did not answer the final read with a list of values.");
+  Verdict decide(Outlook outlook, List<String> rescues) {
+    Rules.Goal goal = rules.goal();
+    List<String> sentences = new ArrayList<>(missing(outlook));
+    for (Value value : unanswered) {
+      sentences.add(
+          "%s never crashed, but has not answered the broadcast of %s after %s on a perfect network."
+              .formatted(value.origin(), value.value(), period));
     }
-    List<String> sentences = new ArrayList<>(missing());
     sentences.addAll(duplicates());
     sentences.addAll(invented());
     boolean isBroken = !sentences.isEmpty();
+    List<String> silent =
+        rules.nodeIds().stream().filter(node -> reads.apply(node).isEmpty()).toList();
+    if (!silent.isEmpty()) {
+      sentences.add(names(silent) + " did not answer the final read with a list of values.");
+      boolean isWon = isBroken && goal == Rules.Goal.BROKEN_PROMISE;
+      return new Verdict(isWon ? Result.WON : Result.NOT_JUDGED, sentences, caveats(outlook));
+    }
     boolean isWon =
         switch (goal) {
           case BROKEN_PROMISE -> isBroken;
@@ -61,7 +85,7 @@ record Judge(
       sentences.add("In the end, every node lists each acknowledged value exactly once.");
     }
     values.stream()
-        .filter(it -> !it.isAcknowledged())
+        .filter(it -> !it.isAcknowledged() && !unanswered.contains(it))
         .map(this::unacknowledged)
         .forEach(sentences::add);
     if (isBroken && !isWon) {
@@ -73,12 +97,12 @@ record Judge(
     if (!isWon && goal != Rules.Goal.DUPLICATE) {
       sentences.addAll(isBroken ? sentences.size() : 0, rescues);
     }
-    return new Verdict(isWon ? Result.WON : Result.NOT_WON, sentences, caveats());
+    return new Verdict(isWon ? Result.WON : Result.NOT_WON, sentences, caveats(outlook));
   }
 
-  private List<String> caveats() {
+  private List<String> caveats(Outlook outlook) {
     List<String> caveats = new ArrayList<>();
-    if (outlook == Outlook.TIMER_LEFT && !missing().isEmpty()) {
+    if (outlook == Outlook.TIMER_LEFT && isAnythingMissing()) {
       caveats.add(
           "The game stops here, and can't rule out that a timer could still deliver what is missing.");
     }
@@ -88,17 +112,18 @@ record Judge(
     return caveats;
   }
 
-  private List<String> missing() {
+  private List<String> missing(Outlook outlook) {
     List<String> sentences = new ArrayList<>();
     for (Value value : values) {
       List<String> lacking = whose(read -> !read.contains(value.value()));
       if (value.isAcknowledged() && !lacking.isEmpty()) {
         sentences.add(
-            "%s acknowledged %s, but %s it after two minutes on a perfect network.%s"
+            "%s acknowledged %s, but %s it after %s on a perfect network.%s"
                 .formatted(
                     value.origin(),
                     value.value(),
                     subject(lacking, "lacks", "lack"),
+                    period,
                     outlook == Outlook.NOTHING_LEFT
                         ? " No message and no timer is left, so it is lost."
                         : ""));
@@ -153,16 +178,18 @@ record Judge(
   }
 
   private List<String> survivors() {
-    return Move.NODES.stream().filter(node -> !crashes.contains(node)).toList();
+    return rules.nodeIds().stream().filter(node -> !crashes.contains(node)).toList();
   }
 
   private List<String> read(String node) {
     return reads.apply(node).orElseThrow();
   }
 
-  /** Returns the nodes whose read passes a test. */
+  /** Returns the nodes that have answered, and whose read passes a test. */
   private List<String> whose(Predicate<List<String>> test) {
-    return Move.NODES.stream().filter(node -> test.test(read(node))).toList();
+    return rules.nodeIds().stream()
+        .filter(node -> reads.apply(node).filter(test).isPresent())
+        .toList();
   }
 
   private static String subject(List<String> nodes, String singular, String plural) {

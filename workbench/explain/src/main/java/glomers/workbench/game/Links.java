@@ -26,21 +26,25 @@ final class Links {
 
   private final Timeline timeline;
   private final Set<Message> flight = new LinkedHashSet<>(); // the oldest first
+  private final Set<Message> looped = new LinkedHashSet<>(); // those from a node to itself
   private final Set<Set<String>> cuts = new LinkedHashSet<>();
   private final List<Message> drawn = new ArrayList<>(); // those that may get an arrow
   // The description of each request, by its sender and its id, for the description of its reply.
   private final Map<List<Object>, String> requests = new LinkedHashMap<>();
+  private long sent;
 
   /** A message between nodes. */
   static final class Message {
     final Packet packet;
+    final long number; // counts the game's messages between nodes
     private final SourceLocation line;
     private final Event sent;
     private Event ended; // null while it is in flight
     private boolean isLost;
 
-    private Message(Packet packet, SourceLocation line, Event sent) {
+    private Message(Packet packet, long number, SourceLocation line, Event sent) {
       this.packet = packet;
+      this.number = number;
       this.line = line;
       this.sent = sent;
     }
@@ -52,8 +56,9 @@ final class Links {
 
   /** Takes a message that a node sends in the timeline's current event. */
   void send(Packet packet, SourceLocation line) {
-    Message message = new Message(packet, line, timeline.current());
-    boolean isCut = !packet.src().equals(packet.dest()) && isCut(packet.src(), packet.dest());
+    Message message = new Message(packet, ++sent, line, timeline.current());
+    boolean isLooped = packet.src().equals(packet.dest());
+    boolean isCut = !isLooped && isCut(packet.src(), packet.dest());
     if (timeline.isExamining()) {
       drawn.add(message);
       packet.msgId().ifPresent(id -> requests.put(List.of(packet.src(), id), content(packet)));
@@ -68,6 +73,9 @@ final class Links {
       end(message, true);
     } else {
       flight.add(message);
+    }
+    if (isLooped) {
+      looped.add(message);
     }
   }
 
@@ -84,15 +92,20 @@ final class Links {
   }
 
   void drop(Message message) {
-    timeline.begin(Row.Kind.DROP, "You drop " + describe(message.packet));
+    if (timeline.isExamining()) {
+      timeline.begin(Row.Kind.DROP, "You drop " + describe(message.packet));
+    }
     end(message, true);
   }
 
   void cut(String node, String peer) {
     cuts.add(Set.of(node, peer));
     timeline.begin(Row.Kind.CUT, "You cut the link between " + node + " and " + peer, node, peer);
-    for (Message message : inFlight(it -> it.isOn(node, peer) || it.isOn(peer, node))) {
-      timeline.add(Detail.Kind.LOSS, "loses " + describe(message.packet));
+    Predicate<Message> isOnLink = it -> it.packet.isOn(node, peer) || it.packet.isOn(peer, node);
+    for (Message message : flight.stream().filter(isOnLink).toList()) {
+      if (timeline.isExamining()) {
+        timeline.add(Detail.Kind.LOSS, "loses " + describe(message.packet));
+      }
       end(message, true);
     }
   }
@@ -107,28 +120,53 @@ final class Links {
   }
 
   boolean isCut(String node, String peer) {
-    return cuts.contains(Set.of(node, peer));
+    return !cuts.isEmpty() && cuts.contains(Set.of(node, peer));
   }
 
   private void end(Message message, boolean isLost) {
     flight.remove(message);
+    looped.remove(message);
     message.ended = timeline.current();
     message.isLost = isLost;
+  }
+
+  /** Returns how many messages the nodes have sent to nodes. */
+  long sent() {
+    return sent;
   }
 
   int size() {
     return flight.size();
   }
 
-  List<Message> inFlight(Predicate<Packet> which) {
-    return flight.stream().filter(message -> which.test(message.packet)).toList();
+  List<Message> inFlight() {
+    return new ArrayList<>(flight);
+  }
+
+  /** Returns the messages in flight from a node to itself. */
+  List<Message> looped() {
+    return new ArrayList<>(looped);
   }
 
   /** Returns the message that a move names. */
   Optional<Message> find(Move move) {
-    return inFlight(it -> it.isOn(move.node(), move.peer())).stream()
+    return flight.stream()
+        .filter(it -> it.packet.isOn(move.node(), move.peer()))
         .skip(move.position() - 1L)
         .findFirst();
+  }
+
+  /** Returns a move of this kind for each of the two oldest messages of each link. */
+  List<Move> oldest(Move.Kind kind) {
+    List<Move> moves = new ArrayList<>();
+    for (Message message : flight) {
+      Move first = new Move(kind, message.packet.src(), message.packet.dest(), 1);
+      Move move = moves.contains(first) ? new Move(kind, first.node(), first.peer(), 2) : first;
+      if (!moves.contains(move)) {
+        moves.add(move);
+      }
+    }
+    return moves;
   }
 
   /** Frees the messages of the last move that got no arrow, because their event got no row. */

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * One move of the player, such as {@code drop n0-n1.2}. A message is named by its link and its
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param position which message on the link is meant; 1 is the oldest
  */
 public record Move(Kind kind, String node, String peer, int position) {
-  /** The nodes of every game. */
+  /** The nodes that a move can name. A game has all of them, or the first ones. */
   public static final List<String> NODES = List.of("n0", "n1", "n2");
 
   private static final String NODE = " n[0-2]";
@@ -30,6 +31,7 @@ public record Move(Kind kind, String node, String peer, int position) {
     CUT("cut", LINK),
     HEAL("heal", LINK),
     WAIT("wait", ""),
+    WAIT_LONG("wait long", ""),
     CRASH("crash", NODE),
     END("end", "");
 
@@ -83,8 +85,13 @@ public record Move(Kind kind, String node, String peer, int position) {
   /** Returns the error message for a piece that is not a move. */
   public static String unknown(String piece) {
     return ("'%s' is not a move. The moves are give n0, deliver n0-n1, deliver all, drop n0-n1, cut n0-n1,"
-            + " heal n0-n1, wait, crash n0 and end, with any of the nodes n0, n1 and n2")
+            + " heal n0-n1, wait, wait long, crash n0 and end, with any of the nodes n0, n1 and n2")
         .formatted(piece);
+  }
+
+  /** Joins moves into the text that {@link #parseAll} reads. */
+  public static String join(List<Move> moves) {
+    return moves.stream().map(Move::toString).collect(Collectors.joining("; "));
   }
 
   /** Returns the node or the link or the message that it names, such as {@code n0-n1.2}. */

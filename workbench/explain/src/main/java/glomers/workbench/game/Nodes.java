@@ -55,10 +55,11 @@ final class Nodes implements NodeLog {
       Timeline timeline) {
     this.loop = loop;
     this.timeline = timeline;
-    Move.NODES.forEach(node -> fields.put(node, new NodeFields()));
+    scenario.nodeIds().forEach(node -> fields.put(node, new NodeFields()));
+    Supplier<NodeProgram> watched = () -> fields.get(starting).watch(program.get());
     cluster =
         new SimulatedCluster(
-            loop, () -> fields.get(starting).watch(program.get()), args, scenario, this, guard);
+            loop, timeline.isExamining() ? watched : program, args, scenario, this, guard);
   }
 
   void start(Cluster.Listener listener) {
@@ -110,14 +111,17 @@ final class Nodes implements NodeLog {
   @Override
   public void fires(String node, Runnable task) {
     timers++;
-    if (!isOver) {
+    if (isOver) {
+      return;
+    }
+    if (timeline.isExamining()) {
       // Node wraps the program's timer tasks, so any other task is an RPC's timeout.
       boolean isTimeout = task.getClass().getNestHost() != Node.class;
       String title =
           isTimeout ? node + " has waited too long for a reply" : "A timer fires on " + node;
       timeline.begin(Row.Kind.TIMER, title, node);
-      examine(node, task);
     }
+    examine(node, task);
   }
 
   /** Runs a node's code. Snapshots must be taken in here, because static fields are swapped. */
@@ -174,7 +178,9 @@ final class Nodes implements NodeLog {
 
   @Override
   public void usesDisk(Supplier<String> words) {
-    timeline.add(Detail.Kind.LOG, words.get());
+    if (timeline.isExamining()) {
+      timeline.add(Detail.Kind.LOG, words.get());
+    }
   }
 
   @Override

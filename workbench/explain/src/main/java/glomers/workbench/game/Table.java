@@ -1,6 +1,5 @@
 package glomers.workbench.game;
 
-import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.finding.FindingKind;
@@ -13,14 +12,12 @@ import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.run.watch.ProtocolMonitor;
-import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.scenario.Scenario;
-import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * Connects the nodes, links and clients of a game, and keeps its clock. It halts the game if the
@@ -28,8 +25,8 @@ import java.util.function.Supplier;
  * they are the same on every machine. Confined to the simulation's thread.
  */
 final class Table implements Cluster.Listener {
-  private static final Scenario SCENARIO =
-      ScenarioBuilder.of(Challenge.C3B).nodes(Move.NODES.size()).build();
+  /** The longest wait, and the time that the program gets after {@code end}. */
+  static final long TWO_MINUTES = Scenario.seconds(120);
 
   /** Limits the messages in flight, and those that arrive by themselves at one instant. */
   private static final int MAX_MESSAGES = 50_000;
@@ -43,23 +40,28 @@ final class Table implements Cluster.Listener {
       "Messages kept causing more messages while the clock stood still. A correct program may do that, for example if it gossips again at each reply.";
 
   private final EventLoop loop = EventLoop.virtual();
-  final Timeline timeline = new Timeline(loop);
-  final Links links = new Links(timeline);
-  final Clients clients = new Clients(timeline);
+  private final Scenario scenario;
+  final Timeline timeline;
+  final Links links;
+  final Clients clients;
   final Nodes nodes;
   private Optional<Verdict> halt = Optional.empty();
   private boolean isPerfect; // whether every message arrives at once
   private long sent;
-  private long betweenNodes;
   private long bytes;
+  private long history; // a hash of what the nodes have received, in its order
 
-  Table(Supplier<NodeProgram> program, List<String> args, ProgramGuard guard) {
-    nodes = new Nodes(program, args, SCENARIO, loop, guard, timeline);
+  Table(Setup setup, boolean isDescribed, ProgramGuard guard) {
+    scenario = setup.scenario();
+    timeline = new Timeline(loop, isDescribed);
+    links = new Links(timeline);
+    clients = new Clients(timeline);
+    nodes = new Nodes(setup.program(), setup.args(), scenario, loop, guard, timeline);
   }
 
   void start() {
     nodes.start(this);
-    for (String node : Move.NODES) {
+    for (String node : scenario.nodeIds()) {
       timeline.begin(Row.Kind.START, node + " starts", node);
       setUp(node);
     }
@@ -72,13 +74,16 @@ final class Table implements Cluster.Listener {
   }
 
   private void setUp(String node) {
-    deliver(clients.request(node, new Body.Init(node, Move.NODES)));
-    deliver(clients.request(node, new Body.Topology(SCENARIO.topology().neighbours(Move.NODES))));
+    deliver(clients.request(node, new Body.Init(node, scenario.nodeIds())));
+    deliver(
+        clients.request(
+            node, new Body.Topology(scenario.topology().neighbours(scenario.nodeIds()))));
   }
 
   /** Hands a message to its node, in the timeline's current event. */
   void deliver(Packet packet) {
     if (halt.isEmpty()) {
+      history = mix(mix(withClock(history), packet.dest().hashCode()), packet.type().hashCode());
       nodes.deliver(packet);
     }
   }
@@ -86,8 +91,26 @@ final class Table implements Cluster.Listener {
   void deliver(List<Links.Message> messages) {
     for (int i = 0; i < messages.size() && halt.isEmpty(); i++) {
       links.arrive(messages.get(i));
+      history = mix(withClock(history), messages.get(i).number);
       nodes.deliver(messages.get(i).packet);
     }
+  }
+
+  /** Lets a client read each node. */
+  void sendReads() {
+    for (String node : scenario.nodeIds()) {
+      if (halt.isEmpty()) {
+        timeline.begin(Row.Kind.READ, "A client reads " + node, node);
+        deliver(clients.askToRead(node));
+      }
+    }
+  }
+
+  /** Lets what is due happen, and turns the events since the previous call into rows. */
+  void endMove() {
+    settle();
+    timeline.endMove();
+    links.endMove();
   }
 
   /** Heals all links, and lets every message arrive at once for the rest of the game. */
@@ -103,7 +126,7 @@ final class Table implements Cluster.Listener {
   void settle() {
     for (int count = 0; halt.isEmpty(); ) {
       loop.runUntil(loop.now());
-      List<Links.Message> due = links.inFlight(it -> isPerfect || it.src().equals(it.dest()));
+      List<Links.Message> due = isPerfect ? links.inFlight() : links.looped();
       count += due.size();
       if (due.isEmpty()) {
         return;
@@ -128,6 +151,10 @@ final class Table implements Cluster.Listener {
     }
   }
 
+  boolean hasTimer() {
+    return loop.nextTime() < Long.MAX_VALUE;
+  }
+
   long now() {
     return loop.now();
   }
@@ -137,9 +164,26 @@ final class Table implements Cluster.Listener {
     return sent;
   }
 
-  /** Returns how many messages the nodes have sent to nodes. */
-  long sentBetweenNodes() {
-    return betweenNodes;
+  /**
+   * Returns a hash of all that decides the rest of the game, except for the cut links. It needs no
+   * look into the nodes: if they have received the same messages in the same order, at the same
+   * times and between the same timers, then their fields, timers and disks are the same, too.
+   */
+  long state() {
+    long state = withClock(history);
+    for (Links.Message message : links.inFlight()) {
+      state = mix(state, message.number);
+    }
+    return state;
+  }
+
+  private long withClock(long hash) {
+    return mix(mix(hash, loop.now()), nodes.firedTimers());
+  }
+
+  /** Adds a number to a hash. */
+  static long mix(long hash, long number) {
+    return new SplittableRandom(31 * hash + number).nextLong();
   }
 
   @Override
@@ -157,10 +201,9 @@ final class Table implements Cluster.Listener {
               "The program calls the service "
                   + packet.dest()
                   + ", but the game has no services."));
-    } else if (!Move.NODES.contains(packet.dest())) {
+    } else if (!scenario.nodeIds().contains(packet.dest())) {
       halt(ProtocolMonitor.ofUnknown(node, packet.dest(), packet.text()));
     } else {
-      betweenNodes++;
       // One huge body uses up the whole allowance, before its successors can fill the heap.
       bytes += packet.heldBytes() > MAX_BODY_BYTES ? MAX_BYTES : packet.heldBytes();
       links.send(

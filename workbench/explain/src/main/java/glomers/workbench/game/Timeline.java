@@ -32,9 +32,11 @@ final class Timeline {
           Row.Kind.OMITTED, "", List.of(), "", "Some events are not shown", List.of(), List.of());
 
   private final EventLoop loop;
+  private final boolean isKept;
   private final List<Row> rows = new ArrayList<>();
   private final List<Event> events = new ArrayList<>(); // of the current move
   private Event current = new Event(Row.Kind.START, List.of(), 0, "");
+  private String name = ""; // of the current move, until it has a row
   private int count; // of the current move's events
 
   /** Something that happened. It gets a row only when its move is over. */
@@ -72,12 +74,17 @@ final class Timeline {
     }
   }
 
-  Timeline(EventLoop loop) {
+  /** Creates a timeline. Unless it is kept, it examines no event, and gets no rows. */
+  Timeline(EventLoop loop, boolean isKept) {
     this.loop = loop;
+    this.isKept = isKept;
   }
 
   /** Begins the next event. All details belong to it, until another event begins. */
   Event begin(Row.Kind kind, String title, String... nodes) {
+    if (!isKept) {
+      return current;
+    }
     current = new Event(kind, List.of(nodes), loop.now(), title);
     if (++count <= MAX_EXAMINED) {
       events.add(current);
@@ -91,10 +98,13 @@ final class Timeline {
 
   /** Whether the current event may get a row, so that its details are worth finding out. */
   boolean isExamining() {
-    return count <= MAX_EXAMINED;
+    return isKept && count <= MAX_EXAMINED;
   }
 
   void add(Detail.Kind kind, String text, SourceLocation line) {
+    if (!isExamining()) {
+      return;
+    }
     current.matters |= !ROUTINE.contains(kind);
     if (current.details.size() < MAX_DETAILS
         || kind == Detail.Kind.CHANGE
@@ -109,8 +119,16 @@ final class Timeline {
     add(kind, text, SourceLocation.NONE);
   }
 
+  /** Names the move that causes the next events. */
+  void beginMove(Move move) {
+    name = isKept ? move.toString() : "";
+  }
+
   /** Turns the events since the previous call into rows. The first row gets the move's name. */
-  void endMove(String move) {
+  void endMove() {
+    if (!isKept) {
+      return;
+    }
     events.removeIf(Event::isIdle);
     events.stream().limit(MAX_SHOWN).forEach(event -> event.isShown = true);
     events.stream()
@@ -118,7 +136,6 @@ final class Timeline {
         .filter(it -> it.matters)
         .limit(MAX_SHOWN)
         .forEach(Timeline::showWithCause);
-    String name = move;
     for (Event event : events) {
       if (event.isShown) {
         event.row = rows.size();
@@ -133,6 +150,7 @@ final class Timeline {
       markGap();
     }
     events.clear();
+    name = "";
     count = 0;
   }
 

@@ -7,7 +7,10 @@
  * another program.
  *
  * <p>{@code Game} applies each move to the {@code Nodes}, the {@code Links} between them and their
- * {@code Clients}. The {@code Timeline} records what happens, and the {@code Judge} decides who has
- * won.
+ * {@code Clients}. The {@code Timeline} records what happens. After the {@code Ending}, the {@code
+ * Judge} decides who has won.
+ *
+ * <p>An {@link glomers.workbench.game.Exploration} looks for a win: its {@code Search} goes through
+ * all games within a {@code Bound}, and plays each as a quick {@code Trial}.
  */
 package glomers.workbench.game;

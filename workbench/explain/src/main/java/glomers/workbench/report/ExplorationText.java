@@ -2,11 +2,9 @@ package glomers.workbench.report;
 
 import static glomers.workbench.finding.Phrases.count;
 
-import glomers.workbench.explore.Bound;
-import glomers.workbench.explore.ExplorationResult;
-import glomers.workbench.explore.ExplorationResult.Counterexample;
-import glomers.workbench.text.Line;
-import java.math.BigInteger;
+import glomers.workbench.game.Bound;
+import glomers.workbench.game.ExplorationResult;
+import glomers.workbench.game.Rules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,91 +12,71 @@ import java.util.Map;
 
 /** The result of an exploration as text and as JSON. */
 public final class ExplorationText {
-  /** Counts of schedules are floating-point numbers, which are exact up to this limit. */
-  private static final BigInteger EXACT = BigInteger.ONE.shiftLeft(53);
-
-  private static final String INDENT = " ".repeat(8);
-
   private ExplorationText() {}
 
-  /** The bound, in a few sentences. */
-  public static String bound(Bound bound) {
-    boolean timersWait = bound.timers() > 0 && !bound.earlyTimers();
-    return "exploring every order of events on %s, with at most %s, %s and %s. %sMessages %s"
-        .formatted(
-            count(bound.nodes(), "node"),
-            count(bound.values(), "value"),
-            count(bound.cuts(), "partition"),
-            count(bound.timers(), "timer"),
-            timersWait ? "Timers wait until no message is in flight. " : "",
-            bound.overtaking() ? "may overtake each other" : "on a link stay in order");
-  }
-
-  /** The block of text, without the last line. */
-  public static String block(ExplorationResult explored) {
-    List<String> lines = new ArrayList<>();
-    summary(explored).forEach(said -> lines.add(said.toString()));
-    explored.counterexample().ifPresent(example -> describe(example, lines));
-    return String.join("\n", lines) + "\n";
-  }
-
-  /** How much was explored: the block's first lines. */
-  public static List<Row> summary(ExplorationResult explored) {
-    String rounded = explored.schedules().compareTo(EXACT) > 0 ? "about " : "";
-    List<Row> lines = new ArrayList<>();
-    lines.add(
-        new Row(
-            "schedules",
-            rounded + explored.schedules() + ", all covered by " + count(explored.runs(), "run")));
-    lines.add(
-        new Row(
-            "states",
-            explored.states() + " distinct, " + count(explored.merged(), "repeat visit")));
-    lines.add(new Row("deepest", count(explored.deepest(), "step") + ", not counting partitions"));
-    if (!explored.unfinished().isEmpty()) {
-      lines.add(new Row("unfinished", explored.unfinished()));
+  /** Says which games a search plays, in words that begin with "all games". */
+  public static String bound(Rules rules, Bound bound) {
+    List<String> limits = new ArrayList<>(List.of("at most " + count(bound.values(), "value")));
+    if (bound.cuts() < bound.maxMoves()) {
+      limits.add(atMost(bound.cuts(), bound.cuts() == 1 ? "cut or drop" : "cuts or drops"));
     }
-    return lines;
+    if (bound.timers() < bound.maxMoves()) {
+      limits.add(atMost(bound.timers(), bound.timers() == 1 ? "wait" : "waits"));
+    }
+    return "all games of up to %s on %s, with %s, and %s"
+        .formatted(
+            count(bound.maxMoves(), "move"),
+            count(rules.nodes(), "node"),
+            String.join(", ", limits),
+            bound.hasCrashes() ? "with crashes" : "without crashes");
   }
 
-  /** The map for JSON. */
-  public static Map<String, Object> json(ExplorationResult explored, String command) {
+  private static String atMost(int count, String things) {
+    return (count == 0 ? "no " : "at most " + count + " ") + things;
+  }
+
+  /** Says what a search has covered, and why that proves less than it should. */
+  public static List<Row> coverage(ExplorationResult explored) {
+    List<Row> rows = new ArrayList<>();
+    String states = "The search reached " + count(explored.states(), "different state") + ".";
+    if (explored.covered() < 1) {
+      rows.add(new Row("covered", states));
+    } else {
+      rows.add(
+          new Row(
+              "covered",
+              ("No game of up to %s wins, of those that choose among the two oldest messages of each link,"
+                      + " and wait long only while a link is cut. %s")
+                  .formatted(count(explored.covered(), "move"), states)));
+    }
+    if (explored.shortened() > 0) {
+      rows.add(
+          new Row(
+              "ended early",
+              "In %s of them, all reads were right after %s timers or more, so the search skipped the rest of the two minutes."
+                  .formatted(explored.shortened(), ExplorationResult.FIRST_LOOK)));
+    }
+    if (explored.unjudged() > 0) {
+      rows.add(new Row("not judged", count(explored.unjudged(), "game") + " can't be judged."));
+    }
+    if (!explored.unfinished().isEmpty()) {
+      rows.add(new Row("unfinished", explored.unfinished()));
+    }
+    return rows;
+  }
+
+  /** Returns the map for JSON. */
+  public static Map<String, Object> json(ExplorationResult explored, String bound) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("valid?", explored.verdict().toJson());
-    map.put("bound", bound(explored.bound()));
-    map.put("schedules", explored.schedules());
-    map.put("runs", explored.runs());
+    map.put("bound", bound);
+    map.put("covered", explored.covered());
     map.put("states", explored.states());
-    map.put("merged", explored.merged());
-    map.put("deepest", explored.deepest());
-    map.put("outcomes", List.copyOf(explored.outcomes()));
+    map.put("shortened", explored.shortened());
+    map.put("unjudged", explored.unjudged());
     if (!explored.unfinished().isEmpty()) {
       map.put("unfinished", explored.unfinished());
     }
-    explored
-        .counterexample()
-        .ifPresent(
-            example -> {
-              Map<String, Object> counterexample = new LinkedHashMap<>();
-              counterexample.put("problem", example.problem());
-              counterexample.put("steps", example.steps());
-              counterexample.put("end", example.end());
-              map.put("counterexample", counterexample);
-            });
-    map.put("command", command);
     return map;
-  }
-
-  private static void describe(Counterexample example, List<String> lines) {
-    lines.add(new Row(example.certain() ? "fails" : "unclear", example.problem() + ":").toString());
-    int number = 0;
-    for (String step : example.steps()) {
-      number++;
-      lines.add(new Line(String.format("    %2s. ", number), step).wrapped());
-    }
-    if (!example.end().isEmpty()) {
-      lines.add(
-          new Line(INDENT, "At the end, " + String.join(", ", example.end()) + ".").wrapped());
-    }
   }
 }

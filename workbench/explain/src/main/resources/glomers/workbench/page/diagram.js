@@ -27,13 +27,13 @@ export function diagram(run, selection) {
     if (selection.value !== followed) {
       followed = selection.value;
       panel.replaceChildren(...valuePanel(run, followed));
-      element.classList.toggle("follows", followed !== null || run.steps !== null);
+      element.classList.toggle("follows", followed !== null);
     }
     const chosen = chosenIn(selection.window);
     const drawn = spaceTime(plot, run, { value: selection.value, chosen, toScale });
     replies.hidden = chosen.optionalReplies === 0;
     replies.control.checked = chosen.allReplies;
-    hint.textContent = `Each node has a lane, and ${run.steps ? "each step has a row" : "time runs downwards"}. To read a message, hover over it, or select it with Tab and the arrow keys.${toScale ? " Drag to pan, and Ctrl+scroll to zoom." : ""} To jump to a value, type its number and a colon in the Value list.`;
+    hint.textContent = `Each node has a lane, and time runs downwards. To read a message, hover over it, or select it with Tab and the arrow keys.${toScale ? " Drag to pan, and Ctrl+scroll to zoom." : ""} To jump to a value, type its number and a colon in the Value list.`;
     if (toScale) {
       zoomable(drawn.svg, run, drawn.scale, (window) => selection.set({ window }));
     }
@@ -53,13 +53,11 @@ export function diagram(run, selection) {
     choice("Operations", { id: "pick-operations" }, [["", "for this value"], ["all", "all"], ["none", "none"]], (value) =>
       change({ allOperations: value === "all", noOperations: value === "none" }),
     ),
-    run.steps
-      ? null
-      : choice("Spacing", { id: "pick-scale" }, [["", "one row per event"], ["time", "to scale"]], (value) => {
-          toScale = value === "time";
-          part.change();
-        }),
-    run.steps || run.isSmall ? null : windowControls(run, selection, chosenIn),
+    choice("Spacing", { id: "pick-scale" }, [["", "one row per event"], ["time", "to scale"]], (value) => {
+      toScale = value === "time";
+      part.change();
+    }),
+    run.isSmall ? null : windowControls(run, selection, chosenIn),
     replies,
   );
   const element = section(
@@ -82,7 +80,7 @@ function noteOf(run, { messages, matching, repeats, stretch, allReplies, optiona
   const drawn = messages.length < matching
     ? `Showing messages ${whole(skip + 1)} to ${whole(skip + messages.length)} of ${whole(matching)}. The diagram covers ${run.clock(stretch[0])} to ${run.clock(stretch[1])}.`
     : more > 0
-      ? `Showing ${whole(matching)} of the ${whole(matching + more)} messages that match. Repeated losses on the same link are hidden${run.steps ? "" : ' unless Spacing is "to scale"'}.`
+      ? `Showing ${whole(matching)} of the ${whole(matching + more)} messages that match. Repeated losses on the same link are hidden unless Spacing is "to scale".`
       : matching > 1 ? `Showing all ${whole(matching)} messages that match.` : matching === 1 ? "Showing the only message that matches." : whyEmpty(run, selection, node, type);
   const { included, total } = run.messages;
   const replies = allReplies || optionalReplies === 0 ? "" : ' To see the replies that were not lost, choose "All replies" in Filters.';

@@ -117,32 +117,6 @@ export function roomOf(texts) {
   return (step) => below[Math.min(step, below.length) - 1] ?? 0;
 }
 
-/** The events of each step of a counterexample, whose times are the numbers of the steps. */
-export function numbered(run, events) {
-  const steps = run.steps.map((text, s) => {
-    const own = events.filter((event) => event.time === s + 1);
-    return own.filter((event) => event.kind !== "send").concat(own);
-  });
-  return { steps };
-}
-
-/** Places by the number of the step, which is the time. */
-export function byNumber(run, { steps }, { value, room }) {
-  const place = (step) => TOP + (step - 0.5) * STEP + room(Math.floor(step) - 1);
-  const m = run.messages;
-  const ticks = steps.map((events, s) => ({ y: place(s + 1), time: s + 1, events }));
-  return {
-    height: place(run.steps.length + 1),
-    after: (step) => place(step + 0.5),
-    sent: (i) => place(m.sent(i)),
-    arrived: (i) => place(m.arrived(i) === Infinity ? m.sent(i) + 1 : m.arrived(i)),
-    operation: (i) => place(run.timeOf(i, value)),
-    fault: (f) => [place(run.faults[f].begin), place(run.faults[f].end)],
-    held: (n, value) => run.values.held(n, value).map(([from]) => [place(from), Infinity]),
-    ticks,
-  };
-}
-
 /** Places by a scale of time. */
 export function byTime(run, window, value) {
   const scale = d3.scaleLinear(window, [TOP, HEIGHT - TOP]);

@@ -10,7 +10,6 @@
 //   nodes        the names of the nodes; elsewhere, a node is its index in this list
 //   topology     the suggested links between nodes, as pairs
 //   workloadEnd  when the clients stopped to begin new operations
-//   steps        if it is there, all times are the numbers of steps, from 1, and this says what happens in each
 //   faults       {name, kind, colour (of base.css; amber if missing), touched ("message" or "node"), detail, begin, end, affected (missing if it is not known), links, paused, down, inHandler}; links are the directions that are cut, as pairs;
 //                inHandler is true for a crash that interrupted a handler
 //   operations   of clients, as columns, in the order of invocation: node, read (1) or broadcast (0), value (of a broadcast), begin, took,
@@ -54,7 +53,6 @@ export class Run {
       results: data.results,
       nodes: data.nodes,
       topology: data.topology ?? [],
-      steps: data.steps ?? null,
       workloadEnd: data.workloadEnd,
       traffic: data.traffic,
       trace: data.trace,
@@ -80,7 +78,7 @@ export class Run {
 
   /** A time as text. */
   clock(time) {
-    return this.steps ? `step ${time}` : seconds(time);
+    return seconds(time);
   }
 
   /** Whether the page's records show that a node got a value at a time. If messages are left out, the time may only be that of a read. */

@@ -20,7 +20,7 @@ export function selectionBar(run, selection) {
     "div",
     { id: "selection", class: "controls", role: "group", "aria-label": "The value and the period that the page shows" },
     run.messages && picker(run, selection),
-    run.steps ? null : h("span", {}, periodFields(run, selection), wholeRun),
+    h("span", {}, periodFields(run, selection), wholeRun),
     run.messages && toggle,
   );
 }

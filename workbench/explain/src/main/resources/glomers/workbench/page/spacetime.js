@@ -2,7 +2,7 @@
 import { h } from "glomers/dom";
 import { scalable } from "glomers/chart";
 import { choose } from "glomers/choose";
-import { byNumber, byStep, byTime, eventsOf, LINE, numbered, roomOf, Steps } from "glomers/events";
+import { byStep, byTime, eventsOf, LINE, roomOf, Steps } from "glomers/events";
 import { count } from "glomers/format";
 import { arrows, faultBands, operationMarks } from "glomers/marks";
 import { textOf } from "glomers/words";
@@ -29,15 +29,15 @@ const LETTER = 6.9;
 export function spaceTime(element, run, options = {}) {
   const { value = null, toScale = false, texts = true, rows = null, chosen = choose(run, options) } = options;
   const width = options.width ?? Math.max(280, (element.clientWidth || 800) - SCROLL_BAR);
-  const steps = toScale ? null : run.steps ? numbered(run, eventsOf(run, chosen)) : new Steps(eventsOf(run, chosen));
+  const steps = toScale ? null : new Steps(eventsOf(run, chosen));
   const hasRoom = width - TIME_WIDTH > LANE.withTexts * run.nodes.length;
-  const whats = texts && hasRoom && !toScale ? steps.steps.map((events, s) => (events.length > 0 ? textOf(run, events, value) : run.steps[s])) : [];
+  const whats = texts && hasRoom && !toScale ? steps.steps.map((events) => textOf(run, events, value)) : [];
   const lanes = laneWidths(run.nodes.length, width, d3.max(whats, (text) => text.length * LETTER + BESIDE) ?? 0);
   const x = (n) => TIME_WIDTH + lanes.lane * (n + 0.5);
   const right = TIME_WIDTH + lanes.lane * run.nodes.length;
   const outer = Math.max(width, right);
   const lines = lanes.texts > 0 ? whats.map((text) => wrapped(text, (outer - right - BESIDE) / LETTER)) : [];
-  const y = toScale ? byTime(run, chosen.stretch, value) : (run.steps ? byNumber : byStep)(run, steps, { value, rows, room: roomOf(lines), stretch: chosen.stretch });
+  const y = toScale ? byTime(run, chosen.stretch, value) : byStep(run, steps, { value, rows, room: roomOf(lines), stretch: chosen.stretch });
 
   const head = laneNames(run, value, x, lanes.lane).attr("width", outer);
   const svg = d3.create("svg").attr("class", `space-time ${toScale ? "to-scale" : "in-steps"}`).attr("width", outer).attr("height", y.height);
@@ -126,12 +126,12 @@ function drawTimes(svg, run, y, whats, textsAt) {
     .attr("class", "time")
     .attr("x", TIME_WIDTH - 10)
     .attr("y", (tick) => tick.y + 4)
-    .text((tick) => (run.steps ? `${tick.time}.` : run.clock(tick.time)));
+    .text((tick) => run.clock(tick.time));
   times
     .selectAll("text.what")
     .data(whats)
     .join("text")
-    .attr("class", (lines, t) => `what ${y.ticks[t].events[0]?.kind ?? ""}`)
+    .attr("class", (lines, t) => `what ${y.ticks[t].events[0].kind}`)
     .attr("y", (lines, t) => y.ticks[t].y + 4)
     .selectAll("tspan")
     .data((lines) => lines)

@@ -46,10 +46,10 @@ export function picker({ values }, selection) {
   return h("label", {}, "Value ", select);
 }
 
-/** A numbered explanation of a value, and the table of nodes. The steps of a counterexample explain every value. */
+/** A numbered explanation of a value, and the table of nodes. */
 export function valuePanel(run, value) {
   if (value === null) {
-    return run.steps ? [facts(run.steps)] : [];
+    return [];
   }
   const fate = run.values.fate(value);
   const title = EXPLAINED.includes(fate) ? question(value, fate) : run.values.has(value) ? `How value ${value} spread` : `Value ${value}`;
@@ -58,7 +58,7 @@ export function valuePanel(run, value) {
 
 function explanation(run, value) {
   const { results, values, messages } = run;
-  const explained = run.steps ?? results.explanations.find((each) => each.value === value)?.text;
+  const explained = results.explanations.find((each) => each.value === value)?.text;
   if (!values.has(value) || !values.areTraced) {
     const why = values.has(value) ? "It is not known which messages carried this value." : `This page has no details for value ${value}.`;
     return [explained ? facts(explained) : h("p", {}, why)];

@@ -100,7 +100,7 @@ export function messageLines(run, i) {
   const arrived = messages.arrived(i);
   const lostBy = messages.lostBy(i);
   const took = arrived === Infinity ? "" : ` (${millis(arrived - messages.sent(i))})`;
-  const end = arrived === Infinity ? "in flight at the end" : `${lostBy === null ? "arrived" : `lost to ${lostBy}`} at ${run.clock(arrived)}${run.steps ? "" : took}`;
+  const end = arrived === Infinity ? "in flight at the end" : `${lostBy === null ? "arrived" : `lost to ${lostBy}`} at ${run.clock(arrived)}${took}`;
   return [
     `message ${messages.id(i)}: ${linkOf(run, i)}, ${messages.type(i)}`,
     `sent at ${run.clock(messages.sent(i))}, ${end}`,
@@ -111,7 +111,7 @@ export function messageLines(run, i) {
 /** A fault, and whom it kept apart. */
 export function faultLines(run, fault) {
   const { nodes } = run;
-  const lines = run.steps ? [`${fault.name}: ${fault.detail}`] : describe(fault);
+  const lines = describe(fault);
   for (const [n, node] of nodes.entries()) {
     const others = nodes.filter((other, o) => fault.links.some(([from, to]) => from === n && to === o));
     if (others.length > 0) {

@@ -8,6 +8,7 @@ import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.Source;
+import glomers.workbench.scenario.Topology;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,6 +50,7 @@ class GameTest {
             switch (habit) {
               case "answers late", "answers late, throws sooner" -> node.runLater(SOON, answer);
               case "never answers" -> {}
+              case "n2 never answers" -> { if (!node.id().equals("n2")) answer.run(); }
               case "invents" -> node.reply(request, new ReadOk(List.of(7L)));
               case "repairs on read" -> { answer.run(); node.peers().forEach(peer -> node.send(peer, new Ask())); }
               case "forgets on read" -> { answer.run(); values.clear(); }
@@ -68,15 +70,22 @@ class GameTest {
               case "tells itself" -> node.send(node.id(), tell());
               case "retries rarely" -> node.runLater(Duration.ofMinutes(5), () -> node.send("n1", tell()));
               case "gossips" -> node.every(SOON, () -> node.peers().forEach(peer -> node.send(peer, tell())));
+              case "gossips to n2" -> node.every(Duration.ofSeconds(10), () -> node.send("n2", tell()));
               case "gossips, late to n1" -> {
                 node.every(SOON, () -> node.send("n2", tell()));
                 node.runLater(Duration.ofSeconds(90), () -> node.send("n1", tell()));
               }
+              case "never says ok" -> { return; }
+              case "backs off" -> retry(1);
               case "syncs" -> { node.disk().append("" + request.body().message()); node.disk().sync(); }
               default -> {}
             }
             node.reply(request, new BroadcastOk());
           });
+        }
+        private void retry(long seconds) {
+          node.peers().forEach(peer -> node.send(peer, tell()));
+          node.runLater(Duration.ofSeconds(seconds), () -> retry(4 * seconds));
         }
         private Tell tell() { return new Tell(List.copyOf(values)); }
       }
@@ -106,6 +115,15 @@ class GameTest {
           invents         | end                                | WON        | n0 lists 7, which nobody gave.
           retries rarely  | give n0; drop n0-n1; end           | WON        | perfect network. The game stops here, and can't rule out that a timer could still deliver
           retries rarely  | give n0; drop n0-n1; crash n0; end | WON        | so it is lost
+          never says ok   | give n0; end                       | WON        | n0 never crashed, but has not answered the broadcast of 101 after two minutes on a perfect network.
+          never says ok   | give n0; crash n0; end             | NOT_WON    | n0 never acknowledged 101
+          never says ok   | give n0; crash n1; end             | WON        | has not answered
+          backs off       | cut n0-n1; give n0; wait long; end | NOT_WON    | n1 got 101 from n0, in a message that a timer sent
+          backs off       | cut n0-n1; give n0; wait; wait; wait; wait; wait; wait; end | NOT_WON | exactly once
+          gossips to n2   | give n0; drop n0-n1; wait long; end | WON       | n1 lacks it after 20 minutes on a perfect network. The game stops here
+          none            | give n0; drop n0-n1; wait long; end | WON       | n1 lacks it after two minutes
+          n2 never answers | give n0; drop n0-n1; end          | WON        | but n1 lacks it
+          n2 never answers | give n0; end                      | NOT_JUDGED | n2 did not answer the final read
           gossips         | give n0; drop n0-n1; end           | NOT_WON    | n2 got 101 from n0, in a message that was still in flight when you ended the game. n1 got 101 from n0, in a message that a timer sent
           gossips         | cut n0-n1; give n0; end            | NOT_WON    | exactly once
           answers late    | give n0; end                       | NOT_WON    | exactly once
@@ -211,6 +229,23 @@ class GameTest {
     Position rare = play("retries rarely", "give n0; wait; wait; wait");
     assertThat(titles(rare))
         .contains("You wait for two minutes, and no timer sends anything", "You wait for 60.000 s");
+  }
+
+  @Test
+  void a_long_wait_lasts_two_minutes_and_delivers_nothing() {
+    Position position = play("gossips to n2", "give n0; wait long");
+    assertThat(position.flight()).hasSize(2 + 12);
+    assertThat(position.nodes().get(2).read()).hasValue(List.of());
+  }
+
+  @Test
+  void a_smaller_cluster_has_no_moves_for_the_other_nodes() {
+    Rules two = Rules.free(2, Topology.LINE);
+    Position position =
+        Game.play(program, List.of("none"), two, Move.parseAll("give n0; cut n0-n2"));
+    assertThat(titles(position)).endsWith("Skipped, because this game has only 2 nodes");
+    assertThat(position.flight()).extracting(Position.InFlight::name).containsExactly("n0-n1");
+    assertThat(position.possible()).contains("cut n0-n1").noneMatch(move -> move.contains("n2"));
   }
 
   @Test

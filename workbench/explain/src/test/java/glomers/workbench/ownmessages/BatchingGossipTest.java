@@ -14,8 +14,8 @@ import glomers.common.protocol.Message;
 import glomers.common.testing.ConcurrentEnvironment;
 import glomers.common.testing.TestNode;
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explore.Exploration;
-import glomers.workbench.explore.ExplorationResult;
+import glomers.workbench.game.Exploration;
+import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.lines.LineProcess;
 import glomers.workbench.ownmessages.BatchingGossip.Batch;
 import glomers.workbench.ownmessages.BatchingGossip.BatchOk;
@@ -100,12 +100,11 @@ class BatchingGossipTest {
   }
 
   @Test
-  void explored_it_is_right_in_every_schedule_of_a_small_state_space() {
-    ExplorationResult explored =
-        Exploration.of(BatchingGossip::new).nodes(3).values(2).timers(1).run();
+  void no_short_game_beats_it() {
+    ExplorationResult explored = Exploration.of(BatchingGossip::new).values(2).maxMoves(4).run();
     assertThat(explored.counterexample()).isEmpty();
     assertThat(explored.verdict()).isEqualTo(Verdict.VALID);
-    assertThat(explored.schedules().longValueExact()).isGreaterThan(100);
+    assertThat(explored.states()).isGreaterThan(100);
   }
 
   @Tag("slow")

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
-import glomers.workbench.explore.Exploration;
-import glomers.workbench.explore.ExplorationResult;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.game.Exploration;
+import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.guard.TrialStart;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
@@ -203,11 +203,10 @@ class GuardedProgramTest {
         .satisfies(result -> assertThat(result.isHandlerTimeout()).isTrue())
         .extracting(SeedResult::seed)
         .isEqualTo(0L);
-    ExplorationResult explored = Exploration.of(program).nodes(1).values(1).cuts(0).run();
+    ExplorationResult explored = Exploration.of(program).nodes(1).values(1).maxMoves(1).run();
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(explored.unfinished())
-        .contains(
-            "n0 did not finish handling {\"type\":\"broadcast\",\"message\":0}", "Mine.java:20");
+    assertThat(explored.counterexample().orElseThrow().problem())
+        .contains("n0 did not finish handling", "\"message\":101", "Mine.java:20");
   }
 
   @ParameterizedTest
@@ -224,11 +223,9 @@ class GuardedProgramTest {
             "n0 " + code.split("// ")[1] + " while handling c2 -> n0 {\"type\":\"broadcast\"")
         .endsWith(", at Mine.java:20, in broadcast");
     ExplorationResult explored =
-        Exploration.of(load("if (value == 0) " + code.replace("value > 0", "value == 0"), ""))
-            .nodes(1)
-            .values(1)
-            .run();
-    assertThat(explored.unfinished()).contains(code.split("// ")[1], "Mine.java:20");
+        Exploration.of(load("if (value == 101) " + code, "")).nodes(1).maxMoves(1).run();
+    assertThat(explored.counterexample().orElseThrow().problem())
+        .contains(code.split("// ")[1], "Mine.java:20");
   }
 
   @Test

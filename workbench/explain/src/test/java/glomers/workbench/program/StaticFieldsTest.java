@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explore.Exploration;
+import glomers.workbench.game.Exploration;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.interleaving.Interleavings;
 import glomers.workbench.program.Compilation.Compiled;

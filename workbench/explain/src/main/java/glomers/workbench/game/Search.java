@@ -1,0 +1,124 @@
+package glomers.workbench.game;
+
+import glomers.workbench.finding.Phrases;
+import glomers.workbench.game.ExplorationResult.Counterexample;
+import glomers.workbench.game.Position.Result;
+import glomers.workbench.game.Trial.Played;
+import glomers.workbench.run.Sweep;
+import glomers.workbench.scenario.SeedRange;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Searches for a win, breadth first. The games are played on all processors, but their results are
+ * taken in order, so the search has the same result on every machine. Used once.
+ */
+final class Search {
+  /** Such games tend to be slow, and the verdict can't be valid any more. */
+  private static final int MAX_UNJUDGED = 10;
+
+  private static final List<Move> END = Move.parseAll("end");
+
+  private final Setup setup;
+  private final Bound bound;
+  private final Exploration.Progress progress;
+  private final Trial trial;
+  private final Set<Long> states = new LinkedHashSet<>();
+  private List<Played> frontier = new ArrayList<>(); // the games that get another move
+  private Optional<Counterexample> shown = Optional.empty(); // a win, or else an unjudged game
+  private String unfinished = "";
+  private int covered = -1; // the length up to which all games were played
+  private long shortened;
+  private int unjudged;
+  private boolean hasOk;
+
+  Search(Setup setup, Bound bound, Exploration.Progress progress) {
+    this.setup = setup;
+    this.bound = bound;
+    this.progress = progress;
+    trial = new Trial(setup, bound);
+  }
+
+  ExplorationResult run() throws InterruptedException {
+    take(List.of(trial.play(List.of())));
+    while (goesOn() && !frontier.isEmpty()) {
+      covered++;
+      List<Played> games = frontier;
+      frontier = new ArrayList<>();
+      long[] done = {0};
+      Sweep.runWhile(
+          SeedRange.count(games.size()),
+          index -> continuations(games.get((int) index)),
+          played -> {
+            progress.show(covered + 1, 100 * ++done[0] / games.size(), states.size());
+            return take(played);
+          });
+    }
+    covered = goesOn() ? bound.maxMoves() : covered;
+    if (goesOn() && shown.isEmpty() && !hasOk) {
+      unfinished = "The program never says \"ok\", so no game has tested its promise.";
+      shown = Optional.of(replay(Move.parseAll("give n0")));
+    }
+    return new ExplorationResult(covered, states.size(), shortened, unjudged, shown, unfinished);
+  }
+
+  private List<Played> continuations(Played game) {
+    return game.next().stream().map(move -> trial.play(join(game.moves(), List.of(move)))).toList();
+  }
+
+  /** Takes the results of some games, and returns whether the search goes on. */
+  private boolean take(List<Played> games) {
+    for (Played game : games) {
+      if (goesOn() && states.add(game.state())) {
+        hasOk |= game.outcome().hasOk();
+        shortened += game.outcome().isShortened() ? 1 : 0;
+        if (!game.next().isEmpty()) {
+          frontier.add(game);
+        }
+        if (game.outcome().result() != Result.NOT_WON) {
+          confirm(game);
+        }
+        if (goesOn() && states.size() > bound.maxStates()) {
+          unfinished = "The search exceeded " + Phrases.count(bound.maxStates(), "state") + ".";
+        }
+      }
+    }
+    return goesOn();
+  }
+
+  /** Lets the real game decide on a win, and on the first game that can't be judged. */
+  private void confirm(Played played) {
+    Result result = played.outcome().result();
+    if (result == Result.WON || shown.isEmpty()) {
+      Counterexample game = replay(played.moves());
+      if (!game.position().hasResult(result)) {
+        unfinished =
+            "This game ended differently when it was played again: %s. Is the program deterministic?"
+                .formatted(Move.join(game.moves()));
+        return;
+      }
+      shown = Optional.of(game);
+    }
+    if (result != Result.WON && (++unjudged == MAX_UNJUDGED || result == Result.REFUSED)) {
+      unfinished = "The search gave up, because of the games that can't be judged.";
+    }
+  }
+
+  private Counterexample replay(List<Move> moves) {
+    List<Move> ended = join(moves, END);
+    return new Counterexample(
+        ended, Game.play(setup.program(), setup.args(), setup.rules(), ended));
+  }
+
+  private boolean goesOn() {
+    return unfinished.isEmpty() && shown.filter(Counterexample::isWon).isEmpty();
+  }
+
+  private static List<Move> join(List<Move> first, List<Move> more) {
+    return Stream.concat(first.stream(), more.stream()).toList();
+  }
+}
