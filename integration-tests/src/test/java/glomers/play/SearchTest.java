@@ -37,6 +37,8 @@ class SearchTest {
     assertThat(search.status()).isEqualTo(1);
     assertThat(search.output()).contains("  game          " + win + "\n");
 
+    assertThat(search.output()).doesNotContain("need not survive");
+
     String command = search.output().replaceFirst("(?s).*to play it +\\S+ ([^\n]+).*", "$1");
     CommandRun game = run(command);
 

@@ -118,8 +118,9 @@ public final class Opponent {
     return Game.play(Programs.inProcess(system), system.args(), rules, moves);
   }
 
-  /** Returns the search for a win against the version that was last played. */
-  Exploration exploration() {
+  /** Returns the search for a win against the latest version that can be loaded. */
+  Exploration exploration() throws UserException {
+    play(rules, List.of()); // loads that version
     return Exploration.of(Programs.inProcess(system))
         .args(system.args())
         .nodes(rules.nodes())

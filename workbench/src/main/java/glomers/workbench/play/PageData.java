@@ -1,9 +1,7 @@
 package glomers.workbench.play;
 
-import glomers.workbench.checker.Verdict;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
-import glomers.workbench.game.ExplorationResult.Counterexample;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Rules;
@@ -77,20 +75,14 @@ final class PageData {
   }
 
   /** Looks for a win in the free game, without keeping other requests waiting. */
-  Optional<Map<String, Object>> search() {
-    Optional<Exploration> exploration;
+  Map<String, Object> search() throws UserException {
+    Exploration exploration;
     synchronized (this) {
-      exploration = own.map(Opponent::exploration);
+      exploration =
+          own.orElseThrow(() -> new UserException("There is no free game.")).exploration();
     }
-    return exploration.map(PageData::search);
-  }
-
-  private static Map<String, Object> search(Exploration exploration) {
     ExplorationResult explored = exploration.run();
-    Map<String, Object> data = new LinkedHashMap<>();
-    data.put("isWon", explored.verdict() == Verdict.INVALID);
-    data.put("moves", explored.counterexample().map(Counterexample::steps));
-    data.put("bound", ExplorationText.bound(exploration.rules(), exploration.bound()));
+    Map<String, Object> data = ExplorationText.json(exploration, explored);
     data.put("coverage", ExplorationText.coverage(explored).stream().map(Row::text).toList());
     return data;
   }

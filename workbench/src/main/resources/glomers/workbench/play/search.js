@@ -27,8 +27,9 @@ async function search(go) {
 }
 
 /** @type {(search: Search, go: Go) => HTMLElement[]} */
-function found({ isWon, moves, bound, coverage }, go) {
-  const show = moves === null ? null : h("button", { id: "show-found", class: "primary", click: () => go({ moves }) }, isWon ? "Show the win" : "Show a game that leaves doubt");
+function found({ "valid?": verdict, counterexample, bound, coverage }, go) {
+  const [isWon, moves] = [verdict === false, counterexample?.steps];
+  const show = moves === undefined ? null : h("button", { id: "show-found", class: "primary", click: () => go({ moves }) }, isWon ? "Show the win" : "Show a game that leaves doubt");
   const length = (moves?.length ?? 0) - 1;
   const text = isWon
     ? `There is a win, and the shortest has ${length} ${length === 1 ? "move" : "moves"} before the end.`

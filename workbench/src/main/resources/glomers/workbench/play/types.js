@@ -17,7 +17,7 @@
  * @typedef {{title: string, story: string, goal: string, hint: string, methods: string[], ending: Ending, cure: string}} Puzzle
  * @typedef {{launcher: string, own: string, titles: string[], number: number, puzzle: Puzzle | null, isFinished: boolean,
  *     rules: {attacks: string[], values: number}, moves: string[], errors: string[], others: Record<string, string>, games: Game[]}} Data
- * @typedef {{isWon: boolean, moves: string[] | null, bound: string, coverage: string[]}} Search
+ * @typedef {{"valid?": boolean | string, counterexample?: {steps: string[]}, bound: string, coverage: string[]}} Search
  * @typedef {{puzzle?: number, moves?: string[], against?: string}} Change what differs in the next address
  * @typedef {(change: Change) => void} Go
  */

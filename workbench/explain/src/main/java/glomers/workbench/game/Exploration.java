@@ -5,6 +5,7 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.scenario.Topology;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -27,13 +28,7 @@ public final class Exploration {
   private int timers = Bound.DEFAULT.timers();
   private boolean hasCrashes = Bound.DEFAULT.hasCrashes();
   private long maxStates = Bound.DEFAULT.maxStates();
-  private Progress progress = (moves, percent, states) -> {};
-
-  /** Follows a search, on the thread that runs it. */
-  public interface Progress {
-    /** Reports how many percent of the games with so many moves have been played. */
-    void show(int moves, long percent, long states);
-  }
+  private Consumer<String> progress = text -> {};
 
   private Exploration(Supplier<NodeProgram> program) {
     this.program = program;
@@ -103,7 +98,8 @@ public final class Exploration {
     return this;
   }
 
-  public Exploration onProgress(Progress listener) {
+  /** Is told how far the search has come, on the thread that runs it. */
+  public Exploration onProgress(Consumer<String> listener) {
     progress = listener;
     return this;
   }

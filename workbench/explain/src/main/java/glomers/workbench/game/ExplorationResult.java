@@ -3,8 +3,6 @@ package glomers.workbench.game;
 import glomers.workbench.checker.Verdict;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The result of an exploration. Immutable.
@@ -44,9 +42,7 @@ public record ExplorationResult(
 
     /** Returns what the judge says. */
     public String problem() {
-      Position.Verdict verdict = position.verdict().orElseThrow();
-      return Stream.concat(verdict.sentences().stream(), verdict.caveats().stream())
-          .collect(Collectors.joining(" "));
+      return String.join(" ", position.verdict().orElseThrow().sentences());
     }
 
     @Override

@@ -2,6 +2,7 @@ package glomers.workbench.game;
 
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.game.ExplorationResult.Counterexample;
+import glomers.workbench.game.Move.Kind;
 import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Trial.Played;
 import glomers.workbench.run.Sweep;
@@ -11,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -23,9 +25,11 @@ final class Search {
 
   private static final List<Move> END = Move.parseAll("end");
 
+  private static final List<Kind> HARMLESS = List.of(Kind.GIVE, Kind.DELIVER, Kind.DELIVER_ALL);
+
   private final Setup setup;
   private final Bound bound;
-  private final Exploration.Progress progress;
+  private final Consumer<String> progress;
   private final Trial trial;
   private final Set<Long> states = new LinkedHashSet<>();
   private List<Played> frontier = new ArrayList<>(); // the games that get another move
@@ -34,9 +38,9 @@ final class Search {
   private int covered = -1; // the length up to which all games were played
   private long shortened;
   private int unjudged;
-  private boolean hasOk;
+  private Optional<Played> refused = Optional.empty(); // the first one without any excuse
 
-  Search(Setup setup, Bound bound, Exploration.Progress progress) {
+  Search(Setup setup, Bound bound, Consumer<String> progress) {
     this.setup = setup;
     this.bound = bound;
     this.progress = progress;
@@ -49,19 +53,21 @@ final class Search {
       covered++;
       List<Played> games = frontier;
       frontier = new ArrayList<>();
+      String length = Phrases.count(covered + 1, "move");
       long[] done = {0};
       Sweep.runWhile(
           SeedRange.count(games.size()),
           index -> continuations(games.get((int) index)),
           played -> {
-            progress.show(covered + 1, 100 * ++done[0] / games.size(), states.size());
+            progress.accept(100 * ++done[0] / games.size() + "% of the games of " + length);
             return take(played);
           });
     }
     covered = goesOn() ? bound.maxMoves() : covered;
-    if (goesOn() && shown.isEmpty() && !hasOk) {
-      unfinished = "The program never says \"ok\", so no game has tested its promise.";
-      shown = Optional.of(replay(Move.parseAll("give n0")));
+    if (goesOn() && shown.isEmpty() && refused.isPresent()) {
+      unfinished =
+          "The program does not say \"ok\" to a broadcast, even without any fault or wait.";
+      shown = Optional.of(replay(refused.get().moves()));
     }
     return new ExplorationResult(covered, states.size(), shortened, unjudged, shown, unfinished);
   }
@@ -74,7 +80,7 @@ final class Search {
   private boolean take(List<Played> games) {
     for (Played game : games) {
       if (goesOn() && states.add(game.state())) {
-        hasOk |= game.outcome().hasOk();
+        refused = refused.or(() -> Optional.of(game).filter(Search::isRefusedWithoutExcuse));
         shortened += game.outcome().isShortened() ? 1 : 0;
         if (!game.next().isEmpty()) {
           frontier.add(game);
@@ -88,6 +94,12 @@ final class Search {
       }
     }
     return goesOn();
+  }
+
+  /** An error is an answer, and wins nothing. But a program could pass by refusing all work. */
+  private static boolean isRefusedWithoutExcuse(Played game) {
+    return !game.outcome().isAllOk()
+        && game.moves().stream().map(Move::kind).allMatch(HARMLESS::contains);
   }
 
   /** Lets the real game decide on a win, and on the first game that can't be judged. */

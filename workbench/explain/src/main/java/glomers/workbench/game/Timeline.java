@@ -126,9 +126,6 @@ final class Timeline {
 
   /** Turns the events since the previous call into rows. The first row gets the move's name. */
   void endMove() {
-    if (!isKept) {
-      return;
-    }
     events.removeIf(Event::isIdle);
     events.stream().limit(MAX_SHOWN).forEach(event -> event.isShown = true);
     events.stream()
@@ -146,7 +143,7 @@ final class Timeline {
       }
       event.cause = null; // a chain of causes would keep every event in memory
     }
-    if (!isExamining()) {
+    if (count > MAX_EXAMINED) {
       markGap();
     }
     events.clear();

@@ -35,9 +35,9 @@ final class Trial {
   /**
    * How a game ends.
    *
-   * @param hasOk whether the program has acknowledged a value
+   * @param isAllOk whether the program has acknowledged each value
    */
-  record Outcome(Result result, boolean isShortened, boolean hasOk) {
+  record Outcome(Result result, boolean isShortened, boolean isAllOk) {
     private static final Outcome NOT_JUDGED = new Outcome(Result.NOT_JUDGED, false, false);
   }
 
@@ -73,8 +73,8 @@ final class Trial {
     Outcome outcome = outcomes.get(onTable);
     if (outcome == null) {
       boolean isShortened = game.end(maxTimers);
-      boolean hasOk = game.table.clients.values().stream().anyMatch(Value::isAcknowledged);
-      outcome = new Outcome(game.verdict().orElseThrow().result(), isShortened, hasOk);
+      boolean isAllOk = game.table.clients.values().stream().allMatch(Value::isAcknowledged);
+      outcome = new Outcome(game.verdict().orElseThrow().result(), isShortened, isAllOk);
       if (isFinal(outcome)) {
         outcomes.put(onTable, outcome);
       }

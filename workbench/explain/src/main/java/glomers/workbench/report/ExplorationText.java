@@ -3,19 +3,22 @@ package glomers.workbench.report;
 import static glomers.workbench.finding.Phrases.count;
 
 import glomers.workbench.game.Bound;
+import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
-import glomers.workbench.game.Rules;
+import glomers.workbench.game.ExplorationResult.Counterexample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The result of an exploration as text and as JSON. */
 public final class ExplorationText {
   private ExplorationText() {}
 
   /** Says which games a search plays, in words that begin with "all games". */
-  public static String bound(Rules rules, Bound bound) {
+  public static String bound(Exploration exploration) {
+    Bound bound = exploration.bound();
     List<String> limits = new ArrayList<>(List.of("at most " + count(bound.values(), "value")));
     if (bound.cuts() < bound.maxMoves()) {
       limits.add(atMost(bound.cuts(), bound.cuts() == 1 ? "cut or drop" : "cuts or drops"));
@@ -26,7 +29,7 @@ public final class ExplorationText {
     return "all games of up to %s on %s, with %s, and %s"
         .formatted(
             count(bound.maxMoves(), "move"),
-            count(rules.nodes(), "node"),
+            count(exploration.rules().nodes(), "node"),
             String.join(", ", limits),
             bound.hasCrashes() ? "with crashes" : "without crashes");
   }
@@ -66,16 +69,21 @@ public final class ExplorationText {
   }
 
   /** Returns the map for JSON. */
-  public static Map<String, Object> json(ExplorationResult explored, String bound) {
+  public static Map<String, Object> json(Exploration exploration, ExplorationResult explored) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("valid?", explored.verdict().toJson());
-    map.put("bound", bound);
+    map.put("bound", bound(exploration));
     map.put("covered", explored.covered());
     map.put("states", explored.states());
     map.put("shortened", explored.shortened());
     map.put("unjudged", explored.unjudged());
     if (!explored.unfinished().isEmpty()) {
       map.put("unfinished", explored.unfinished());
+    }
+    for (Counterexample game : explored.counterexample().stream().toList()) {
+      map.put(
+          "counterexample",
+          new TreeMap<>(Map.of("problem", game.problem(), "steps", game.steps())));
     }
     return map;
   }

@@ -57,7 +57,16 @@ class ExplorationTest {
     ExplorationResult explored = of(Habit.REFUSES).run();
 
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(explored.unfinished()).contains("never says \"ok\"");
+    assertThat(explored.unfinished()).contains("does not say \"ok\"");
+  }
+
+  @Test
+  void an_error_leaves_the_verdict_unknown_unless_a_fault_or_a_wait_may_explain_it() {
+    ExplorationResult explored = of(Habit.THROWS_ON_N1).run();
+    assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(explored.counterexample().orElseThrow().steps()).containsExactly("give n1", "end");
+
+    assertThat(of(Habit.REFUSES_IF_ALONE).run().verdict()).isEqualTo(Verdict.VALID);
   }
 
   @Test

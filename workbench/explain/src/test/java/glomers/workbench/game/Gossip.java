@@ -7,6 +7,7 @@ import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
+import glomers.common.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +27,10 @@ final class Gossip implements NodeProgram {
     TRUSTS_TWO_REPLIES,
     /** Forgets its values after 100 seconds. */
     EXPIRES,
-    REFUSES
+    REFUSES,
+    THROWS_ON_N1,
+    /** Answers with an error while its peer seems to be gone. */
+    REFUSES_IF_ALONE
   }
 
   record Batch(List<Long> values) implements Body {}
@@ -64,6 +68,12 @@ final class Gossip implements NodeProgram {
       node.on(
           Broadcast.class,
           request -> {
+            if (habit == Habit.THROWS_ON_N1 && node.id().equals("n1")) {
+              throw new IllegalStateException();
+            } else if (habit == Habit.REFUSES_IF_ALONE && tries > 0) {
+              node.reply(request, new Body.Error(ErrorCode.TEMPORARILY_UNAVAILABLE, "alone"));
+              return;
+            }
             values.add(request.body().message());
             outbox.add(request.body().message());
             node.reply(request, new BroadcastOk());
