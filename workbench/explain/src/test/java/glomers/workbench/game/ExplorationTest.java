@@ -37,6 +37,18 @@ class ExplorationTest {
   }
 
   @Test
+  void two_games_that_have_lost_the_same_differ_only_if_cuts_are_limited() {
+    Setup setup = new Setup(() -> new Gossip(Habit.RIGHT), List.of(), of(Habit.RIGHT).rules());
+    List<Move> drops = Move.parseAll("give n0; wait; wait; drop n0-n1; drop n0-n1");
+    List<Move> cut = Move.parseAll("give n0; wait; wait; cut n0-n1; heal n0-n1");
+    Trial unlimited = new Trial(setup, of(Habit.RIGHT).maxMoves(9).bound());
+    Trial limited = new Trial(setup, of(Habit.RIGHT).maxMoves(9).cuts(2).bound());
+
+    assertThat(unlimited.play(drops).state()).isEqualTo(unlimited.play(cut).state());
+    assertThat(limited.play(drops).state()).isNotEqualTo(limited.play(cut).state());
+  }
+
+  @Test
   void nodes_crash_only_if_they_may() {
     assertThat(of(Habit.RIGHT).run().verdict()).isEqualTo(Verdict.VALID);
     assertThat(of(Habit.RIGHT).crashes(true).run().counterexample().orElseThrow().steps())
