@@ -55,24 +55,26 @@ public record Bound(
     next.addAll(oldest.apply(Kind.DELIVER));
     next.addAll(oldest.apply(Kind.DROP));
     next.removeIf(move -> !allows(moves, move.kind(), isCut));
-    next.removeIf(
-        move -> !moves.isEmpty() && isPlayedInOtherOrder(moves.get(moves.size() - 1), move));
+    next.removeIf(move -> !moves.isEmpty() && isCovered(moves.get(moves.size() - 1), move));
     next.sort(Comparator.comparing(Move::kind));
     return next;
   }
 
   /**
-   * Whether two moves reach the same state if they are swapped, and the search plays them in that
-   * order. No node notices a drop, so it can wait until after a move that leaves its link alone.
+   * Whether two moves reach the same state in another order, or without the first, so that another
+   * game covers them. No node notices a drop, so it can wait until a move needs its link.
    */
-  private static boolean isPlayedInOtherOrder(Move last, Move next) {
+  private static boolean isCovered(Move last, Move next) {
     int byLink = (next.node() + next.peer()).compareTo(last.node() + last.peer());
+    if (last.kind() == Kind.CUT) {
+      return next.kind() == Kind.CUT && byLink < 0;
+    }
     return last.kind() == Kind.DROP
         && switch (next.kind()) {
-          case GIVE, WAIT, WAIT_LONG, CRASH -> true;
+          case DELIVER_ALL -> false;
           case DELIVER -> byLink != 0;
           case DROP -> byLink < 0;
-          case DELIVER_ALL, CUT, HEAL, END -> false;
+          default -> true;
         };
   }
 
@@ -83,7 +85,8 @@ public record Bound(
       case WAIT -> waitsIn(moves) < timers;
       case WAIT_LONG -> isCut && waitsIn(moves) < timers;
       case CRASH -> hasCrashes;
-      case DELIVER, DELIVER_ALL, HEAL -> true;
+      case HEAL -> moves.size() + 1 < maxMoves; // the end heals anyway
+      case DELIVER, DELIVER_ALL -> true;
       case END -> false;
     };
   }
