@@ -42,9 +42,7 @@ public final class ExplorationText {
   public static List<Row> coverage(ExplorationResult explored) {
     List<Row> rows = new ArrayList<>();
     String states = "The search reached " + count(explored.states(), "different state") + ".";
-    if (explored.covered() < 1) {
-      rows.add(new Row("covered", states));
-    } else {
+    if (explored.covered() > 0) {
       rows.add(
           new Row(
               "covered",
