@@ -73,7 +73,15 @@ final class Search {
   }
 
   private List<Played> continuations(Played game) {
-    return game.next().stream().map(move -> trial.play(join(game.moves(), List.of(move)))).toList();
+    List<Played> games = new ArrayList<>();
+    for (Move move : game.next()) {
+      Played played = trial.play(join(game.moves(), List.of(move)));
+      games.add(played);
+      if (played.outcome().isStuck()) {
+        break; // the search ends there
+      }
+    }
+    return games;
   }
 
   /** Takes the results of some games, and returns whether the search goes on. */
@@ -115,8 +123,9 @@ final class Search {
       }
       shown = Optional.of(game);
     }
-    if (result != Result.WON && (++unjudged == MAX_UNJUDGED || result == Result.REFUSED)) {
-      unfinished = "The search gave up, because of the games that can't be judged.";
+    boolean isHopeless = result == Result.REFUSED || played.outcome().isStuck();
+    if (result != Result.WON && (++unjudged == MAX_UNJUDGED || isHopeless)) {
+      unfinished = "The search gave up at a game that can't be judged.";
     }
   }
 

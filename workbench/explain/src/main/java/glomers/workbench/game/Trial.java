@@ -36,9 +36,10 @@ final class Trial {
    * How a game ends.
    *
    * @param isAllOk whether the program has acknowledged each value
+   * @param isStuck whether a handler did not end, which takes seconds to find out
    */
-  record Outcome(Result result, boolean isShortened, boolean isAllOk) {
-    private static final Outcome NOT_JUDGED = new Outcome(Result.NOT_JUDGED, false, false);
+  record Outcome(Result result, boolean isShortened, boolean isAllOk, boolean isStuck) {
+    private static final Outcome STUCK = new Outcome(Result.NOT_JUDGED, false, false, true);
   }
 
   Trial(Setup setup, Bound bound) {
@@ -56,8 +57,7 @@ final class Trial {
     Played played =
         guard.run(
             () -> play(new Game(setup, false, guard), moves, maxTimers),
-            overrun ->
-                new Played(moves, Move.join(moves).hashCode(), List.of(), Outcome.NOT_JUDGED));
+            overrun -> new Played(moves, Move.join(moves).hashCode(), List.of(), Outcome.STUCK));
     return isFinal(played.outcome) ? played : play(moves, maxTimers * GROWTH);
   }
 
@@ -74,7 +74,7 @@ final class Trial {
     if (outcome == null) {
       boolean isShortened = game.end(maxTimers);
       boolean isAllOk = game.table.clients.values().stream().allMatch(Value::isAcknowledged);
-      outcome = new Outcome(game.verdict().orElseThrow().result(), isShortened, isAllOk);
+      outcome = new Outcome(game.verdict().orElseThrow().result(), isShortened, isAllOk, false);
       if (isFinal(outcome)) {
         outcomes.put(onTable, outcome);
       }

@@ -58,7 +58,7 @@ public final class ExplorationText {
                   .formatted(explored.shortened(), ExplorationResult.FIRST_LOOK)));
     }
     if (explored.unjudged() > 0) {
-      rows.add(new Row("not judged", count(explored.unjudged(), "game") + " can't be judged."));
+      rows.add(new Row("not judged", count(explored.unjudged(), "game")));
     }
     if (!explored.unfinished().isEmpty()) {
       rows.add(new Row("unfinished", explored.unfinished()));

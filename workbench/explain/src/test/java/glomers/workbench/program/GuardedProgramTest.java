@@ -203,7 +203,8 @@ class GuardedProgramTest {
         .satisfies(result -> assertThat(result.isHandlerTimeout()).isTrue())
         .extracting(SeedResult::seed)
         .isEqualTo(0L);
-    ExplorationResult explored = Exploration.of(program).nodes(1).values(1).maxMoves(1).run();
+    ExplorationResult explored = Exploration.of(program).run();
+    assertThat(explored.unjudged()).isEqualTo(1);
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(explored.counterexample().orElseThrow().problem())
         .contains("n0 did not finish handling", "\"message\":101", "Mine.java:20");
@@ -222,10 +223,16 @@ class GuardedProgramTest {
         .startsWith(
             "n0 " + code.split("// ")[1] + " while handling c2 -> n0 {\"type\":\"broadcast\"")
         .endsWith(", at Mine.java:20, in broadcast");
+  }
+
+  /** It uses a plain error, because a JVM gives only its first four lacks of memory a stack. */
+  @Test
+  void an_error_that_nobody_catches_leaves_a_search_unknown_and_names_its_line() throws Exception {
     ExplorationResult explored =
-        Exploration.of(load("if (value == 101) " + code, "")).nodes(1).maxMoves(1).run();
+        Exploration.of(load("if (value > 0) throw new java.lang.Error(\"boom\");", "")).run();
+    assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(explored.counterexample().orElseThrow().problem())
-        .contains(code.split("// ")[1], "Mine.java:20");
+        .contains("threw java.lang.Error: boom", "Mine.java:20");
   }
 
   @Test
