@@ -107,6 +107,12 @@ public final class Opponent {
    * @throws UserException if no version could be loaded so far
    */
   Position play(Rules rules, List<Move> moves) throws UserException {
+    loadLatest();
+    return Game.play(Programs.inProcess(system), system.args(), rules, moves);
+  }
+
+  /** Loads the saved version. If that fails, an older version stays, if there is one. */
+  private void loadLatest() throws UserException {
     try {
       reload();
     } catch (UserException e) {
@@ -115,12 +121,11 @@ public final class Opponent {
       }
       problem = Optional.of(e.getMessage());
     }
-    return Game.play(Programs.inProcess(system), system.args(), rules, moves);
   }
 
   /** Returns the search for a win against the latest version that can be loaded. */
   Exploration exploration() throws UserException {
-    play(rules, List.of()); // loads that version
+    loadLatest();
     return Exploration.of(Programs.inProcess(system))
         .args(system.args())
         .nodes(rules.nodes())

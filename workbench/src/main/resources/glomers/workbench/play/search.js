@@ -9,7 +9,7 @@ let isSearching = false;
 
 /** @param {Go} go */
 export function giveUp(go) {
-  return h("div", { class: "search" }, h("button", { id: "search", click: () => isSearching || search(go) }, "I give up: look for a win"), status);
+  return h("div", {}, h("button", { id: "search", click: () => isSearching || search(go) }, "I give up: look for a win"), status);
 }
 
 /** @param {Go} go */

@@ -22,11 +22,11 @@ import java.util.function.Function;
 public record Bound(
     int maxMoves, int values, int cuts, int timers, boolean hasCrashes, long maxStates) {
   /** A count that no game reaches. */
-  public static final int UNLIMITED = Rules.MAX_MOVES;
+  private static final int UNLIMITED = Rules.MAX_MOVES;
 
   public static final Bound DEFAULT = new Bound(5, 3, UNLIMITED, UNLIMITED, false, 5_000_000);
 
-  /** Checks the limits, and lowers those that are beyond the game's own. */
+  /** Checks the limits, and lowers that of the values to the game's own. */
   public Bound {
     require(
         maxMoves >= 1 && maxMoves <= Rules.MAX_MOVES,
@@ -36,8 +36,6 @@ public record Bound(
     require(timers >= 0, "--timers must be at least 0");
     require(maxStates >= 1, "--max-states must be at least 1");
     values = Math.min(values, Clients.VALUES.size());
-    cuts = Math.min(cuts, UNLIMITED);
-    timers = Math.min(timers, UNLIMITED);
   }
 
   /**
@@ -80,7 +78,7 @@ public record Bound(
 
   private boolean allows(List<Move> moves, Kind next, boolean isCut) {
     return switch (next) {
-      case GIVE -> count(moves, Kind.GIVE, Kind.GIVE) < values;
+      case GIVE -> count(moves, Kind.GIVE) < values;
       case DROP, CUT -> cutsIn(moves) < cuts;
       case WAIT -> waitsIn(moves) < timers;
       case WAIT_LONG -> isCut && waitsIn(moves) < timers;
@@ -105,7 +103,7 @@ public record Bound(
     return count(moves, Kind.WAIT, Kind.WAIT_LONG);
   }
 
-  private static long count(List<Move> moves, Kind kind, Kind other) {
-    return moves.stream().filter(move -> move.kind() == kind || move.kind() == other).count();
+  private static long count(List<Move> moves, Kind... kinds) {
+    return moves.stream().map(Move::kind).filter(List.of(kinds)::contains).count();
   }
 }

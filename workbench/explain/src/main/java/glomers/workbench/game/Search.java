@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * taken in order, so the search has the same result on every machine. Used once.
  */
 final class Search {
-  /** Such games tend to be slow, and the verdict can't be valid any more. */
+  /** The search gives up after so many games that can't be judged, because they tend to be slow. */
   private static final int MAX_UNJUDGED = 10;
 
   private static final List<Move> END = Move.parseAll("end");
@@ -38,7 +38,7 @@ final class Search {
   private int covered = -1; // the length up to which all games were played
   private long shortened;
   private int unjudged;
-  private Optional<Played> refused = Optional.empty(); // the first one without any excuse
+  private Optional<Played> refused = Optional.empty(); // the first with a needless error
 
   Search(Setup setup, Bound bound, Consumer<String> progress) {
     this.setup = setup;
@@ -88,7 +88,7 @@ final class Search {
   private boolean take(List<Played> games) {
     for (Played game : games) {
       if (goesOn() && states.add(game.state())) {
-        refused = refused.or(() -> Optional.of(game).filter(Search::isRefusedWithoutExcuse));
+        refused = refused.or(() -> Optional.of(game).filter(Search::hasNeedlessError));
         shortened += game.outcome().isShortened() ? 1 : 0;
         if (!game.next().isEmpty()) {
           frontier.add(game);
@@ -104,8 +104,11 @@ final class Search {
     return goesOn();
   }
 
-  /** An error is an answer, and wins nothing. But a program could pass by refusing all work. */
-  private static boolean isRefusedWithoutExcuse(Played game) {
+  /**
+   * Whether a broadcast got no "ok" in a game without any fault or wait. An error wins nothing, so
+   * a program could otherwise pass by refusing all work.
+   */
+  private static boolean hasNeedlessError(Played game) {
     return !game.outcome().isAllOk()
         && game.moves().stream().map(Move::kind).allMatch(HARMLESS::contains);
   }

@@ -32,7 +32,7 @@ final class Timeline {
           Row.Kind.OMITTED, "", List.of(), "", "Some events are not shown", List.of(), List.of());
 
   private final EventLoop loop;
-  private final boolean isKept;
+  private final boolean isDescribed;
   private final List<Row> rows = new ArrayList<>();
   private final List<Event> events = new ArrayList<>(); // of the current move
   private Event current = new Event(Row.Kind.START, List.of(), 0, "");
@@ -74,15 +74,15 @@ final class Timeline {
     }
   }
 
-  /** Creates a timeline. Unless it is kept, it examines no event, and gets no rows. */
-  Timeline(EventLoop loop, boolean isKept) {
+  /** Creates a timeline. Unless the game is described, it examines no event, and gets no rows. */
+  Timeline(EventLoop loop, boolean isDescribed) {
     this.loop = loop;
-    this.isKept = isKept;
+    this.isDescribed = isDescribed;
   }
 
   /** Begins the next event. All details belong to it, until another event begins. */
   Event begin(Row.Kind kind, String title, String... nodes) {
-    if (!isKept) {
+    if (!isDescribed) {
       return current;
     }
     current = new Event(kind, List.of(nodes), loop.now(), title);
@@ -98,7 +98,7 @@ final class Timeline {
 
   /** Whether the current event may get a row, so that its details are worth finding out. */
   boolean isExamining() {
-    return isKept && count <= MAX_EXAMINED;
+    return isDescribed && count <= MAX_EXAMINED;
   }
 
   void add(Detail.Kind kind, String text, SourceLocation line) {
@@ -121,7 +121,7 @@ final class Timeline {
 
   /** Names the move that causes the next events. */
   void beginMove(Move move) {
-    name = isKept ? move.toString() : "";
+    name = isDescribed ? move.toString() : "";
   }
 
   /** Turns the events since the previous call into rows. The first row gets the move's name. */

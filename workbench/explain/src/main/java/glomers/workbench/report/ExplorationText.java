@@ -5,7 +5,6 @@ import static glomers.workbench.finding.Phrases.count;
 import glomers.workbench.game.Bound;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
-import glomers.workbench.game.ExplorationResult.Counterexample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,11 +77,10 @@ public final class ExplorationText {
     if (!explored.unfinished().isEmpty()) {
       map.put("unfinished", explored.unfinished());
     }
-    for (Counterexample game : explored.counterexample().stream().toList()) {
-      map.put(
-          "counterexample",
-          new TreeMap<>(Map.of("problem", game.problem(), "steps", game.steps())));
-    }
+    explored
+        .counterexample()
+        .map(game -> new TreeMap<>(Map.of("problem", game.problem(), "steps", game.steps())))
+        .ifPresent(game -> map.put("counterexample", game));
     return map;
   }
 }

@@ -12,6 +12,7 @@ import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Body.TopologyOk;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.game.Position.Result;
+import glomers.workbench.run.SampleProgram;
 import glomers.workbench.scenario.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -143,7 +144,7 @@ class EveryGameTest {
    * Writes down all that happens to it. It has no fields that change, so its state is only in its
    * timers, on its disk, and in captured variables. It can't lose, because its nodes cheat.
    */
-  private record Diarist(UUID id) implements NodeProgram {
+  private record Diarist(UUID id) implements SampleProgram {
     private static final ThreadLocal<List<Long>> GIVEN = new ThreadLocal<>();
     private static final ThreadLocal<StringBuilder> DIARY = new ThreadLocal<>();
 
@@ -153,11 +154,6 @@ class EveryGameTest {
       Diarist diarist = new Diarist(UUID.randomUUID());
       DIARIES.put(diarist, ConcurrentHashMap.newKeySet());
       return diarist;
-    }
-
-    @Override
-    public String name() {
-      return "diarist";
     }
 
     @Override

@@ -3,10 +3,10 @@ package glomers.workbench.game;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.game.Gossip.Habit;
+import glomers.workbench.run.SampleProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -122,12 +122,7 @@ class ExplorationTest {
   }
 
   /** Keeps its values to itself, and does something more at each broadcast. */
-  private record Loner(Consumer<Node> more) implements NodeProgram {
-    @Override
-    public String name() {
-      return "loner";
-    }
-
+  private record Loner(Consumer<Node> more) implements SampleProgram {
     @Override
     public void start(Node node, List<String> args) {
       List<Long> values = new ArrayList<>();

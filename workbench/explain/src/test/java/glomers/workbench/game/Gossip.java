@@ -1,20 +1,20 @@
 package glomers.workbench.game;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.ErrorCode;
+import glomers.workbench.run.SampleProgram;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** A program for two nodes, which sends its outbox every few seconds until the peer replies. */
-final class Gossip implements NodeProgram {
+final class Gossip implements SampleProgram {
   private static final Duration INTERVAL = Duration.ofSeconds(4);
 
   enum Habit {
@@ -46,11 +46,6 @@ final class Gossip implements NodeProgram {
 
   Gossip(Habit habit) {
     this.habit = habit;
-  }
-
-  @Override
-  public String name() {
-    return "gossip";
   }
 
   @Override

@@ -205,6 +205,7 @@ class GuardedProgramTest {
         .isEqualTo(0L);
     ExplorationResult explored = Exploration.of(program).run();
     assertThat(explored.unjudged()).isEqualTo(1);
+    assertThat(explored.covered()).isZero();
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(explored.counterexample().orElseThrow().problem())
         .contains("n0 did not finish handling", "\"message\":101", "Mine.java:20");
