@@ -189,7 +189,8 @@ class CompareTest {
           c --program b 3a b/../c     | c, b, 3a                              | your programs: 2 of 2 runs
           3a c -- --relay origin      | 3a, c                                 | your program: 1 of 1 run
           3b mine/3b                  | 3b, mine/3b                           | your program: 1 of 1 run
-          --program b --program ./b   | {parts}, b, ./b                       | your programs: 2 of 2 runs
+          --program b --program ./b   | {parts}, b                            | your program: 1 of 1 run
+          --program c --program b     | c, b                                  | your programs: 2 of 2 runs
           """)
   void the_named_programs_run_in_their_order_and_none_twice(
       String words, String labels, String covered) throws Exception {
@@ -272,15 +273,6 @@ class CompareTest {
     assertThat(run.status()).isEqualTo(1);
   }
 
-  @Test
-  void a_program_with_the_name_of_a_part_keeps_it_in_the_results() throws Exception {
-    Path copy = Files.createDirectories(directory.resolve("mine/3b"));
-    Files.copy(BrokenPart.source(Path.of("part-3b.md")), copy.resolve("MultiNodeBroadcast.java"));
-    CommandRun run = compare("--json", "--program", "mine/3b", "--time-limit", "1");
-    assertThat(new JsonMapper().readTree(run.output()).get(PARTS.size()).get("node").asString())
-        .isEqualTo("3b");
-  }
-
   @Tag("slow")
   @Test
   void our_program_with_a_disk_runs_if_nodes_crash_and_is_not_taken_for_the_users()
@@ -298,7 +290,7 @@ class CompareTest {
         compare("--real", "--nemesis", "blackout", "--node-count", "1", "--time-limit", "0.5");
     assertThat(run.output())
         .startsWith("Running 5 tests ")
-        .contains("\ndisk ", "Verdict for all programs: ");
+        .contains("\ncrash-disk ", "Verdict for all programs: ");
   }
 
   @Test

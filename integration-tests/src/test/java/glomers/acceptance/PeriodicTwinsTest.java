@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,15 +110,6 @@ class PeriodicTwinsTest {
             .replace("new BatchOk()", "new BatchOk(new One())");
     assertThat(runBoth(source, "learn mine --once"))
         .allSatisfy(output -> assertThat(output).contains("the component `Item item`"));
-  }
-
-  @Test
-  void a_library_that_lacks_every_gets_a_remark_only_if_the_program_calls_it() throws Exception {
-    Path lib = Files.createDirectories(directory.resolve("mine/lib"));
-    new ZipOutputStream(Files.newOutputStream(lib.resolve("common.jar"))).close();
-    List<String> outputs = runBoth(PROGRAM, "learn mine --once --challenge 3a");
-    assertThat(outputs.get(0)).contains("calls node.every", "new --update mine", "All steps pass");
-    assertThat(outputs.get(1)).doesNotContain("--update");
   }
 
   /** Runs a command with {@code every}, and then with the hand-written loop. */

@@ -13,9 +13,7 @@ final class Promises {
       Path.of("src", "test", "resources", "compatibility").toAbsolutePath();
 
   /** What to do about a failure. */
-  static final String KEEP =
-      "Users rely on this. Restore it, and deprecate it if something replaces it. See Compatibility"
-          + " in CONTRIBUTING.md";
+  static final String KEEP = "Users rely on this. See Compatibility in CONTRIBUTING.md";
 
   private Promises() {}
 

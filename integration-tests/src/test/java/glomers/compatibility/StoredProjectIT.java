@@ -1,9 +1,11 @@
 package glomers.compatibility;
 
+import static java.io.OutputStream.nullOutputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.Executables;
+import glomers.workbench.cli.Glomers;
 import glomers.workbench.program.RepeatCommand;
 import java.io.File;
 import java.nio.file.Files;
@@ -56,7 +58,7 @@ class StoredProjectIT {
 
   @Tag("slow")
   @Test
-  void its_own_test_passes_a_solution() throws Exception {
+  void a_copy_of_its_program_gets_tests_that_pass_a_solution() throws Exception {
     Promises.copyFiles(directory);
     Path project = directory.resolve("my-3b");
     String solution =
@@ -67,10 +69,12 @@ class StoredProjectIT {
         solution
             .replace("glomers.part3b", "broadcast")
             .replace("MultiNodeBroadcast", "BroadcastNode"));
+    String[] words = {"new", "3b", "copy", "--from", "my-3b/src/main/java"};
+    assertThat(Glomers.run(directory, nullOutputStream(), nullOutputStream(), words)).isZero();
     Path log = directory.resolve("maven.log");
     int status =
-        new ProcessBuilder("mvn", "-o", "-B", "-Dworkbook=" + HOME, "verify")
-            .directory(project.toFile())
+        new ProcessBuilder("mvn", "-o", "-B", "verify")
+            .directory(directory.resolve("copy").toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start()
@@ -78,7 +82,7 @@ class StoredProjectIT {
     assertThat(log)
         .content(UTF_8)
         .as(Promises.KEEP)
-        .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+        .contains("Tests run: 10, Failures: 0, Errors: 0");
     assertThat(status).isZero();
   }
 }

@@ -364,7 +364,7 @@ class ComparisonPageTest {
   void with_crashes_the_page_begins_with_a_value_that_only_the_disk_kept() throws Exception {
     run("--challenge", "crash");
     try (Browser page = Browser.open(page())) {
-      assertThat(page.texts(".scoreboard tbody th")).hasSize(5).endsWith("disk");
+      assertThat(page.texts(".scoreboard tbody th")).hasSize(5).endsWith("crash-disk");
       assertThat(page.texts("#pick-value option").get(0))
           .contains("lost in 3a, 3b, 3c flood, 3c origin")
           .doesNotContain("never read");
@@ -372,7 +372,7 @@ class ComparisonPageTest {
           .endsWith("until the node is running a handler.");
       page.one("#next-pair").click();
       page.one("#next-pair").click();
-      assertThat(page.texts("#code option:checked")).containsExactly("3c origin", "disk");
+      assertThat(page.texts("#code option:checked")).containsExactly("3c origin", "crash-disk");
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -4,12 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * An entry in a node's log that the workbench can parse. Not for use by programs. Immutable.
- *
- * <p>A process reports entries only as text, and may use an older copy of this library. {@link
- * #parse} must therefore keep accepting the old formats.
- */
+/** An entry in a node's log that the workbench can parse. Not for use by programs. Immutable. */
 public sealed interface LogEntry {
   /** Returns the first line of this entry, as written to the log. */
   String text();
@@ -60,8 +55,7 @@ public sealed interface LogEntry {
   /** Reports that an RPC timed out without a reply. */
   record Expired(long request, String dest, long millis) implements LogEntry {
     private static final Pattern LINE =
-        Pattern.compile(
-            "request (\\d{1,18}) has expired: no (?:answer|reply) from (\\S+) in (\\d{1,18}) ms");
+        Pattern.compile("request (\\d{1,18}) has expired: no reply from (\\S+) in (\\d{1,18}) ms");
 
     @Override
     public String text() {

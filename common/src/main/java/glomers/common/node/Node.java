@@ -150,37 +150,4 @@ public final class Node {
   private static Duration bounded(Duration time) {
     return time.compareTo(FOREVER) > 0 ? FOREVER : time;
   }
-
-  // What follows is for programs and tests that were written earlier.
-
-  @Deprecated // use NodeRuntime
-  public Node(Environment environment) {
-    this(new NodeRuntime(environment));
-  }
-
-  @Deprecated // use NodeRuntime.receive
-  public void receive(Message message) {
-    runtime.receive(message);
-  }
-
-  @Deprecated // use NodeRuntime.initialized
-  public boolean initialized() {
-    return runtime.initialized();
-  }
-
-  @Deprecated // use NodeRuntime.pendingRpcs
-  public int pendingRpcs() {
-    return runtime.pendingRpcs();
-  }
-
-  @Deprecated // use NodeRuntime.pendingRpcs
-  public int pendingCalls() {
-    return runtime.pendingRpcs();
-  }
-
-  @Deprecated // use rpc
-  public <R extends Body> CompletionStage<R> call(
-      String dest, Body request, Class<R> replyType, Duration timeout) {
-    return rpc(dest, request, replyType, timeout);
-  }
 }

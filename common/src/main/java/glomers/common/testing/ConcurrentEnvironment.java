@@ -132,21 +132,12 @@ public final class ConcurrentEnvironment implements Environment {
   }
 
   /**
-   * Fails the test if the node logged anything. The runtime catches and logs a program's
+   * Fails the test if the program threw an exception. The runtime catches and logs a program's
    * exceptions, so a test would not notice them otherwise.
    *
    * @param program the class to look for in a stack trace
-   * @throws AssertionError with the start of the first entry and, if that entry has a stack trace,
-   *     the program's line in it
+   * @throws AssertionError with the start of the log's entry, and the program's line in it
    */
-  public void assertEmptyLog(Class<?> program) {
-    String entry = log.peek();
-    if (entry != null) {
-      throw new AssertionError("expected an empty log, got: " + quote(entry, program));
-    }
-  }
-
-  /** Like {@link #assertEmptyLog}, but only the runtime's report of an exception counts. */
   void assertNoException(Class<?> program) {
     for (String entry : log) {
       if (entry.lines().findFirst().flatMap(LogEntry::parse).isPresent()) {

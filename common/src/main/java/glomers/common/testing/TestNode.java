@@ -101,11 +101,6 @@ public final class TestNode {
     return environment;
   }
 
-  @Deprecated // use environment
-  public FakeEnvironment world() {
-    return environment;
-  }
-
   /** Returns the id that a reply to this message must name. */
   static long rpcId(Message request) {
     if (request.msgId().isEmpty()) {

@@ -9,11 +9,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OptionTest {
-  private enum Size {
-    SMALL,
-    LARGE
-  }
-
   @Test
   void without_arguments_the_value_is_the_first() {
     assertThat(parse()).isEqualTo("small");
@@ -44,14 +39,6 @@ class OptionTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> parse(words))
         .withMessage("p takes --size small|large, but got " + List.of(words));
-  }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void an_enum_can_name_the_words() {
-    EnumOption<Size> size = new EnumOption<>("--size", List.of(Size.values()));
-    assertThat(size.parse("p", List.of())).isEqualTo(Size.SMALL);
-    assertThat(size.parse("p", List.of("--size", "large"))).isEqualTo(Size.LARGE);
   }
 
   private static String parse(String... args) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import glomers.common.node.Environment;
+import glomers.common.node.LogEntry;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Message;
@@ -39,18 +40,10 @@ class ConcurrentEnvironmentTest {
   }
 
   @Test
-  void even_an_empty_entry_fails_the_check_of_the_log() {
-    environment.assertEmptyLog(getClass());
-    environment.log("");
-    assertThatExceptionOfType(AssertionError.class)
-        .isThrownBy(() -> environment.assertEmptyLog(getClass()));
-  }
-
-  @Test
   void the_check_of_the_log_names_the_first_exception_and_the_programs_line() {
     environment.log(
         """
-        a timer failed
+        a timer task threw an exception
         java.lang.NullPointerException: dest
         \tat java.base/java.util.Objects.requireNonNull(Objects.java:235)
         \tat org.library.Helper.send(Helper.java:80)
@@ -60,19 +53,20 @@ class ConcurrentEnvironmentTest {
             .formatted(getClass().getName()));
     environment.log("a later entry");
     assertThatExceptionOfType(AssertionError.class)
-        .isThrownBy(() -> environment.assertEmptyLog(getClass()))
+        .isThrownBy(() -> environment.assertNoException(getClass()))
         .withMessage(
-            "expected an empty log, got: a timer failed: java.lang.NullPointerException: dest\n"
+            "a timer task threw an exception: java.lang.NullPointerException: dest\n"
                 + "  in %s.retry(Mine.java:12)",
             getClass().getName());
   }
 
   @Test
   void the_check_of_the_log_shortens_a_long_entry() {
-    environment.log("7".repeat(5000));
+    String entry = new LogEntry.HandlerFailed("7".repeat(5000), "c1").text();
+    environment.log(entry);
     assertThatExceptionOfType(AssertionError.class)
-        .isThrownBy(() -> environment.assertEmptyLog(getClass()))
-        .withMessage("expected an empty log, got: " + "7".repeat(400) + "...");
+        .isThrownBy(() -> environment.assertNoException(getClass()))
+        .withMessage(entry.substring(0, 400) + "...");
   }
 
   @Test

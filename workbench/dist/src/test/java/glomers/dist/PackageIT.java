@@ -53,11 +53,10 @@ class PackageIT {
         .contains("Everything looks good!");
     assertThat(run("glomers", "simulate", "3c", "--seeds", "5")).contains("5 valid");
     assertThat(run(1, "glomers", "compare", "--challenge", "crash"))
-        .containsPattern("\ndisk +valid ");
+        .containsPattern("\ncrash-disk +valid ");
     assertThat(run("glomers", "test", "3a-queue", "--time-limit", "1", "--seed", "1"))
         .startsWith("3a-queue: 1 node");
-    String deprecated = home.resolve("docs/src/test/java/glomers/exercises/batch").toString();
-    assertThat(run("glomers", "new", "3c", "mine", "--from", deprecated))
+    assertThat(run("glomers", "new", "3c", "mine", "--from", "3c-batch"))
         .contains("BatchBroadcast.java");
   }
 
@@ -136,7 +135,16 @@ class PackageIT {
             new String[] {"glomers", "simulate", "3a", "--time-limit", "2", "--seed", "1"},
             new String[] {"glomers", "test", "3a", "--time-limit", "2", "--seed", "1"},
             new String[] {
-              "glomers", "test", "3a", "--program", part, "--time-limit", "2", "--seed", "1"
+              "glomers",
+              "test",
+              "--challenge",
+              "3a",
+              "--program",
+              part,
+              "--time-limit",
+              "2",
+              "--seed",
+              "1"
             },
             new String[] {"glomers", "learn", "3a", "--once"});
     Files.writeString(source, right.replace(reply, ""));

@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.runner.NamedProgram;
+import glomers.workbench.runner.UsageException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -22,10 +23,14 @@ final class OwnProgramFlag {
   /**
    * The program, if the flag is given.
    *
-   * @param challenge the word beside the flag
+   * @param word the positional argument, which must not name a second program
    */
-  Optional<NamedProgram> named(Optional<String> challenge) {
-    directory.ifPresent(given -> challenge.ifPresent(ScenarioFlags::challenge));
-    return directory.map(given -> NamedProgram.Project.ofFlag(given, challenge));
+  Optional<NamedProgram> named(Optional<String> word) {
+    if (directory.isPresent() && word.isPresent()) {
+      throw new UsageException(
+          "--program can't be used with '%s': both specify the program to test. To choose a challenge, use --challenge"
+              .formatted(word.get()));
+    }
+    return directory.map(NamedProgram.Project::ofFlag);
   }
 }

@@ -54,7 +54,7 @@ final class ProgramListFlags {
       } else if (option.longestName().equals("--bin")) {
         named.add(Executable.ofFlag(bin.next(), Optional.empty()));
       } else if (option.longestName().equals("--program")) {
-        named.add(Project.ofFlag(directory.next(), Optional.empty()));
+        named.add(Project.ofFlag(directory.next()));
       }
     }
     return named;

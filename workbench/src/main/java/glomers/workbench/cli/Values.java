@@ -1,6 +1,5 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.DeprecatedPaths;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -24,8 +23,7 @@ final class Values {
     commandLine.registerConverter(long.class, word -> Long.valueOf(checked(WHOLE, word)));
     commandLine.registerConverter(Integer.class, word -> Integer.valueOf(checked(WHOLE, word)));
     commandLine.registerConverter(int.class, word -> Integer.valueOf(checked(WHOLE, word)));
-    commandLine.registerConverter(
-        Path.class, word -> DeprecatedPaths.resolve(directory.resolve(checked(ANYTHING, word))));
+    commandLine.registerConverter(Path.class, word -> directory.resolve(checked(ANYTHING, word)));
     commandLine.registerConverter(
         ScenarioFileFlag.Source.class,
         word -> ScenarioFileFlag.Source.of(checked(ANYTHING, word), directory));

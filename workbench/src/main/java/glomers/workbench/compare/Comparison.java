@@ -69,33 +69,29 @@ public record Comparison(
   /** Runs the programs, reports the results, and returns the exit status. */
   public int run(Output output, StopSignal stop) throws UserException, InterruptedException {
     boolean hasCrashes = scenarios.values().stream().anyMatch(Scenario::hasCrashes);
-    ProgramSelection selection = new ProgramSelection(given, hasCrashes);
     Use use = isReal() ? Use.PROCESSES : Use.SIMULATION;
     Lineup lineup =
-        selection.lineup(nodeArgs, use, isOneScenario ? Map.of() : scenarios, challenge);
-    List<String> names =
-        selection.hasWords()
-            ? words()
-            : lineup.own().stream().flatMap(own -> own.system().words().stream()).toList();
+        new ProgramSelection(given, hasCrashes)
+            .lineup(nodeArgs, use, isOneScenario ? Map.of() : scenarios, challenge);
     try {
       if (seeds.isPresent()) {
-        LongFunction<List<Entry>> entries = seed -> entries(lineup, it -> it.withSeed(seed), names);
+        LongFunction<List<Entry>> entries = seed -> entries(lineup, it -> it.withSeed(seed));
         return new SweepComparison(lineup, isOneScenario, entries, output)
-            .run(seeds.get(), command(real, words()), stop);
+            .run(seeds.get(), command(real), stop);
       }
-      return compare(lineup, entries(lineup, it -> it, names), output, stop);
+      return compare(lineup, entries(lineup, it -> it), output, stop);
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e);
     }
   }
 
   /** Returns the run of each program in each scenario, after {@code seeded} has chosen its seed. */
-  private List<Entry> entries(Lineup lineup, UnaryOperator<Scenario> seeded, List<String> names) {
+  private List<Entry> entries(Lineup lineup, UnaryOperator<Scenario> seeded) {
     List<Entry> entries = new ArrayList<>();
     for (Map.Entry<String, Scenario> named : scenarios.entrySet()) {
       Scenario scenario = seeded.apply(named.getValue());
       for (ComparedProgram program : lineup.all()) {
-        String command = command(program.system(), scenario, names);
+        String command = command(program.system(), scenario);
         entries.add(new Entry(named.getKey(), program, scenario, command));
       }
     }
@@ -120,7 +116,7 @@ public record Comparison(
       }
     }
     if (output.json()) {
-      printJson(lineup, ran);
+      System.out.println(Results.json(ran.runs.stream().map(ComparedRun::json).toList()));
     } else {
       printTables(lineup, ran);
       printVerdict(lineup, ran, status, page);
@@ -177,7 +173,7 @@ public record Comparison(
     List<Entry> counting =
         entries.stream().filter(it -> ExitStatus.counts(it, lineup, isOneScenario)).toList();
     Optional<String> costed = challengeWithCosts(counting);
-    boolean runsSeeds = !isOneRun && !isReal() && !output.json(); // scripts expect one seed
+    boolean runsSeeds = !isOneRun && !isReal() && !output.json(); // JSON has only single runs
     // The seeds come first, because a single run stops the pooling of a program's classes.
     Map<ComparedProgram, ProgramSweep> sweeps =
         costed.isPresent() && runsSeeds ? sweep(lineup, costed.get(), stop) : Map.of();
@@ -214,21 +210,13 @@ public record Comparison(
   private Path writePage(Lineup lineup, Ran ran, ExitStatus status, Output output, StopSignal stop)
       throws IOException, UserException, InterruptedException {
     List<String> notes = ran.lessons(lineup).stream().flatMap(Lesson::notes).toList();
-    Heading heading = new Heading(status.verdict(), status.text(), notes, command(real, words()));
+    Heading heading = new Heading(status.verdict(), status.text(), notes, command(real));
     Path page = Store.createComparison(output.store().path());
     List<ComparedRun> detour =
         isOneScenario || isReal() ? List.of() : Detour.run(lineup, output, stop);
     ComparisonPage.write(
         page, heading, lineup, ran.runs, detour, ran.costed.orElse(""), ran.sweeps);
     return page;
-  }
-
-  /** Prints the runs. Scripts may find them by position, so those of an extra program come last. */
-  private static void printJson(Lineup lineup, Ran ran) {
-    List<ComparedRun> ordered =
-        new ArrayList<>(ran.planned.select(ran.runs, it -> !lineup.isExtra(it.program())));
-    ordered.addAll(ran.planned.select(ran.runs, it -> lineup.isExtra(it.program())));
-    System.out.println(Results.json(ordered.stream().map(ComparedRun::json).toList()));
   }
 
   private void printTables(Lineup lineup, Ran ran) {
@@ -326,27 +314,22 @@ public record Comparison(
     return real || given.stream().anyMatch(Executable.class::isInstance);
   }
 
-  /** The words and flags that name the programs. */
-  private List<String> words() {
-    return given.stream().flatMap(program -> program.words().stream()).toList();
-  }
-
   /**
    * The command that repeats a row. Only {@code compare} runs real processes with a scenario file.
    */
-  private String command(SystemUnderTest system, Scenario scenario, List<String> names) {
+  private String command(SystemUnderTest system, Scenario scenario) {
     if (isReal() && arguments.file().isPresent()) {
-      return command(true, names);
+      return command(true);
     }
     ScenarioArguments seeded = seeds.isPresent() ? arguments.withSeed(scenario.seed()) : arguments;
     return seeded.command(isReal() ? "test" : "simulate", system, scenario);
   }
 
   /** The command that repeats the comparison. */
-  private String command(boolean withReal, List<String> programs) {
+  private String command(boolean withReal) {
     List<String> words =
         new ArrayList<>(withReal ? List.of("compare", "--real") : List.of("compare"));
-    words.addAll(programs);
+    given.forEach(program -> words.addAll(program.words()));
     words.addAll(arguments.words());
     seeds.ifPresent(range -> words.addAll(List.of("--seeds", range.first() + ".." + range.last())));
     return RepeatCommand.of(words, nodeArgs);

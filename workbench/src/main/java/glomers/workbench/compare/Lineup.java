@@ -45,11 +45,6 @@ public record Lineup(
         .orElse(Challenge.C3D);
   }
 
-  /** Whether a program takes part only because it is our solution to 3e, which is not a part. */
-  boolean isExtra(ComparedProgram program) {
-    return program.solves(Challenge.C3E) && !named.contains(program);
-  }
-
   /**
    * Whether a program must meet a scenario's targets: the user named it and asked for them, or it
    * is written for them. A part that was not named counts only if no program was.

@@ -3,7 +3,6 @@ package glomers.workbench.compare;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NamedProgram.Executable;
 import glomers.workbench.runner.NamedProgram.Ours;
 import glomers.workbench.runner.NamedProgram.Use;
 import glomers.workbench.runner.ProgramWord;
@@ -13,7 +12,6 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +25,6 @@ import java.util.stream.Stream;
  * @param hasCrashes whether nodes crash in any of the scenarios
  */
 record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
-  private static final Ours DISK = new Ours(OurProgram.solving(Challenge.CRASH));
-
   /**
    * Loads the programs, and arranges them for the comparison.
    *
@@ -69,11 +65,6 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
         compared);
   }
 
-  /** Whether any program was specified by a positional argument rather than a flag. */
-  boolean hasWords() {
-    return given.stream().anyMatch(program -> program.flag().isEmpty());
-  }
-
   /** Returns the programs that the user named, each once. A name like 3c selects all variants. */
   private List<NamedProgram> named() {
     return distinct(given.stream().flatMap(ProgramSelection::variants));
@@ -81,7 +72,7 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
 
   /** Whether to run only the programs that the user named, without adding the workbook's own. */
   private boolean runsOnlyNamed() {
-    return hasWords() && named().size() > 1;
+    return named().size() > 1;
   }
 
   /**
@@ -101,9 +92,9 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
     }
     List<NamedProgram> all = new ArrayList<>(OurProgram.parts().stream().map(Ours::new).toList());
     if (hasCrashes) {
-      all.add(DISK);
+      all.add(new Ours(OurProgram.solving(Challenge.CRASH)));
     }
-    named().stream().sorted(Comparator.comparing(Executable.class::isInstance)).forEach(all::add);
+    all.addAll(named());
     return distinct(all.stream());
   }
 
@@ -114,16 +105,7 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
       systems.put(
           program, program instanceof Ours ours ? load(ours, use) : program.load(args, use));
     }
-    // A command without positional arguments may come from a script that parses the output. Keep
-    // the labels that scripts expect: "disk" for our crash solution, and "3b" for mine/3b.
-    if (!hasWords()) {
-      systems.computeIfPresent(DISK, (disk, system) -> system.withName("disk"));
-    }
-    List<String> taken =
-        systems.values().stream()
-            .filter(system -> hasWords() || !system.isPart())
-            .map(SystemUnderTest::label)
-            .toList();
+    List<String> taken = systems.values().stream().map(SystemUnderTest::label).toList();
     systems.replaceAll(
         (program, system) ->
             program instanceof Ours || Collections.frequency(taken, system.label()) == 1
@@ -132,8 +114,8 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
     return systems;
   }
 
-  private String pathLabel(NamedProgram program) {
-    return (hasWords() && OurProgram.NAMES.contains(program.name()) ? "./" : "") + program.name();
+  private static String pathLabel(NamedProgram program) {
+    return (OurProgram.NAMES.contains(program.name()) ? "./" : "") + program.name();
   }
 
   private SystemUnderTest load(Ours ours, Use use) throws UserException {
@@ -144,14 +126,11 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
     return given.contains(ours) ? system : system.byDirectory();
   }
 
-  /**
-   * Removes duplicate programs. If the command has no positional arguments, different paths to one
-   * program are all kept, because users' scripts may expect a result for each path.
-   */
-  private List<NamedProgram> distinct(Stream<NamedProgram> programs) {
+  /** Removes duplicate programs, even if their paths are spelled differently. */
+  private static List<NamedProgram> distinct(Stream<NamedProgram> programs) {
     List<NamedProgram> kept = new ArrayList<>();
-    for (NamedProgram program : programs.distinct().toList()) {
-      if (!hasWords() || kept.stream().noneMatch(it -> ProgramWord.isSame(it, program))) {
+    for (NamedProgram program : programs.toList()) {
+      if (kept.stream().noneMatch(it -> ProgramWord.isSame(it, program))) {
         kept.add(program);
       }
     }

@@ -19,7 +19,6 @@ import glomers.workbench.scenario.SeedRange;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +39,6 @@ final class SweepComparison {
   private final Map<ComparedProgram, Supplier<NodeProgram>> nodes = new LinkedHashMap<>();
   private final Map<ComparedProgram, ProgramSweep> sweeps = new LinkedHashMap<>();
   private final List<ProgramSweep> counted;
-  // Scripts may find lines of JSON by their position, so those of an extra program come last.
-  private final List<String> extraLines = new ArrayList<>();
   private Optional<Measured> hung = Optional.empty(); // the run whose handler ended the sweep
 
   private record Measured(ComparedProgram program, SeedResult result, RunFigures figures) {}
@@ -77,7 +74,6 @@ final class SweepComparison {
     String title = ComparisonTable.title(first.settings(), first.scenario());
     SweepRunner runner = new SweepRunner(seeds, output, stop);
     boolean stopped = runner.run("compare", title, this::simulate, this::collect);
-    extraLines.forEach(System.out::println);
     Optional<String> hanging = hung.map(run -> run.program.system().label());
     ExitStatus status = ExitStatus.ofSweep(counted, counted.size() == sweeps.size(), hanging);
     if (!output.json()) {
@@ -125,9 +121,7 @@ final class SweepComparison {
       ProgramSweep sweep = sweeps.get(run.program);
       sweep.add(run.result, run.figures);
       hung = run.result.isHandlerTimeout() ? Optional.of(run) : hung;
-      if (output.json() && lineup.isExtra(run.program)) {
-        extraLines.add(sweep.json(run.result, run.figures));
-      } else if (output.json()) {
+      if (output.json()) {
         System.out.println(sweep.json(run.result, run.figures));
       }
     }

@@ -56,7 +56,7 @@ public final class Opponent {
       NamedProgram program =
           OurProgram.named(it.name())
               .<NamedProgram>map(NamedProgram.Ours::new)
-              .orElseGet(() -> new NamedProgram.Project(path, Optional.empty(), Optional.empty()));
+              .orElseGet(() -> new NamedProgram.Project(path, Optional.empty()));
       all.put(it.name(), new Opponent(it.name(), it.idea(), program, List.of(), Rules.FREE));
     }
     return all;

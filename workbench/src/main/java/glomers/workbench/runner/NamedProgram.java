@@ -104,11 +104,14 @@ public sealed interface NamedProgram {
   }
 
   /** A directory with the user's Java source. */
-  record Project(Path path, Optional<String> challenge, Optional<String> flag)
-      implements NamedProgram {
-    public static Project ofFlag(Path directory, Optional<String> challenge) {
-      return new Project(
-          directory, challenge.or(new JavaProject(directory)::challenge), Optional.of("--program"));
+  record Project(Path path, Optional<String> flag) implements NamedProgram {
+    public static Project ofFlag(Path directory) {
+      return new Project(directory, Optional.of("--program"));
+    }
+
+    @Override
+    public Optional<String> challenge() {
+      return new JavaProject(path).challenge();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package glomers.workbench.runner;
 
-import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.runner.NamedProgram.Executable;
 import glomers.workbench.runner.NamedProgram.Ours;
@@ -51,13 +50,13 @@ public record ProgramWord(String word, Path directory) {
    * @param isBuilt whether a build command creates the executable, so that it need not exist yet
    */
   public Optional<NamedProgram> findToEdit(boolean isBuilt) {
-    Path path = DeprecatedPaths.resolve(directory.resolve(word));
+    Path path = directory.resolve(word);
     if (PartNames.NAMES.contains(word) || !(isBuilt || Files.exists(path))) {
       return OurProgram.named(word).map(Ours::new);
     }
     return Optional.of(
         Files.isDirectory(path)
-            ? new Project(path, new JavaProject(path).challenge(), Optional.empty())
+            ? new Project(path, Optional.empty())
             : new Executable(path, Optional.empty(), Optional.empty()));
   }
 

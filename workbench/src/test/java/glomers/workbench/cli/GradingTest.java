@@ -64,7 +64,6 @@ class GradingTest {
     JsonNode climb = climb(RIGHT, 0);
     assertThat(climb.get("status").asString()).isEqualTo("passed");
     assertThat(climb.get("reason").asString()).isEmpty();
-    assertThat(climb.get("valid?").asBoolean()).isTrue();
     JsonNode costs = climb.get("costs");
     assertThat(costs.get("messages-per-value").asDouble()).isEqualTo(4);
     assertThat(costs.get("half-ms").asLong()).isLessThanOrEqualTo(costs.get("all-ms").asLong());
@@ -87,7 +86,6 @@ class GradingTest {
     JsonNode climb = climb(RIGHT.replace(right, wrong), 1);
     assertThat(climb.get("status").asString()).isEqualTo(status);
     assertThat(climb.get("reason").asString()).contains(reason);
-    assertThat(climb.get("valid?").asBoolean()).isFalse();
     assertThat(climb.get("steps")).hasSize(9);
   }
 

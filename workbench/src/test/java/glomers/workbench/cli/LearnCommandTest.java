@@ -180,7 +180,6 @@ class LearnCommandTest {
     JsonNode climb = JsonMapper.shared().readTree(passes.out());
     assertThat(passes.status()).isZero();
     assertThat(climb.get("status").asString()).isEqualTo("passed");
-    assertThat(climb.get("valid?").asBoolean()).isTrue();
     assertThat(climb.get("passed").asInt()).isEqualTo(8);
     assertThat(climb.get("steps").get(6).get("status").asString()).isEqualTo("skipped");
   }
@@ -513,7 +512,7 @@ class LearnCommandTest {
     CommandLineRun run = learn(SOLUTION, "--once", "--json", "--challenge", "3b");
     JsonNode climb = JsonMapper.shared().readTree(run.out());
     assertThat(climb.get("program").asString()).isEqualTo("my 3a");
-    assertThat(climb.get("valid?").asBoolean()).isFalse();
+    assertThat(climb.get("status").asString()).isEqualTo("failed");
     assertThat(climb.get("passed").asInt()).isEqualTo(5);
     assertThat(climb.get("steps")).hasSize(9);
     JsonNode failing = climb.get("steps").get(5);

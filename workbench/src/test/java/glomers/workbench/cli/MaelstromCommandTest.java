@@ -144,7 +144,8 @@ class MaelstromCommandTest {
           "$bin" "$@"
         """;
     Path script = CommandLineRun.script(home.resolve("a"), starts);
-    assertThat(maelstrom(script, "3c", "--program", "my own").out()).contains("init_ok");
+    assertThat(maelstrom(script, "--challenge", "3c", "--program", "my own").out())
+        .contains("init_ok");
   }
 
   @Tag("slow")

@@ -59,7 +59,15 @@ class OwnProgramTest {
   void simulate_runs_it_and_the_command_repeats_it() throws Exception {
     CommandLineRun run =
         CommandLineRun.ofProcess(
-            directory, Map.of(), "simulate", "3a", "--program", "mine", "--seed", "7");
+            directory,
+            Map.of(),
+            "simulate",
+            "--challenge",
+            "3a",
+            "--program",
+            "mine",
+            "--seed",
+            "7");
     assertThat(run.err()).isEmpty();
     assertThat(run.out())
         .startsWith("mine: 1 node, 20 s, rate 10, seed 7\n")
@@ -71,7 +79,8 @@ class OwnProgramTest {
 
   @Test
   void simulate_shrinks_its_failure() throws Exception {
-    CommandLineRun run = glomers("simulate", "3b", "--program", "mine", "--seed", "7", "--shrink");
+    CommandLineRun run =
+        glomers("simulate", "--challenge", "3b", "--program", "mine", "--seed", "7", "--shrink");
     assertThat(run.out())
         .contains(
             "Smallest case with the same failure (not-everywhere), after ",
@@ -96,7 +105,7 @@ class OwnProgramTest {
         }
         """);
     CommandLineRun shrunk =
-        glomers("simulate", "3a", "--program", "mine", "--shrink", "--log-stderr");
+        glomers("simulate", "--challenge", "3a", "--program", "mine", "--shrink", "--log-stderr");
     assertThat(shrunk.out()).contains("logs \"asked\"", "> 4  throw new IllegalStateException();");
     assertThat(shrunk.err()).startsWith("n0: asked\n");
     assertThat(glomers("learn", "mine", "--challenge", "3a", "--once", "--json").out())
@@ -105,7 +114,8 @@ class OwnProgramTest {
 
   @Test
   void simulate_sweeps_and_explores_it() throws Exception {
-    CommandLineRun sweep = glomers("simulate", "3b", "--program", "mine", "--seeds", "3..5");
+    CommandLineRun sweep =
+        glomers("simulate", "--challenge", "3b", "--program", "mine", "--seeds", "3..5");
     assertThat(sweep.out())
         .contains("runs          3: 0 valid, 3 invalid, 0 unknown\n")
         .contains("to repeat it  ./glomers simulate --program mine --node-count 5 ");
@@ -120,12 +130,13 @@ class OwnProgramTest {
   @Test
   void a_handler_that_does_not_end_ends_a_sweep_and_is_not_shrunk() throws Exception {
     write(SOURCE.replace("values.add(", "for (; values.size() > 2; ) { }\nvalues.add("));
-    CommandLineRun sweep = glomers("simulate", "3a", "--program", "mine", "--seeds", "1000");
+    CommandLineRun sweep =
+        glomers("simulate", "--challenge", "3a", "--program", "mine", "--seeds", "1000");
     assertThat(sweep.out())
         .contains("  stopped       after seed 0, because that run hangs\n")
         .contains("runs          1: 0 valid, 1 invalid, 0 unknown\n");
     assertThat(sweep.status()).isEqualTo(1);
-    CommandLineRun run = glomers("simulate", "3a", "--program", "mine", "--shrink");
+    CommandLineRun run = glomers("simulate", "--challenge", "3a", "--program", "mine", "--shrink");
     assertThat(run.out())
         .contains(
             "  handler-timeout\n",
@@ -140,7 +151,8 @@ class OwnProgramTest {
   void test_and_bench_compile_it_and_run_it_as_processes_which_may_do_more() throws Exception {
     write(SOURCE.replace("values.add(", "Thread.yield(); values.add("));
     CommandLineRun run =
-        glomers("test", "3a", "--program", "mine", "--time-limit", "0.5", "--seed", "7");
+        glomers(
+            "test", "--challenge", "3a", "--program", "mine", "--time-limit", "0.5", "--seed", "7");
     assertThat(run.out())
         .startsWith("mine: 1 node, 0.5 s, rate 10, seed 7\n")
         .contains("to repeat it  ./glomers test --program mine --node-count 1 ");
@@ -154,14 +166,15 @@ class OwnProgramTest {
   @Test
   void a_script_node_in_the_directory_is_what_runs_as_a_process() throws Exception {
     CommandLineRun.script(program.resolve("node"), "echo this is the script >&2; exit 1\n");
-    CommandLineRun run = glomers("test", "3a", "--program", "mine", "--time-limit", "0.5");
+    CommandLineRun run =
+        glomers("test", "--challenge", "3a", "--program", "mine", "--time-limit", "0.5");
     assertThat(run.out()).contains("node-died").contains("this is the script");
   }
 
   @Test
   void errors_of_the_compiler_are_a_bad_argument_and_nothing_runs() throws Exception {
     write(SOURCE.replace("new BroadcastOk());", "new BroadcastOk()"));
-    CommandLineRun run = glomers("simulate", "3a", "--program", "mine");
+    CommandLineRun run = glomers("simulate", "--challenge", "3a", "--program", "mine");
     assertThat(run.err())
         .startsWith("glomers: --program: mine does not compile:\nmine/Mine.java:16: error: ')'")
         .contains("\n      node.reply(request, new BroadcastOk()\n")
@@ -173,7 +186,7 @@ class OwnProgramTest {
   @Test
   void what_a_simulation_does_not_offer_is_refused() throws Exception {
     write(SOURCE.replace("values.add(", "Thread.yield(); values.add("));
-    CommandLineRun run = glomers("simulate", "3a", "--program", "mine");
+    CommandLineRun run = glomers("simulate", "--challenge", "3a", "--program", "mine");
     assertThat(run.err())
         .startsWith(
             "glomers: --program: mine can't be simulated:\nmine/Mine.java:15: error: Thread.y")
@@ -242,7 +255,8 @@ class OwnProgramTest {
         .as(made.err())
         .startsWith("my 3a: created a project for challenge 3a\n  src/main/java/broadcast/")
         .endsWith("next: ./glomers learn 'my 3a'\n");
-    CommandLineRun run = glomers("simulate", "3a", "--program", "my 3a", "--seed", "1");
+    CommandLineRun run =
+        glomers("simulate", "--challenge", "3a", "--program", "my 3a", "--seed", "1");
     assertThat(run.out()).contains("no-topology-ok").contains("--program 'my 3a' ");
     CommandLineRun again = glomers("new", "3a", "my 3a");
     assertThat(again.err())

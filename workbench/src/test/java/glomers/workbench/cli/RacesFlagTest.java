@@ -118,7 +118,7 @@ class RacesFlagTest {
   void other_flags_are_refused() throws Exception {
     assertRefused("specify a program to test: a directory with Java source");
     assertRefused("--seed can't be used with --races, ", "--program", "mine", "--seed", "1");
-    assertRefused("there is no challenge '4a': choose one of 3a, 3b, ", "4a", "--program", "mine");
+    assertRefused("--program can't be used with '3a'", "3a", "--program", "mine");
   }
 
   private void assertUnknown() throws Exception {

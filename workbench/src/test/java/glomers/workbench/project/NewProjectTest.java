@@ -128,32 +128,6 @@ class NewProjectTest {
         .isDirectoryNotContaining("glob:**/p*");
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        """
-         * Challenge 3c: several nodes on a network that loses messages for seconds. After that, every value
-         * must still reach all nodes.
-        """,
-        """
-         * Challenge crash: the network of 3c, and nodes that crash, which are started again with an empty
-         * memory. At the end, every node must show every value that was acknowledged.
-        """
-      })
-  void a_copy_updates_the_task_that_an_older_version_wrote(String task) throws Exception {
-    String file = "src/main/java/broadcast/BroadcastNode.java";
-    Path old = directory.resolve("old");
-    new NewProject("3a", old, WORKBOOK).make();
-    String source = Files.readString(old.resolve(file));
-    Files.writeString(old.resolve(file), source.replaceFirst(" \\* Challenge 3a: .*\n", task));
-    assertThat(old.resolve(file)).content(StandardCharsets.UTF_8).contains(task);
-
-    Path copy = directory.resolve("copy");
-    new NewProject("3a", copy, WORKBOOK).makeFrom(JavaProject.of(old));
-
-    assertThat(Files.readString(copy.resolve(file))).isEqualTo(source);
-  }
-
   @Test
   void a_project_can_begin_with_the_program_of_another() throws Exception {
     Path first = directory.resolve("first");

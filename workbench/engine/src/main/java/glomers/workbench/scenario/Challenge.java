@@ -107,34 +107,6 @@ public enum Challenge {
     return Stream.concat(Stream.of(CRASH).filter(own -> this == C3C), usual).toList();
   }
 
-  /**
-   * The arguments of its part, once for each variant that is worth comparing. The last variant is
-   * the one that meets targets.
-   *
-   * @deprecated {@code OurProgram} describes our programs
-   */
-  @Deprecated
-  public List<List<String>> variants() {
-    return this == C3C
-        ? List.of(List.of("--relay", "flood"), List.of("--relay", "origin"))
-        : List.of(List.of());
-  }
-
-  /**
-   * The idea of our solution with these arguments, in a few words.
-   *
-   * @deprecated {@code OurProgram} describes our programs
-   */
-  @Deprecated
-  public String idea(List<String> args) {
-    return switch (solved()) {
-      case C3A -> "one node: a list behind a lock";
-      case C3B -> "send to each peer only once";
-      case CRASH -> "retry, and keep values on a disk";
-      default -> (args.contains("flood") ? "relay; " : "") + "retry until acknowledged";
-    };
-  }
-
   /** Whether a solution to this challenge must be valid in a scenario. */
   public boolean covers(Scenario scenario) {
     Challenge healthy = scenario.nodeCount() == 1 ? C3A : C3B;

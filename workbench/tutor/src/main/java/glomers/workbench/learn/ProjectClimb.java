@@ -56,31 +56,6 @@ public final class ProjectClimb {
     return new ProjectClimb(projectOf(program), List.of(skipped));
   }
 
-  /**
-   * Runs the steps to the challenge in a project's {@code pom.xml}.
-   *
-   * @param program a class of the project
-   * @throws AssertionError if a step fails; it says which one, what was expected, and what happened
-   */
-  public static void requireAllSteps(Class<? extends NodeProgram> program)
-      throws IOException, InterruptedException, ProgramException {
-    requireAllSteps(program, new String[0]);
-  }
-
-  /**
-   * Runs all steps but some.
-   *
-   * @param program a class of the project
-   * @param skipped the names of steps that ask for more than the challenge, such as {@code faults}
-   * @throws AssertionError if a step fails; it says which one, what was expected, and what happened
-   */
-  public static void requireAllSteps(Class<? extends NodeProgram> program, String... skipped)
-      throws IOException, InterruptedException, ProgramException {
-    for (TestedStep step : of(program, skipped).steps("requireAllSteps")) {
-      step.check(reason -> {});
-    }
-  }
-
   /** The result of a step, as one row of a test. Immutable. */
   public static final class TestedStep {
     private final String name;
@@ -109,14 +84,6 @@ public final class ProjectClimb {
 
   /** Runs the steps until one fails, and returns a result for each step. */
   public List<TestedStep> steps() throws IOException, InterruptedException, ProgramException {
-    return steps("ProjectClimb.of");
-  }
-
-  /**
-   * @param method the one that takes the steps to skip
-   */
-  private List<TestedStep> steps(String method)
-      throws IOException, InterruptedException, ProgramException {
     Source source = new ProjectSource(project, ProgramCompiler.ofThisJdk(), List.of(), List.of());
     Attempt attempt = source.attempt();
     if (attempt instanceof Attempt.Broken broken) {
@@ -142,7 +109,7 @@ public final class ProjectClimb {
       } else if (reports.get(index).isSkipped()) {
         check = skip -> skip.accept("you chose to skip the step \"" + step.id() + "\"");
       } else if (reports.get(index).stops()) {
-        String text = failure(reports, source, method);
+        String text = failure(reports, source);
         check =
             skip -> {
               throw new AssertionError(text);
@@ -203,7 +170,7 @@ public final class ProjectClimb {
     return project.directory().resolve("target").resolve("learn");
   }
 
-  private String failure(List<StepReport> reports, Source source, String method) {
+  private String failure(List<StepReport> reports, Source source) {
     StepReport last = reports.get(reports.size() - 1);
     Step step = last.step();
     List<String> lines = new ArrayList<>();
@@ -215,7 +182,9 @@ public final class ProjectClimb {
     lines.addAll(text.explanation(last));
     lines.addAll(text.debug(last, source));
     last.stepToSkip()
-        .map(id -> "To skip %s, pass \"%s\" to %s.".formatted(last.skipDescription(), id, method))
+        .map(
+            id ->
+                "To skip %s, pass \"%s\" to ProjectClimb.of.".formatted(last.skipDescription(), id))
         .ifPresent(lines::add);
     return withCommand(lines, false);
   }

@@ -8,7 +8,6 @@ import glomers.workbench.program.EditedPart;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.OurProgram;
-import glomers.workbench.program.OutdatedLibrary;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.ProgramProcess;
@@ -37,7 +36,6 @@ public final class ProjectSource implements Source {
   private final Optional<String> part;
   private final Optional<String> remark;
   private final Optional<Path> processLogs;
-  private volatile Optional<String> outdatedLibrary = Optional.empty(); // for the latest attempt
 
   /**
    * @param args the program's arguments
@@ -109,9 +107,7 @@ public final class ProjectSource implements Source {
   }
 
   private LoadedProgram load(Optional<String> realCommand) throws ProgramException {
-    LoadedProgram program = compiler.load(project, name(), realCommand);
-    outdatedLibrary = OutdatedLibrary.remark(program.compiled());
-    return program;
+    return compiler.load(project, name(), realCommand);
   }
 
   /** Writes the classes to where processes find them: for an exercise, a temporary directory. */
@@ -170,7 +166,7 @@ public final class ProjectSource implements Source {
 
   @Override
   public Optional<String> remark() {
-    return remark.or(project::problemForMaven).or(() -> outdatedLibrary);
+    return remark.or(project::problemForMaven);
   }
 
   /** Writes the classes, so that the project's script {@code node} runs this version. */

@@ -37,16 +37,6 @@ public final class NewProject {
   private static final Path LIBRARY = Path.of("lib");
   private static final Path POM = Path.of("pom.xml");
 
-  /** The wording of tasks in older projects, whose comments a copy must also update. */
-  private static final Map<Challenge, String> OLDER_TASKS =
-      Map.of(
-          Challenge.C3C,
-          "several nodes on a network that loses messages for seconds. After that, every value must"
-              + " still reach all nodes.",
-          Challenge.CRASH,
-          "the network of 3c, and nodes that crash, which are started again with an empty memory."
-              + " At the end, every node must show every value that was acknowledged.");
-
   /** Lets `mvn -o` read the repository in the project. */
   private static final String OFFLINE = "-Daether.offline.protocols=file\n";
 
@@ -158,23 +148,17 @@ public final class NewProject {
   private String withThisChallenge(String source) {
     String text = source;
     for (Challenge other : Challenge.withTask()) {
-      for (String old :
-          List.of(task(other), task(other, OLDER_TASKS.getOrDefault(other, other.task())))) {
-        text = text.replace(old, task(challenge));
-        text = text.replace(old.replace("\n", "\r\n"), task(challenge).replace("\n", "\r\n"));
-      }
+      String old = task(other);
+      text = text.replace(old, task(challenge));
+      text = text.replace(old.replace("\n", "\r\n"), task(challenge).replace("\n", "\r\n"));
     }
     return text;
   }
 
   /** What a program must do, as lines of a comment of at most 100 letters. */
   private static String task(Challenge challenge) {
-    return task(challenge, challenge.task());
-  }
-
-  private static String task(Challenge challenge, String task) {
     return "Challenge %s: %s"
-        .formatted(challenge.id(), task)
+        .formatted(challenge.id(), challenge.task())
         .replaceAll("(.{1,97})( |$)", " * $1\n");
   }
 

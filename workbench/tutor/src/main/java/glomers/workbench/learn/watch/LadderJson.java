@@ -29,12 +29,10 @@ public final class LadderJson {
   static Map<String, Object> of(
       Source source, Ladder ladder, List<StepReport> reports, long millis) {
     StepResult last = reports.get(reports.size() - 1).result();
-    Status status = status(last);
-    Map<String, Object> climb = begin(source.name(), ladder, status, reason(last));
+    Map<String, Object> climb = begin(source.name(), ladder, status(last), reason(last));
     source
         .tested()
         .ifPresent(path -> climb.put("program", path.toAbsolutePath().normalize().toString()));
-    climb.put("valid?", status == Status.TOO_BUSY ? "unknown" : status == Status.PASSED);
     climb.put("passed", reports.stream().filter(StepReport::passed).count());
     climb.put("seeds", ladder.seeds() - reports.stream().mapToInt(StepReport::omittedSeeds).sum());
     climb.put("millis", millis);
@@ -50,7 +48,6 @@ public final class LadderJson {
    */
   public static Map<String, Object> of(String name, Ladder ladder, Status status, String reason) {
     Map<String, Object> climb = begin(name, ladder, status, reason);
-    climb.put("valid?", false);
     climb.put("passed", 0);
     climb.put("seeds", ladder.seeds());
     climb.put("millis", 0);
@@ -102,9 +99,6 @@ public final class LadderJson {
     report.figures().ifPresent(figures -> step.put("figures", figures));
     if (!report.remarkTexts().isEmpty()) {
       step.put("remarks", report.remarkTexts());
-    }
-    if (report.result() instanceof StepResult.Undecided undecided) {
-      step.put("why", undecided.why());
     }
     if (report.result() instanceof StepResult.Failed failed) {
       StepFailure failure = failed.failure();
