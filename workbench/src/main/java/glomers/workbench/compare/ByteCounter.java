@@ -11,11 +11,6 @@ import glomers.workbench.network.Traffic;
 final class ByteCounter implements Journal {
   private long total;
 
-  ByteCounter reset() {
-    total = 0;
-    return this;
-  }
-
   long total() {
     return total;
   }

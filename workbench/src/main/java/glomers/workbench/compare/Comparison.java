@@ -174,7 +174,6 @@ public record Comparison(
         entries.stream().filter(it -> ExitStatus.counts(it, lineup, isOneScenario)).toList();
     Optional<String> costed = challengeWithCosts(counting);
     boolean runsSeeds = !isOneRun && !isReal() && !output.json(); // JSON has only single runs
-    // The seeds come first, because a single run stops the pooling of a program's classes.
     Map<ComparedProgram, ProgramSweep> sweeps =
         costed.isPresent() && runsSeeds ? sweep(lineup, costed.get(), stop) : Map.of();
     ComparisonRuns planned = new ComparisonRuns(entries, isReal());

@@ -7,7 +7,6 @@ import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.RetransmissionCounter;
-import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Results;
@@ -99,7 +98,6 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
 
   private static ComparedRun simulate(Entry entry, Output output) {
     Supplier<NodeProgram> node = Programs.inProcess(entry.system());
-    LoadedProgram.stopPooling(node); // one run gains little from it
     Recording.Run<RuntimeException> run =
         journal ->
             Simulation.run(entry.scenario, node, entry.system().args(), operation -> {}, journal);

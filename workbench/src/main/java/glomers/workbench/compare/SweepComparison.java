@@ -108,8 +108,8 @@ final class SweepComparison {
   private Measured measure(Entry entry) {
     ByteCounter bytes = new ByteCounter();
     Outcome outcome =
-        Simulation.runConfirmed(
-            entry.scenario(), nodes.get(entry.program()), entry.system().args(), bytes::reset);
+        Simulation.runInSweep(
+            entry.scenario(), nodes.get(entry.program()), entry.system().args(), bytes);
     return new Measured(
         entry.program(),
         SeedResult.of(outcome, entry.command()),

@@ -12,7 +12,6 @@ import glomers.workbench.loop.EventLoop;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.page.RunPage.Link;
 import glomers.workbench.page.TraceData;
-import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.FailureNarrative;
@@ -95,7 +94,6 @@ public record SingleRun(
   /** Simulates the program, and writes all records to {@code store}. */
   StoredRun simulate(Scenario scenario, String command, Store store, Options options)
       throws IOException {
-    LoadedProgram.stopPooling(node); // one run gains little from it
     EventLoop loop = EventLoop.virtual();
     StopSignal.Running running = stop.running(loop::stop);
     Recording recording;

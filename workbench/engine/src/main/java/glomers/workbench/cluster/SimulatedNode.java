@@ -9,7 +9,6 @@ import glomers.workbench.guard.GuardedEnvironment;
 import glomers.workbench.guard.GuardedNode;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
-import glomers.workbench.guard.Statics;
 import glomers.workbench.guard.TrialStart;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.loop.HeapWatch;
@@ -55,7 +54,6 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   private final RandomGenerator random;
   private final NodeRuntime runtime;
   private final ProgramGuard guard;
-  private final Statics.OfNode statics;
   private final Deque<Runnable> waiting = new ArrayDeque<>(); // calls of the program's code
   private final NodeLog logFile;
   private final RecentLog recentLog;
@@ -90,7 +88,6 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
       NodeOutputs outputs) {
     this.id = id;
     this.guard = guard;
-    statics = guard.newStatics();
     this.logFile = logFile;
     this.recentLog = recentLog;
     this.loop = loop;
@@ -109,7 +106,6 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   /** Makes and starts the program. Returns whether it could be started. */
   boolean start(Supplier<NodeProgram> program, List<String> args) {
     TrialStart.StartCall start = new TrialStart.StartCall(program, args);
-    statics.enter();
     Optional<String> problem =
         guard
             .call(this, () -> "starting", () -> start.run(runtime.node()))
@@ -316,7 +312,6 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   private void call(Runnable code, Supplier<String> words) {
     firing = null;
     outputs.callBegins();
-    statics.enter();
     guard
         .call(this, words, code)
         .ifPresent(problem -> listener.add(id, FindingKind.PROGRAM_FAILED, problem));

@@ -7,7 +7,6 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.workbench.guard.GuardedEnvironment;
 import glomers.workbench.guard.ProgramGuard;
-import glomers.workbench.guard.Statics;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.scenario.NodeNames;
@@ -44,7 +43,6 @@ public final class SmallCluster {
   private final Surroundings surroundings;
   private final EventLoop loop = EventLoop.virtual();
   private final Map<String, NodeRuntime> nodes = new LinkedHashMap<>(); // holds the started nodes
-  private final Map<String, Statics.OfNode> statics = new LinkedHashMap<>();
   private final NavigableMap<EventLoop.Event, NodeTask> waiting = new TreeMap<>();
   private int tasksRun;
   private boolean hasAskedService;
@@ -182,14 +180,13 @@ public final class SmallCluster {
     }
     NodeRuntime node = new NodeRuntime(new GuardedEnvironment(new NodeEnvironment(id), guard));
     nodes.put(id, node);
-    statics.put(id, guard.newStatics());
     Message init = Message.request(CLIENT, id, 0, new Body.Init(id, ids));
     Runnable start =
         () -> {
           program.get().start(node.node(), args);
           node.receive(init);
         };
-    surroundings.run(new NodeTask(id, Optional.of(init), onNode(id, start)));
+    surroundings.run(new NodeTask(id, Optional.of(init), start));
     Body topology = new Body.Topology(Topology.TOTAL.neighbours(ids));
     surroundings.run(arrival(Message.request(CLIENT, id, 0, topology)));
     return node;
@@ -198,15 +195,7 @@ public final class SmallCluster {
   /** Creates a task that delivers {@code message} to its destination, without scheduling it. */
   public NodeTask arrival(Message message) {
     String id = message.dest();
-    return new NodeTask(id, Optional.of(message), onNode(id, () -> nodes.get(id).receive(message)));
-  }
-
-  private Runnable onNode(String id, Runnable code) {
-    return () -> {
-      start(id);
-      statics.get(id).enter();
-      code.run();
-    };
+    return new NodeTask(id, Optional.of(message), () -> start(id).receive(message));
   }
 
   private EventLoop.Event schedule(long delay, NodeTask task) {
@@ -250,8 +239,7 @@ public final class SmallCluster {
 
     @Override
     public Timer runLater(Duration delay, Runnable task) {
-      EventLoop.Event event =
-          schedule(delay.toNanos(), new NodeTask(id, Optional.empty(), onNode(id, task)));
+      EventLoop.Event event = schedule(delay.toNanos(), new NodeTask(id, Optional.empty(), task));
       return () -> {
         loop.cancel(event);
         waiting.remove(event);

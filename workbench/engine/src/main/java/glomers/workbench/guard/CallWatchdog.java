@@ -46,7 +46,7 @@ public final class CallWatchdog {
   }
 
   /** Whether this JVM was started for a debugger, which stops threads at breakpoints. */
-  public static boolean isDebugged() {
+  private static boolean isDebugged() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .anyMatch(argument -> argument.contains("jdwp"));
   }

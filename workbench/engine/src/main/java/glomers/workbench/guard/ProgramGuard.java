@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -51,7 +52,6 @@ public final class ProgramGuard {
   private UncheckedIOException unwritable; // null unless the workbench can't write its files
 
   private final Orders orders;
-  private final Statics statics = new Statics();
   private Optional<ProgramGuard> around = Optional.empty(); // of a trial, that of its simulation
 
   /** A guard for code that runs without a scenario. */
@@ -107,14 +107,9 @@ public final class ProgramGuard {
     watchdog.watch(Thread.currentThread());
     CURRENT.set(this);
     try {
-      T result = simulation.call();
-      if (!watchdog.isAbandoned()) { // otherwise a thread may still run the program's code
-        statics.giveBack();
-      }
-      return result;
+      return simulation.call();
     } catch (Error e) {
       HeapWatch.releaseReserve();
-      statics.discard();
       RecordMapper.forgetTypes();
       throw e;
     } finally {
@@ -205,17 +200,12 @@ public final class ProgramGuard {
     }
   }
 
-  /** Makes the running call fail with this problem, unless it was halted for another. */
-  void refuse(String problem) {
-    refused = isHalted ? refused : problem;
-  }
-
   /**
    * Makes the running call fail, and returns the error that ends it. The call can't send, print or
    * log any more, so the error stays out of the node's log even if a future captures it.
    */
   Error halt(String problem) {
-    refuse(problem);
+    refused = isHalted ? refused : problem;
     isHalted = true;
     anyStopped = true;
     return new HaltedError();
@@ -231,17 +221,21 @@ public final class ProgramGuard {
 
   /**
    * Runs initializers for all simulations, unnoticed by the one that happens to be first, and
-   * without its seed. Returns the immutable sets and maps that they made; empty if they threw an
-   * error, printed or waited.
+   * without its seed.
+   *
+   * @param code runs the initializers; it gets a live view of the immutable sets and maps they make
+   * @return whether the code returned true, and neither printed nor waited
    */
-  public static Optional<Set<Object>> onTrial(Runnable code) {
+  public static boolean onTrial(Predicate<Set<Object>> code) {
     ProgramGuard trial = new ProgramGuard(-1);
     trial.around = Optional.ofNullable(CURRENT.get());
     CURRENT.set(trial);
     try {
-      boolean isHarmless = trial.call(TRIAL, () -> "", code).isEmpty() && !trial.hasPrinted;
+      boolean[] result = {false};
+      Optional<String> problem =
+          trial.call(TRIAL, () -> "", () -> result[0] = code.test(trial.orders.constants));
       trial.endIfStopped(); // the initializer's class has wrapped the error that ended it
-      return Optional.of(trial.orders.constants).filter(any -> isHarmless);
+      return result[0] && problem.isEmpty() && !trial.hasPrinted;
     } finally {
       CURRENT.set(trial.around.orElse(null));
     }
@@ -272,7 +266,6 @@ public final class ProgramGuard {
 
   /** Another thread goes on with a call of the program's code. Called on the one that ran it. */
   public void handOver(Thread next) {
-    statics.handOver(watchdog.thread(), next);
     watchdog.watch(next);
     progress();
   }
@@ -297,15 +290,6 @@ public final class ProgramGuard {
   static Optional<ProgramGuard> running() {
     ProgramGuard guard = CURRENT.get();
     return guard != null && guard.watchdog.isInCall() ? Optional.of(guard) : Optional.empty();
-  }
-
-  /** The static fields of a node that is about to start. */
-  public Statics.OfNode newStatics() {
-    return statics.new OfNode();
-  }
-
-  Statics statics() {
-    return statics;
   }
 
   Orders orders() {

@@ -1,14 +1,12 @@
 package glomers.workbench.guard;
 
-import java.lang.invoke.MethodHandle;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 
 /**
- * The methods that a program calls after {@link EndableLoops} and {@link RepeatableInitializers}
- * have rewritten it. Each consults the current thread's {@link ProgramGuard}, if there is one.
- * Thread-safe.
+ * The methods that a program calls after {@link EndableLoops} has rewritten it. Each consults the
+ * current thread's {@link ProgramGuard}, if there is one. Thread-safe.
  */
 public final class ProgramHooks {
   private ProgramHooks() {}
@@ -49,19 +47,6 @@ public final class ProgramHooks {
               + ". In a simulation, blocking stops all nodes and the clock. To handle a reply when"
               + " it arrives, use node.rpc(…).thenAccept(reply -> …) or whenComplete((reply,"
               + " failure) -> …)");
-    }
-  }
-
-  /**
-   * Runs a class's static initializer. If it throws, the run fails even if the program catches the
-   * error, because only the JVM can reproduce what follows.
-   */
-  public static void initialize(MethodHandle initializer) {
-    try {
-      initializer.invokeExact();
-    } catch (Throwable e) {
-      ProgramGuard.running().ifPresent(guard -> guard.refuse("a static initializer threw " + e));
-      throw new ExceptionInInitializerError(e);
     }
   }
 }

@@ -9,8 +9,7 @@
  * EndableLoops} has inserted.
  *
  * <p>Other classes make simulated nodes behave like separate, reproducible processes. {@code
- * StandardStreams} and {@code LoggingLines} route output to the running node. {@code Statics} and
- * {@code RepeatableInitializers} give each node its own static fields. {@code Orders} makes
+ * StandardStreams} and {@code LoggingLines} route output to the running node. {@code Orders} makes
  * identity hash codes reproducible, as well as the iteration order of immutable sets and maps.
  */
 package glomers.workbench.guard;

@@ -1,6 +1,10 @@
 package glomers.workbench.program;
 
-import glomers.workbench.guard.Orders;
+import glomers.workbench.guard.ProgramGuard;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -8,14 +12,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds out whether classes have static fields that can change. */
+/** Finds out whether nodes can share classes, because their static fields never change. */
 final class StaticState {
   private static final List<Class<?>> IMMUTABLE =
       List.of(
@@ -32,39 +39,45 @@ final class StaticState {
           Instant.class,
           Pattern.class,
           Class.class,
-          Logger.class, // the JVM has one for each name anyway
-          Orders.Identity.class); // a lock
+          Logger.class); // the JVM has one for each name anyway
 
-  private final Predicate<Object> isImmutableCollection;
-  private final Predicate<Field> isFinal;
-  private final List<Enum<?>> seen = new ArrayList<>();
+  private final Set<Object> immutableCollections;
+  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /**
-   * @param isImmutableCollection knows those that replace the JDK's
-   * @param isFinal whether a static field is final in the source
-   */
-  StaticState(Predicate<Object> isImmutableCollection, Predicate<Field> isFinal) {
-    this.isFinal = isFinal;
-    this.isImmutableCollection = isImmutableCollection;
+  private StaticState(Set<Object> immutableCollections) {
+    this.immutableCollections = immutableCollections;
   }
 
   /**
-   * Whether a class has such a field. If it can't be told of a value whether it is immutable, it is
-   * taken for mutable. Initializes the class.
+   * Whether all static fields are final, and hold values that are known to be immutable. May
+   * initialize the classes, in their order.
    */
-  boolean isMutable(Class<?> type) {
-    seen.clear();
+  static boolean isConstant(List<Class<?>> classes) {
+    return classes.stream().flatMap(StaticState::staticFields).allMatch(StaticState::isFinal)
+        && ProgramGuard.onTrial(
+            collections -> classes.stream().allMatch(new StaticState(collections)::hasConstants));
+  }
+
+  private boolean hasConstants(Class<?> type) {
+    try {
+      Class.forName(type.getName(), true, type.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException(e);
+    }
+    return staticFields(type).allMatch(field -> isImmutable(valueOf(field, null)));
+  }
+
+  private static Stream<Field> staticFields(Class<?> type) {
     return Arrays.stream(type.getDeclaredFields())
         .filter(field -> Modifier.isStatic(field.getModifiers()))
-        .filter(field -> !field.isSynthetic()) // such as javac's table for a switch
-        .anyMatch(field -> !isFinal.test(field) || !isImmutable(valueOf(field, null)));
+        .filter(field -> !field.isSynthetic()); // such as javac's table for a switch
   }
 
   private boolean isImmutable(Object value) {
-    if (value == null || value instanceof Enum<?> constant && hasFinalFields(constant)) {
+    if (value == null || IMMUTABLE.contains(value.getClass()) || !seen.add(value)) {
       return true;
     }
-    if (isImmutableCollection.test(value)
+    if (immutableCollections.contains(value)
         || value.getClass().getName().startsWith("java.util.ImmutableCollections$")) {
       Collection<?> elements =
           value instanceof Map<?, ?> map
@@ -72,20 +85,59 @@ final class StaticState {
               : (Collection<?>) value;
       return elements.stream().allMatch(this::isImmutable);
     }
-    return IMMUTABLE.contains(value.getClass());
+    return isJdkComparator(value) ? hasImmutableParts(value) : hasImmutableFields(value);
   }
 
-  private boolean hasFinalFields(Enum<?> constant) {
-    if (constant.getClass().getModule().isNamed() || seen.contains(constant)) {
-      return true; // the JDK's, or one that is checked already
+  /** Judges a lambda, an enum's constant or any other object by its fields, if they are visible. */
+  private boolean hasImmutableFields(Object value) {
+    Class<?> type = value.getClass();
+    for (; !type.getModule().isNamed() && !type.isArray(); type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())
+            && !(isFinal(field) && isImmutable(valueOf(field, value)))) {
+          return false;
+        }
+      }
     }
-    seen.add(constant);
-    return Stream.<Class<?>>of(constant.getClass(), constant.getDeclaringClass())
-        .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
-        .filter(field -> !Modifier.isStatic(field.getModifiers()))
-        .allMatch(
-            field ->
-                Modifier.isFinal(field.getModifiers()) && isImmutable(valueOf(field, constant)));
+    return type == Object.class || type == Record.class || value instanceof Enum;
+  }
+
+  private static boolean isJdkComparator(Object value) {
+    return value instanceof Comparator && value.getClass().getModule().isNamed();
+  }
+
+  /**
+   * Judges the functions that a comparator was built from. The JDK hides their fields from
+   * reflection, but not from serialization.
+   */
+  private boolean hasImmutableParts(Object comparator) {
+    List<Object> parts = new ArrayList<>();
+    try (ObjectOutputStream walk =
+        new ObjectOutputStream(OutputStream.nullOutputStream()) {
+          {
+            enableReplaceObject(true);
+          }
+
+          @Override
+          protected Object replaceObject(Object part) {
+            if (isJdkComparator(part)
+                || part instanceof SerializedLambda
+                || part instanceof Object[]) {
+              return part;
+            }
+            parts.add(part);
+            return null;
+          }
+        }) {
+      walk.writeObject(comparator);
+    } catch (IOException e) {
+      return false;
+    }
+    return parts.stream().allMatch(this::isImmutable);
+  }
+
+  private static boolean isFinal(Field field) {
+    return Modifier.isFinal(field.getModifiers());
   }
 
   private static Object valueOf(Field field, Object owner) {

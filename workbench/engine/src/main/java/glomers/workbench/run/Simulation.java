@@ -1,7 +1,6 @@
 package glomers.workbench.run;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.SimulatedCluster;
 import glomers.workbench.guard.ProgramGuard;
@@ -9,7 +8,6 @@ import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.loop.LargeRuns;
-import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
@@ -35,32 +33,21 @@ public final class Simulation {
     return run(scenario, program, List.of(args));
   }
 
-  /**
-   * Runs a program, and keeps nothing but the outcome. If a run with pooled classes fails, it is
-   * repeated with a class loader for each node.
-   */
+  /** Runs a program, and keeps nothing but the outcome. */
   public static Outcome run(Scenario scenario, Supplier<NodeProgram> program, List<String> args) {
-    return runConfirmed(scenario, program, args, () -> Journal.NONE);
+    return runInSweep(scenario, program, args, Journal.NONE);
   }
 
-  /** The same with a journal. A repeated run gets a new one from {@code journals}. */
-  public static Outcome runConfirmed(
-      Scenario scenario,
-      Supplier<NodeProgram> program,
-      List<String> args,
-      Supplier<Journal> journals) {
+  /** Runs a program beside other seeds. Runs that need much memory take turns. */
+  public static Outcome runInSweep(
+      Scenario scenario, Supplier<NodeProgram> program, List<String> args, Journal journal) {
     EventLoop loop = EventLoop.virtual();
-    loop.takeTurns(); // other seeds may run at the same time
-    Outcome outcome;
+    loop.takeTurns();
     try {
-      outcome = run(scenario, program, args, operation -> {}, journals.get(), NodeLog.NONE, loop);
+      return run(scenario, program, args, operation -> {}, journal, NodeLog.NONE, loop);
     } finally {
       LargeRuns.leave(loop);
     }
-    boolean isClean = outcome.verdict() == Verdict.VALID && outcome.exceptions().isEmpty();
-    return !isClean && program instanceof LoadedProgram loaded && loaded.isPooled()
-        ? runConfirmed(scenario, loaded::reference, args, journals)
-        : outcome;
   }
 
   /** Runs a program in a loop of its own. The nodes' logs are discarded. */

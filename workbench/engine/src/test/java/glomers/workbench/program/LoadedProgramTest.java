@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LoadedProgramTest {
@@ -57,20 +56,21 @@ class LoadedProgramTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          static int count;                                               | ++count
-          static final List<Long> ALL = new ArrayList<>();                | ALL.add(value) + " " + ALL
-          static final long[] ALL = new long[2];                          | ++ALL[1]
-          static final List<List<Long>> ALL = List.of(new ArrayList<>()); | ALL.get(0).add(value) + " " + ALL
-          static class Store { static Object last; }                      | Store.last + " " + (Store.last = value)
-          """)
-  void static_fields_that_can_change_are_each_nodes_own(String field, String use) throws Exception {
+  @ValueSource(
+      strings = {
+        "static int count;",
+        "static final List<Long> ALL = new ArrayList<>();",
+        "static final long[] ALL = new long[2];",
+        "static final List<List<Long>> ALL = List.of(new ArrayList<>());",
+        "static class Store { static Object last; }",
+        "static class Base { int count; } static final Base ONE = new Base() {};",
+        "static class Mine2 extends ArrayList<Long> {} static final Mine2 ALL = new Mine2();",
+        "record Box(int[] count) {} static final Box BOX = new Box(new int[1]);",
+        "static final Runnable CLEAR = new ArrayList<>()::clear;",
+        "static final Comparator<Long> ORDER = Comparator.<Long, Boolean>comparing(new HashSet<>()::add).reversed();"
+      })
+  void if_a_static_field_can_change_each_node_has_its_own_classes(String field) throws Exception {
     assertThat(shareTheirClass(field)).isFalse();
-    String logs = "node.log(String.valueOf(" + use + "));";
-    Reference.assertSameBytes(Source.load(directory, Source.program(logs, field)));
   }
 
   @ParameterizedTest
@@ -83,7 +83,10 @@ class LoadedProgramTest {
         "enum Mode { FLOOD, ORIGIN } static final Mode MODE = Mode.FLOOD;",
         "enum Mode { ON(\"on\"); final String word; Mode(String word) { this.word = word; } }",
         "enum Mode { ON } int of(Mode mode) { switch (mode) { case ON: return 1; default: return 0; } }",
-        "private record Entry(long value) {}"
+        "static final java.util.function.LongPredicate IS_EVEN = value -> value % 2 == 0;",
+        "static final Comparator<String> ORDER = Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder());",
+        "static final Comparator<String> ORDER = Comparator.nullsLast(String.CASE_INSENSITIVE_ORDER);",
+        "private record Entry(long value) {} static final Entry FIRST = new Entry(1);"
       })
   void constants_are_shared_so_that_the_code_is_compiled_to_machine_code_once(String field)
       throws Exception {

@@ -7,14 +7,6 @@ import java.nio.file.Path;
 
 /** The source of programs for tests, and their compilation. */
 public final class Source {
-  /**
-   * Members with which a program can tell whether its classes are pooled. The JVM initializes a
-   * class before the arguments of its constructor, and the pool after.
-   */
-  public static final String IS_POOLED =
-      "static volatile int stage; static class Late { static final int SEEN = stage; Late(int any) {} }"
-          + " { new Late(stage = 1); } static boolean isPooled() { return Late.SEEN == 1; }";
-
   private Source() {}
 
   /** A program for challenge 3a, with code in its handler of broadcasts and members of its own. */

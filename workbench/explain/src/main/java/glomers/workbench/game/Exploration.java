@@ -1,8 +1,6 @@
 package glomers.workbench.game;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.checker.Verdict;
-import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.scenario.Topology;
 import java.util.List;
 import java.util.function.Consumer;
@@ -130,11 +128,7 @@ public final class Exploration {
    */
   public ExplorationResult run() {
     try {
-      ExplorationResult result =
-          new Search(new Setup(program, args, rules()), bound(), progress).run();
-      // Pooled classes can be wrong, and only a win is sure to have been confirmed without them.
-      boolean isInDoubt = result.verdict() == Verdict.UNKNOWN && result.states() <= maxStates;
-      return isInDoubt && LoadedProgram.stopPooling(program) ? run() : result;
+      return new Search(new Setup(program, args, rules()), bound(), progress).run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);

@@ -4,13 +4,11 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.game.Move.Kind;
 import glomers.workbench.game.Position.Field;
-import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.game.Position.Value;
 import glomers.workbench.game.Position.Verdict;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.history.Operation;
-import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,21 +48,12 @@ public final class Game {
     links = table.links;
   }
 
-  /**
-   * Plays a game from its start. If a program with pooled classes fails, the game is repeated with
-   * a class loader for each node. Thread-safe.
-   */
+  /** Plays a game from its start. Thread-safe. */
   public static Position play(
       Supplier<NodeProgram> program, List<String> args, Rules rules, List<Move> moves) {
     ProgramGuard guard = new ProgramGuard();
     Game game = new Game(new Setup(program, args, rules), true, guard);
-    Position position = guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.text()));
-    boolean isClean =
-        position.exceptions().isEmpty()
-            && (position.verdict().isEmpty() || position.hasResult(Result.NOT_WON));
-    return !isClean && program instanceof LoadedProgram loaded && loaded.isPooled()
-        ? play(loaded::reference, args, rules, moves)
-        : position;
+    return guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.text()));
   }
 
   /** Starts the nodes, and makes the moves. */

@@ -1,21 +1,11 @@
 package glomers.workbench.instrumentation;
 
-import glomers.workbench.guard.Statics;
-
 /**
  * Receives the accesses that a {@linkplain Rewriter rewritten} program performs on one thread. Each
  * {@code site} parameter is an index into {@link Rewriter#sites}. The rewritten program acquires no
  * monitors itself, so any mutual exclusion is up to the observer.
  */
 public interface Observer {
-  /**
-   * Returns the object to report when a monitor or field is accessed. By default, {@link Statics}
-   * replaces a {@code Class} with a per-node object, so nodes do not appear to share static state.
-   */
-  default Object scopeToNode(Object object) {
-    return Statics.ofRunningNode(object);
-  }
-
   /** Called when a static initializer begins, and again when it returns normally. */
   default void initialize(boolean begins) {}
 

@@ -38,21 +38,21 @@ public final class Probe {
       throw new NullPointerException("the lock of a synchronized block is null");
     }
     if (observer != null) {
-      observer.enter(observer.scopeToNode(monitor), site);
+      observer.enter(monitor, site);
     }
   }
 
   public static void exit(Object monitor, int site) {
     Observer observer = OBSERVER.get();
     if (observer != null) {
-      observer.exit(observer.scopeToNode(monitor), site);
+      observer.exit(monitor, site);
     }
   }
 
   public static void read(Object owner, int site) {
     Observer observer = OBSERVER.get();
     if (observer != null && owner != null) {
-      observer.read(observer.scopeToNode(owner), site);
+      observer.read(owner, site);
     }
   }
 
@@ -64,7 +64,7 @@ public final class Probe {
   public static void write(Object owner, Object old, int site) {
     Observer observer = OBSERVER.get();
     if (observer != null) {
-      observer.write(observer.scopeToNode(owner), old, site);
+      observer.write(owner, old, site);
     }
   }
 

@@ -221,11 +221,7 @@ final class ControlledThread implements Observer {
     }
     scheduler.step(this, site);
     callSite = site;
-    return accesses.before(
-        this,
-        call,
-        call.isMonitorMethod() ? new Object[] {scopeToNode(arguments[0])} : arguments,
-        site);
+    return accesses.before(this, call, arguments, site);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package glomers.workbench.interleaving;
 
-import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.guard.GuardedNode;
 import glomers.workbench.guard.ProgramGuard;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Searches for a thread schedule that makes the program fail. Schedules with the fewest preemptions
@@ -39,7 +37,6 @@ final class InterleavingSearch implements GuardedNode {
   private static final long EXTRA_STEPS = 500_000;
 
   private final RewrittenProgram program;
-  private final boolean usesReference; // whether every run gives each node its own class loader
   private final Predicate<FindingKind> counts; // the search continues past other failures
   private final ProgramGuard guard;
   private final SearchFault fault;
@@ -48,7 +45,6 @@ final class InterleavingSearch implements GuardedNode {
   private boolean keepsThrowing; // even without concurrency, so further runs only take time
   private int accessCount;
   private long longestSequentialCall;
-  boolean isRefuted; // true if a failure could not be reproduced with freshly loaded classes
   // The first reason why the search may have missed a failure.
   Optional<String> problem = Optional.empty();
   Optional<String> thrown = Optional.empty(); // see Interleavings.Report
@@ -86,7 +82,7 @@ final class InterleavingSearch implements GuardedNode {
     CONCURRENT,
     /** Like {@link #CONCURRENT}, but counts the timers that keep repeating instead of judging. */
     PROLONGED,
-    /** Replays a failure concurrently, without pooled classes, and records each line's caller. */
+    /** Replays a failure concurrently, and records each line's caller. */
     DETAILED
   }
 
@@ -96,13 +92,11 @@ final class InterleavingSearch implements GuardedNode {
 
   InterleavingSearch(
       RewrittenProgram program,
-      boolean usesReference,
       Predicate<FindingKind> counts,
       SearchFault fault,
       ProgramGuard guard) {
     this.fault = fault;
     this.program = program;
-    this.usesReference = usesReference;
     this.counts = counts;
     this.guard = guard;
   }
@@ -144,21 +138,12 @@ final class InterleavingSearch implements GuardedNode {
     return Optional.empty();
   }
 
-  /**
-   * Whether runs borrow reusable copies of the program's classes from a pool. If so, a failure must
-   * be confirmed with freshly loaded classes.
-   */
-  private boolean isPooled() {
-    return !usesReference && program.nodes().isPooled();
-  }
-
   private boolean hasFault() {
     return fault != SearchFault.NONE;
   }
 
   private boolean shouldStop() {
-    return isRefuted
-        || keepsThrowing
+    return keepsThrowing
         || runs >= fault.maxRuns
         || accessCount >= MAX_ACCESSES
         || (hasFault() && taskCount >= MAX_TASKS_WITH_FAULT);
@@ -180,7 +165,6 @@ final class InterleavingSearch implements GuardedNode {
         // Only concurrent runs record the source lines to show, so rerun the calls concurrently.
         Optional<FailingRun> again =
             findHang(frontier, run(frontier.concurrentCalls, run.schedule(), Mode.DETAILED));
-        isRefuted |= again.isEmpty() && isPooled();
         // Two calls that each hang on their own would look like a deadlock.
         return again.filter(it -> it.failure.locations().size() == 1).or(() -> blocked);
       }
@@ -208,7 +192,6 @@ final class InterleavingSearch implements GuardedNode {
     }
     ScheduledRun again = run(frontier.concurrentCalls, run.schedule(), Mode.DETAILED);
     boolean isConfirmed = concurrencyFailure(frontier, again).equals(failure);
-    isRefuted |= !isConfirmed && isPooled();
     return failure
         .filter(any -> isConfirmed)
         .map(found -> new FailingRun(frontier.concurrentCalls, again, found));
@@ -278,12 +261,10 @@ final class InterleavingSearch implements GuardedNode {
         new Scheduler(program.sites(), schedule, guard, mode == Mode.DETAILED, maxSteps);
     scheduler.accesses().observesDisk = fault == SearchFault.CRASH;
     try {
-      boolean isReference = usesReference || (mode == Mode.DETAILED && isPooled());
-      Supplier<NodeProgram> nodes = isReference ? program.nodes()::reference : program.nodes();
       Function<String, Clients> startFromDisk =
           stored ->
               new Clients(
-                  nodes,
+                  program.nodes(),
                   program.args(),
                   concurrentCalls.nodes(),
                   maxTasks,

@@ -29,28 +29,23 @@ public final class Interleavings {
       Optional<Interleaving> found, Optional<String> problem, Optional<String> thrown) {}
 
   /**
-   * Searches for a failing interleaving. For speed, nodes may share the program's classes. If that
-   * causes a spurious failure, the search is repeated with a class loader for each node.
+   * Searches for a failing interleaving.
    *
    * @param sharing selects the calls to test: those that involve clients, peers or timers
-   * @param usesReference whether to give each node its own class loader from the start
    */
-  public static Report find(RewrittenProgram program, Sharing sharing, boolean usesReference) {
-    return find(program, sharing, usesReference, kind -> true);
+  public static Report find(RewrittenProgram program, Sharing sharing) {
+    return find(program, sharing, kind -> true);
   }
 
   /** Searches for an interleaving that fails with a kind of finding that {@code counts} accepts. */
   public static Report find(
-      RewrittenProgram program,
-      Sharing sharing,
-      boolean usesReference,
-      Predicate<FindingKind> counts) {
-    Report report = search(program, sharing, usesReference, counts, SearchFault.NONE);
+      RewrittenProgram program, Sharing sharing, Predicate<FindingKind> counts) {
+    Report report = search(program, sharing, counts, SearchFault.NONE);
     if (report.found.isPresent() || sharing != Sharing.TIMERS) {
       return report;
     }
     // A message that arrives hides an entry that a race has erased from the sender's outbox.
-    Report drops = search(program, sharing, usesReference, counts, SearchFault.DROPS);
+    Report drops = search(program, sharing, counts, SearchFault.DROPS);
     return new Report(
         drops.found, report.problem.or(drops::problem), report.thrown.or(drops::thrown));
   }
@@ -60,19 +55,14 @@ public final class Interleavings {
    * survive a crash. Finds none if the value would be lost even without concurrency, as in a design
    * without a disk.
    */
-  public static Report findEarlyAcknowledgement(RewrittenProgram program, boolean usesReference) {
-    return search(program, Sharing.CLIENTS, usesReference, kind -> true, SearchFault.CRASH);
+  public static Report findEarlyAcknowledgement(RewrittenProgram program) {
+    return search(program, Sharing.CLIENTS, kind -> true, SearchFault.CRASH);
   }
 
   private static Report search(
-      RewrittenProgram program,
-      Sharing sharing,
-      boolean usesReference,
-      Predicate<FindingKind> counts,
-      SearchFault fault) {
+      RewrittenProgram program, Sharing sharing, Predicate<FindingKind> counts, SearchFault fault) {
     ProgramGuard guard = new ProgramGuard();
-    InterleavingSearch search =
-        new InterleavingSearch(program, usesReference, counts, fault, guard);
+    InterleavingSearch search = new InterleavingSearch(program, counts, fault, guard);
     List<ConcurrentCalls> callSets =
         switch (fault) {
           case NONE ->
@@ -84,10 +74,8 @@ public final class Interleavings {
         guard.run(
             () -> search.find(callSets, MAX_PREEMPTIONS),
             overrun -> search.recordProblem(overrun.text()));
-    return search.isRefuted
-        ? search(program, sharing, true, counts, fault)
-        : new Report(
-            found.map(failing -> explain(failing, program)), search.problem, search.thrown);
+    return new Report(
+        found.map(failing -> explain(failing, program)), search.problem, search.thrown);
   }
 
   private static Interleaving explain(

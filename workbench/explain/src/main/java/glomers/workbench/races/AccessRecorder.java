@@ -143,7 +143,7 @@ final class AccessRecorder implements Observer {
       return false;
     }
     if (effects.isMonitorMethod()) {
-      result = threads.holds(scopeToNode(arguments[0]));
+      result = threads.holds(arguments[0]);
       return true;
     }
     LibraryCall call = new LibraryCall(effects, arguments, views);

@@ -17,7 +17,7 @@ public final class Races {
 
   /**
    * Runs the program once and reports its races. Each node loads its own copy of the program's
-   * classes, because sharing them would save little time in a single run.
+   * classes, so that a static lock does not order the threads of different nodes.
    */
   public static Report find(RewrittenProgram program) {
     ProgramGuard guard = new ProgramGuard();
@@ -27,7 +27,7 @@ public final class Races {
           Probe.setObserver(recorder);
           try {
             RecordedRun run =
-                new RecordedRun(program.nodes()::reference, program.args(), recorder, guard);
+                new RecordedRun(program.nodes()::isolated, program.args(), recorder, guard);
             Optional<String> problem = run.run();
             return new Report(races(recorder, program.source()), problem, run.thrown, false);
           } finally {

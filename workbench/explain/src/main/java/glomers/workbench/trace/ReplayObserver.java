@@ -65,11 +65,6 @@ interface ReplayObserver extends Observer {
   /** Called after an {@code instanceof}, with its operand and its result. */
   default void onInstanceOf(Object tested, boolean isInstance) {}
 
-  @Override
-  default Object scopeToNode(Object object) {
-    return object; // keep the real Class, which is needed to read static fields by reflection
-  }
-
   /** Does nothing: a replay is single-threaded, so it needs no locking. */
   @Override
   default void enter(Object monitor, int site) {}

@@ -154,9 +154,7 @@ class ExplanationsTest {
   private String explain(String state, String broadcast, String read) throws Exception {
     RacingProgram program = new RacingProgram(state, broadcast, read, "");
     Interleaving found =
-        Interleavings.find(program.rewritten(directory), Sharing.CLIENTS, false)
-            .found()
-            .orElseThrow();
+        Interleavings.find(program.rewritten(directory), Sharing.CLIENTS).found().orElseThrow();
     return found.failure().text() + "\n" + String.join("\n", found.table()).strip();
   }
 }

@@ -105,14 +105,13 @@ class InterleavingsTest {
             "List<Long> all = new ArrayList<>(); for (int i = 0; i < seen.length; i++) { if"
                 + " (seen[i]) { all.add((long) i); } } return all;",
             "");
-    assertThat(Interleavings.find(program.rewritten(directory), Sharing.CLIENTS, false).found())
-        .isEmpty();
+    assertThat(Interleavings.find(program.rewritten(directory), Sharing.CLIENTS).found()).isEmpty();
   }
 
   private Optional<Interleaving> find(RacingProgram program) throws Exception {
     RewrittenProgram rewritten = program.rewritten(directory);
     return Arrays.stream(Sharing.values())
-        .flatMap(sharing -> Interleavings.find(rewritten, sharing, false).found().stream())
+        .flatMap(sharing -> Interleavings.find(rewritten, sharing).found().stream())
         .findFirst();
   }
 

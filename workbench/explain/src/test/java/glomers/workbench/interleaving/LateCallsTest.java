@@ -176,7 +176,7 @@ class LateCallsTest {
   private Optional<InterleavingFailure> find(String program, Sharing sharing) throws Exception {
     Files.writeString(directory.resolve("Mine.java"), program);
     Compiled compiled = (Compiled) ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
-    return Interleavings.find(RewrittenProgram.of(compiled, List.of()), sharing, false)
+    return Interleavings.find(RewrittenProgram.of(compiled, List.of()), sharing)
         .found()
         .map(Interleaving::failure);
   }

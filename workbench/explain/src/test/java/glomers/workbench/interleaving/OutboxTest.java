@@ -210,8 +210,7 @@ class OutboxTest {
         }
         void tick() {}
         """;
-    assertThat(Interleavings.find(load(PROGRAM, members), Sharing.CLIENTS, false).problem())
-        .isEmpty();
+    assertThat(Interleavings.find(load(PROGRAM, members), Sharing.CLIENTS).problem()).isEmpty();
   }
 
   @Test
@@ -253,6 +252,6 @@ class OutboxTest {
   }
 
   private static Optional<String> failure(RewrittenProgram program, Sharing sharing) {
-    return Interleavings.find(program, sharing, false).found().map(it -> it.failure().text());
+    return Interleavings.find(program, sharing).found().map(it -> it.failure().text());
   }
 }

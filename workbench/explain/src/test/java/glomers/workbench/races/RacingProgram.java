@@ -12,7 +12,6 @@ import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
-import glomers.workbench.program.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,13 +71,9 @@ public record RacingProgram(String state, String broadcast, String read, String 
     return Races.find(rewritten(directory)).races();
   }
 
-  /** The program, compiled in a directory. If it has static state, that is tested, too. */
+  /** The program, compiled in a directory. */
   public RewrittenProgram rewritten(Path directory) throws IOException, ProgramException {
-    Compiled compiled = compiled(directory);
-    if (state.contains("static ")) {
-      Reference.assertSameBytes(LoadedProgram.load(compiled));
-    }
-    return RewrittenProgram.of(compiled, List.of());
+    return RewrittenProgram.of(compiled(directory), List.of());
   }
 
   /** What the two checks say about the program, with their remarks. The searches run lazily. */
@@ -88,7 +83,7 @@ public record RacingProgram(String state, String broadcast, String read, String 
     return Stream.concat(
         Stream.concat(races.races().stream().map(Race::text), races.problem().stream()),
         Arrays.stream(Sharing.values())
-            .map(sharing -> Interleavings.find(program, sharing, false))
+            .map(sharing -> Interleavings.find(program, sharing))
             .flatMap(
                 report ->
                     report
@@ -124,7 +119,7 @@ public record RacingProgram(String state, String broadcast, String read, String 
       throws ProgramException {
     RewrittenProgram program = RewrittenProgram.of(compile(directory), args);
     return Arrays.stream(Sharing.values())
-        .flatMap(sharing -> Interleavings.find(program, sharing, false).found().stream())
+        .flatMap(sharing -> Interleavings.find(program, sharing).found().stream())
         .toList();
   }
 

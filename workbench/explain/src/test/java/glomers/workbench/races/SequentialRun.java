@@ -33,7 +33,7 @@ final class SequentialRun implements SmallCluster.Surroundings {
   }
 
   private List<Message> sendRequests(LoadedProgram program) {
-    SmallCluster cluster = new SmallCluster(program::reference, List.of(), 2, 1_000, guard, this);
+    SmallCluster cluster = new SmallCluster(program::isolated, List.of(), 2, 1_000, guard, this);
     Probe.setObserver(recorder);
     try {
       cluster.ids().forEach(cluster::start);

@@ -3,18 +3,15 @@ package glomers.workbench.learn;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.steps.CounterexampleFiles;
-import glomers.workbench.learn.steps.Counterexamples;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
-import glomers.workbench.learn.steps.StepJudge;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.loop.HeapWatch;
-import glomers.workbench.program.LoadedProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -115,14 +112,7 @@ public final class Climb {
 
   private StepReport simulate(Step step, Subject subject) throws IOException, InterruptedException {
     long begin = System.nanoTime();
-    StepJudge judge = ladder.judge(step);
-    StepResult result = step.check().run(subject, judge, files);
-    if (result instanceof StepResult.Failed failure
-        && LoadedProgram.stopPooling(subject.inProcess().orElseThrow())
-        && !new Counterexamples(subject, files).repeats(failure.failure(), judge)) {
-      files.clear(); // only pooled classes fail like that
-      result = step.check().run(subject, judge, files);
-    }
+    StepResult result = step.check().run(subject, ladder.judge(step), files);
     Optional<String> text = subject.threads().flatMap(ThreadFindings::remark);
     if (result instanceof StepResult.Passed passed && text.isPresent()) {
       Finding remark = new Finding(FindingKind.RACE, text.get());

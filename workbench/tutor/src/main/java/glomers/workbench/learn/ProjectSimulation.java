@@ -4,7 +4,6 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.explain.Recording;
-import glomers.workbench.guard.CallWatchdog;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.JavaProject;
@@ -75,13 +74,7 @@ public final class ProjectSimulation {
   static LoadedProgram load(JavaProject project) throws ProgramException {
     String word = RepeatCommand.word(project.directory());
     Optional<String> real = Optional.of(RepeatCommand.ofRealClimb(word, List.of(), List.of()));
-    LoadedProgram program = ProgramCompiler.ofThisJdk().load(project, project.name(), real);
-    // Use fresh copies of the program's classes instead of pooled ones, except under a debugger:
-    // jdb's breakpoints work only in the first loaded copy of a class.
-    if (!CallWatchdog.isDebugged()) {
-      LoadedProgram.stopPooling(program);
-    }
-    return program;
+    return ProgramCompiler.ofThisJdk().load(project, project.name(), real);
   }
 
   private List<String> explain(Recording run) throws IOException {

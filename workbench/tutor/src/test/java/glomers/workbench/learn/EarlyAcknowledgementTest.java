@@ -101,7 +101,7 @@ class EarlyAcknowledgementTest {
       boolean isAccused, String design, String start, String store) throws Exception {
     Compiled compiled = (Compiled) ProgramCompiler.ofThisJdk().compile(project(start, store));
     assertThat(
-            Interleavings.findEarlyAcknowledgement(RewrittenProgram.of(compiled, List.of()), false)
+            Interleavings.findEarlyAcknowledgement(RewrittenProgram.of(compiled, List.of()))
                 .found()
                 .isPresent())
         .isEqualTo(isAccused);

@@ -6,7 +6,6 @@ import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
-import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
@@ -15,7 +14,6 @@ import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.Source;
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,42 +34,12 @@ class FaithfulClimbTest {
 
   @Tag("slow")
   @Test
-  void a_failure_that_only_pooled_classes_have_is_not_reported() throws Exception {
-    List<StepReport> reports =
-        climb("if (isPooled()) { throw new IllegalStateException(); }", Source.IS_POOLED);
-    assertThat(reports).allMatch(StepReport::passed).allMatch(step -> step.remarks().isEmpty());
-  }
-
-  @Tag("slow")
-  @Test
   void an_initializer_that_would_not_end_if_it_ran_early_fails_no_step() throws Exception {
     String members =
         "static volatile Node known; static class Late { static int tries; static { while (known == null) { tries = 1; } } }";
     assertThat(climb("known = node; node.log(\"\" + Late.tries);", members))
         .allMatch(StepReport::passed)
         .allMatch(step -> step.remarks().isEmpty());
-  }
-
-  @Test
-  void the_failure_that_is_shown_is_that_of_the_reference() throws Exception {
-    String broadcast =
-        "if (value >= 0) { throw isPooled() ? new ArithmeticException() : new IllegalStateException(); }";
-    assertThat(failure(climb(broadcast, Source.IS_POOLED)).got().text())
-        .contains("threw IllegalStateException")
-        .doesNotContain("threw ArithmeticException");
-  }
-
-  @Tag("slow")
-  @Test
-  void neither_a_remark_nor_a_project_s_test_has_a_failure_of_only_pooled_classes()
-      throws Exception {
-    String broadcast =
-        "node.peers().stream().filter(any -> request.src().startsWith(\"c\")).forEach(peer -> node.send(peer, request.body()));"
-            + " if (isPooled()) { throw new IllegalStateException(); }";
-    assertThat(Remark.findBeyond(Challenge.C3A, subject(broadcast, Source.IS_POOLED), directory))
-        .isEmpty();
-    ProjectSimulation.requireValid(
-        JavaProject.of(directory), ScenarioBuilder.of(Challenge.C3A).seconds(1).build());
   }
 
   @Test

@@ -5,7 +5,6 @@ import static glomers.workbench.finding.Phrases.count;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.CounterexampleFiles.Ran;
 import glomers.workbench.learn.steps.RealRun.Trait;
 import glomers.workbench.report.FailureNarrative;
@@ -133,23 +132,6 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
         new StepFailure(kind, run, expected, got, example.lines, seed, command, page)
             .in(example.scenario, example.trace, others, subject);
     return example.ran.recording().isOnlyLate() ? described.withLateValues() : described;
-  }
-
-  /** Replays a failure's smallest run, and returns whether the program fails in the same way. */
-  public boolean repeats(StepFailure failure, StepJudge judge) throws InterruptedException {
-    // Two kinds of failure have no scenario to replay: a duplicate in a read, which is checked
-    // again here, and a concurrency failure, which was confirmed when it was found.
-    if (failure.replayed().isEmpty()) {
-      return failure.kind() != FindingKind.DUPLICATE_IN_READ
-          || SameValues.shownTwice(subject.inProcess().get(), subject.program().args()).isPresent();
-    }
-    Outcome replay = subject.run(failure.replayed().get(), Journal.NONE);
-    return replay.isHandlerTimeout() // A timeout's text varies, so compare only the kind.
-        ? failure.kind() == FindingKind.HANDLER_TIMEOUT
-        : judge
-            .against(replay)
-            .map(found -> Got.Evidence.of(found, replay))
-            .equals(failure.got().evidence());
   }
 
   /** Describes a failed run whose nodes were processes. Such a run is not shrunk. */

@@ -21,29 +21,13 @@ import java.util.Optional;
  *
  * @param locations the source lines that the text blames, in order of mention
  * @param related further lines for the page to mark, such as those of an interleaving
- * @param evidence what the text describes; empty if it describes no run's finding
  */
-public record Got(
-    String text,
-    List<SourceLocation> locations,
-    List<SourceLocation> related,
-    Optional<Evidence> evidence) {
+public record Got(String text, List<SourceLocation> locations, List<SourceLocation> related) {
   private static final int MAX_QUOTED_LINES = 3;
 
   /** Findings that may explain a failure of another kind. */
   private static final List<FindingKind> POSSIBLE_CAUSES =
       List.of(FindingKind.STILL_WAITS, FindingKind.ROUNDED_ID);
-
-  /** How a run failed. A replay fails in the same way if its evidence is equal. */
-  public record Evidence(Finding finding, Optional<LoggedException> exception) {
-    static Evidence of(Finding finding, Outcome run) {
-      return new Evidence(finding.withoutAdvice(), primaryException(run));
-    }
-  }
-
-  Got(String text, List<SourceLocation> locations, List<SourceLocation> related) {
-    this(text, locations, related, Optional.empty());
-  }
 
   Got(String text, List<SourceLocation> locations) {
     this(text, locations, List.of());
@@ -73,12 +57,11 @@ public record Got(
     sourceOf(subject.program()).quote(locations).stream()
         .limit(MAX_QUOTED_LINES)
         .forEach(lines::add);
-    Optional<Evidence> evidence = Optional.of(Evidence.of(failure, outcome));
-    return new Got(String.join("\n", lines), locations, List.of(), evidence);
+    return new Got(String.join("\n", lines), locations);
   }
 
   Got append(String more) {
-    return new Got(text + more, locations, related, evidence);
+    return new Got(text + more, locations, related);
   }
 
   /**

@@ -3,7 +3,6 @@ package glomers.workbench.learn.steps;
 import glomers.workbench.explain.LateValues;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.loop.EventLoop;
-import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.file.ScenarioFile;
@@ -58,10 +57,6 @@ public record Remark(String message, String command) {
     }
     for (EdgeCase edge : Edges.beyond(challenge.solved())) {
       Optional<String> got = findFailure(subject, edge);
-      if (got.isPresent() && LoadedProgram.stopPooling(subject.inProcess().get())) {
-        // Reused classes may have caused the failure, so retry with freshly loaded classes.
-        got = findFailure(subject, edge);
-      }
       if (got.isPresent()) {
         Path file = Files.createDirectories(directory).resolve("remark.json");
         new ScenarioFile(Optional.empty(), List.of(), edge.scenario()).write(file);

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
 /**
  * Finds a program's data races, and thread interleavings that make it fail. The searches run ahead
@@ -26,10 +25,9 @@ public final class ThreadFindings {
   private final RewrittenProgram program;
   private final RewrittenProgram original; // not rewritten
   private final CompletableFuture<Races.Report> races;
-  private final Map<Sharing, Search> searches = new EnumMap<>(Sharing.class); // guarded by this
+  private final Map<Sharing, CompletableFuture<Interleavings.Report>> searches =
+      new EnumMap<>(Sharing.class); // guarded by this
   private volatile Optional<String> problem = Optional.empty();
-
-  private record Search(CompletableFuture<Interleavings.Report> report) {}
 
   public ThreadFindings(LoadedProgram loaded, List<String> args) throws ProgramException {
     program = RewrittenProgram.of(loaded.compiled(), args);
@@ -59,7 +57,6 @@ public final class ThreadFindings {
 
   private boolean findsHang(Sharing sharing) {
     return startSearch(sharing)
-        .report
         .join()
         .found()
         .filter(it -> it.failure().kind() == FindingKind.HANDLER_TIMEOUT)
@@ -78,7 +75,7 @@ public final class ThreadFindings {
    * interleaving. If there is none, starts searching the next category for a later step.
    */
   public Optional<Interleaving> interleaving(Sharing sharing) {
-    Interleavings.Report report = startSearch(sharing).report.join();
+    Interleavings.Report report = startSearch(sharing).join();
     problem = problem.or(report::problem);
     if (report.found().isEmpty() && !hangs()) {
       EnumSet.range(sharing, Sharing.TIMERS).stream()
@@ -98,7 +95,7 @@ public final class ThreadFindings {
         .flatMap(
             found ->
                 ignored.contains(found.failure().kind())
-                    ? search(sharing, kind -> !ignored.contains(kind)).found()
+                    ? Interleavings.find(program, sharing, kind -> !ignored.contains(kind)).found()
                     : Optional.of(found));
   }
 
@@ -108,10 +105,9 @@ public final class ThreadFindings {
    */
   Optional<String> thrown(Sharing sharing) {
     return startSearch(sharing)
-        .report
         .join()
         .thrown()
-        .flatMap(any -> Interleavings.find(original, sharing, true).thrown());
+        .flatMap(any -> Interleavings.find(original, sharing).thrown());
   }
 
   /** Like {@link #thrown}, for the race detector's run, in which messages are lost. */
@@ -121,14 +117,12 @@ public final class ThreadFindings {
 
   /** Searches for an interleaving that acknowledges or shows a value before it is synced. */
   Interleavings.Report earlyAcknowledgement() {
-    Interleavings.Report report = Interleavings.findEarlyAcknowledgement(program, false);
+    Interleavings.Report report = Interleavings.findEarlyAcknowledgement(program);
     problem = problem.or(report::problem);
     return new Interleavings.Report(
         report.found(),
         report.problem(),
-        report
-            .thrown()
-            .flatMap(any -> Interleavings.findEarlyAcknowledgement(original, true).thrown()));
+        report.thrown().flatMap(any -> Interleavings.findEarlyAcknowledgement(original).thrown()));
   }
 
   /** Returns a warning if any of the searches requested so far could not be completed. */
@@ -136,21 +130,8 @@ public final class ThreadFindings {
     return problem.map("the concurrency checks are incomplete because "::concat);
   }
 
-  private synchronized Search startSearch(Sharing sharing) {
+  private synchronized CompletableFuture<Interleavings.Report> startSearch(Sharing sharing) {
     return searches.computeIfAbsent(
-        sharing,
-        any -> new Search(CompletableFuture.supplyAsync(() -> search(sharing, kind -> true))));
-  }
-
-  /**
-   * Searches for a failing interleaving. If the search is inconclusive and the nodes use the same
-   * loaded classes, it is repeated with a class loader for each node.
-   */
-  private Interleavings.Report search(Sharing sharing, Predicate<FindingKind> counts) {
-    Interleavings.Report report = Interleavings.find(program, sharing, false, counts);
-    boolean isInconclusive = report.problem().isPresent() && races.join().problem().isEmpty();
-    return isInconclusive && program.nodes().isPooled()
-        ? Interleavings.find(program, sharing, true, counts)
-        : report;
+        sharing, any -> CompletableFuture.supplyAsync(() -> Interleavings.find(program, sharing)));
   }
 }
