@@ -1,7 +1,5 @@
 package glomers.common.protocol;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,7 +9,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.async.ByteArrayFeeder;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
@@ -21,8 +18,6 @@ import tools.jackson.core.json.JsonFactory;
  * parser costs about as much as reading a line. Not thread-safe.
  */
 final class ObjectReader {
-  private static final int MAX_REASON_CHARS = 160;
-
   private final JsonFactory json;
   private JsonParser parser;
   private byte[] line;
@@ -43,7 +38,7 @@ final class ObjectReader {
    * @param bodyDepth 1 if the line is a body, 2 if it is a message, and 0 to convert everything
    */
   Map<String, Object> read(byte[] line, int bodyDepth) throws MalformedMessageException {
-    requireUtf8(line);
+    JsonSyntax.requireUtf8(line);
     this.line = line;
     lineOffset = parser.currentLocation().getByteOffset();
     this.bodyDepth = bodyDepth;
@@ -71,28 +66,10 @@ final class ObjectReader {
             new String(line, StandardCharsets.UTF_8).replace('\r', ' '))) {
       whole.nextToken();
       whole.skipChildren();
-      return whole.nextToken() == null ? "" : at(whole.currentTokenLocation(), "A second value");
+      return whole.nextToken() == null ? "" : JsonSyntax.secondValue(whole.currentTokenLocation());
     } catch (JacksonException e) {
-      // The rest of Jackson's text is about its own settings.
-      return at(
-          e.getLocation(),
-          e.getOriginalMessage()
-              .replaceFirst(
-                  "(?s)(: enable| \\(?(start marker|for \\w+ starting|not recog|consider|\\d+, from)).*",
-                  ""));
+      return JsonSyntax.describe(e);
     }
-  }
-
-  private static String at(TokenStreamLocation location, String reason) {
-    String column =
-        location == null || location.getColumnNr() < 1
-            ? ""
-            : " at column " + location.getColumnNr();
-    return column
-        + ": "
-        + reason
-            .substring(0, Math.min(reason.length(), MAX_REASON_CHARS))
-            .replaceAll("\\p{C}", "?");
   }
 
   private JsonParser newParser() {
@@ -156,19 +133,5 @@ final class ObjectReader {
       length--;
     }
     return length;
-  }
-
-  /** Jackson accepts some malformed UTF-8; a strict decoder accepts none. ASCII needs no check. */
-  private static void requireUtf8(byte[] line) throws MalformedMessageException {
-    for (byte b : line) {
-      if (b < 0) {
-        try {
-          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line));
-          return;
-        } catch (CharacterCodingException e) {
-          throw new MalformedMessageException("not valid UTF-8");
-        }
-      }
-    }
   }
 }

@@ -1,11 +1,13 @@
 package glomers.workbench.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import glomers.common.protocol.JsonSyntax;
 import glomers.workbench.text.DeepJson;
-import glomers.workbench.text.NotJson;
-import glomers.workbench.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,29 +15,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads stored histories: {@code history.jsonl}, as {@link HistoryWriter} writes it, and {@code
- * history.edn}, as the real Maelstrom does. The format is recognised from the first characters.
- * Only one operation is held in memory at a time. Thread-safe.
+ * history.edn}, as the real Maelstrom does. A file's extension decides its format. Only one
+ * operation is held in memory at a time. Thread-safe.
  */
 public final class HistoryReader {
   /** The file names of histories in the store: the workbench's, and the real Maelstrom's. */
   private static final List<String> NAMES = List.of("history.jsonl", "history.edn");
 
-  /** How far from the start of a file its first two non-blank characters may be. */
-  private static final int MAX_BLANK = 8000;
-
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
-
   private static final JsonMapper JSON =
       JsonMapper.builder(DeepJson.ofRecords().build())
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .build();
+
+  private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
 
   private HistoryReader() {}
 
@@ -51,13 +52,11 @@ public final class HistoryReader {
       throws IOException, MalformedHistoryException {
     Path file = file(path);
     OperationParser parser = new OperationParser(file.toString());
-    // Bytes that are not UTF-8 become replacement characters. The parser reports them with their
-    // line.
-    try (BufferedReader text = new BufferedReader(TextFile.open(file))) {
-      if (isJson(text, file)) {
-        readJson(text, parser, each);
+    try (InputStream in = Files.newInputStream(file)) {
+      if (file.toString().endsWith(".edn")) {
+        new EdnHistory(new BufferedReader(new InputStreamReader(in, UTF_8)), parser).read(each);
       } else {
-        new EdnHistory(text, parser).read(each);
+        readJson(in, parser, each);
       }
     }
     if (parser.count() == 0) {
@@ -94,65 +93,22 @@ public final class HistoryReader {
     return false;
   }
 
-  private static void readJson(
-      BufferedReader text, OperationParser parser, Consumer<Operation> each)
+  private static void readJson(InputStream in, OperationParser parser, Consumer<Operation> each)
       throws IOException, MalformedHistoryException {
-    long number = 0;
-    for (String line = text.readLine(); line != null; line = text.readLine()) {
-      number++;
-      if (!line.isBlank()) {
-        each.accept(parser.parse(number, json(number, line, parser)));
+    try (JsonParser json = JSON.createParser(in)) {
+      while (json.nextToken() != null) {
+        int line = json.currentTokenLocation().getLineNr();
+        if (!json.isExpectedStartObjectToken()) {
+          throw parser.malformed(line, "not a JSON object");
+        }
+        each.accept(parser.parse(line, JSON.readValue(json, OBJECT)));
       }
-    }
-  }
-
-  private static Map<String, Object> json(long number, String line, OperationParser parser)
-      throws MalformedHistoryException {
-    try {
-      Map<String, Object> entry = JSON.readValue(line, new TypeReference<>() {});
-      if (entry != null) {
-        return entry;
-      }
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     } catch (JacksonException e) {
-      // The exception's own message is about the JSON parser, not the file.
+      long line = e.getLocation() == null ? parser.count() + 1 : e.getLocation().getLineNr();
+      String hint = parser.count() == 0 ? ". A history in EDN needs a name that ends in .edn" : "";
+      throw parser.malformed(line, "not JSON" + JsonSyntax.describe(e) + hint);
     }
-    boolean isObject = line.stripLeading().startsWith("{");
-    throw parser.malformed(
-        number,
-        isObject
-            ? NotJson.in(line.getBytes(StandardCharsets.UTF_8))
-                .map(NotJson::problem)
-                .orElse("not readable as JSON")
-            : "not a JSON object: " + OperationParser.abbreviated(line));
-  }
-
-  private static boolean hasName(Path file, String ending) {
-    return file.toString().endsWith("." + ending);
-  }
-
-  /** Whether the text is JSON. Skips blanks, and leaves the reader at the first other character. */
-  private static boolean isJson(BufferedReader text, Path file) throws IOException {
-    text.mark(MAX_BLANK + 1);
-    if (text.read() != BYTE_ORDER_MARK) {
-      text.reset();
-    }
-    text.mark(MAX_BLANK);
-    StringBuilder start = new StringBuilder();
-    for (int i = 0; i < MAX_BLANK && start.length() < 2; i++) {
-      int c = text.read();
-      if (c < 0) {
-        break;
-      }
-      if (!Character.isWhitespace(c)) {
-        start.append((char) c);
-      }
-    }
-    text.reset();
-    boolean looksLikeEdn = start.length() > 0 && "#[(;".indexOf(start.charAt(0)) >= 0;
-    return switch (start.toString()) {
-      case "{\"" -> true;
-      case "{:" -> false;
-      default -> hasName(file, "jsonl") || !(looksLikeEdn || hasName(file, "edn"));
-    };
   }
 }

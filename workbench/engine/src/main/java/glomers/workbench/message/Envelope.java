@@ -1,10 +1,10 @@
 package glomers.workbench.message;
 
+import glomers.common.protocol.JsonSyntax;
 import glomers.common.protocol.MalformedMessageException;
 import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.text.DeepJson;
-import glomers.workbench.text.NotJson;
-import glomers.workbench.text.Utf8;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,6 +13,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
 /**
@@ -79,20 +80,32 @@ final class Envelope {
   }
 
   private static Envelope parseStrictly(byte[] line) throws MalformedMessageException {
+    JsonSyntax.requireUtf8(line);
     try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), line)) {
       Envelope envelope = new Envelope(line);
       envelope.read(parser);
       if (parser.nextToken() != null) {
-        throw new MalformedMessageException(NotJson.inLine(line));
+        throw new MalformedMessageException(
+            "not JSON" + JsonSyntax.secondValue(parser.currentTokenLocation()));
       }
       envelope.requireAll();
-      if (Utf8.mistake(line).isPresent()) { // Jackson does not see each
-        throw new MalformedMessageException(NotJson.inLine(line));
-      }
       return envelope;
     } catch (JacksonException e) {
-      throw new MalformedMessageException(NotJson.inLine(line));
+      throw new MalformedMessageException(whyNotJson(line, e));
     }
+  }
+
+  /** A line that does not begin like an object is other output, so its syntax does not matter. */
+  private static String whyNotJson(byte[] line, JacksonException e) {
+    String text = new String(line, StandardCharsets.UTF_8).strip();
+    if (!text.startsWith("{")) {
+      return "not a JSON object";
+    }
+    String problem = "not JSON" + JsonSyntax.describe(e);
+    if (e instanceof UnexpectedEndOfInputException) {
+      return problem + "; a message must be on one line";
+    }
+    return text.startsWith("{'") ? problem + "; in Python, use json.dumps instead of str" : problem;
   }
 
   private void requireAll() throws MalformedMessageException {

@@ -45,7 +45,7 @@ public record Fault(String name, String kind, String words, String step) {
       duplicates-in-reads    | duplicate-in-read         | more than once | duplicates
       relays-nothing         | not-everywhere            | lacked values that other nodes had at the end | -
       further-key            | unknown-key               | the extra top-level key "trace" | init
-      stray-print            | malformed-line            | not a JSON object: it begins with 'hello' | init
+      stray-print            | malformed-line            | (not a JSON object): hello                | init
       pretty-json            | malformed-line            | a message must be on one line | stores
       python-dict            | malformed-line            | got a single quote | stores
       nan                    | malformed-line            | NaN | stores

@@ -302,10 +302,12 @@ class NetworkTest {
 
   @Test
   void a_malformed_message_is_refused_with_the_reason() {
-    assertThatThrownBy(() -> parse("hello")).hasMessageContaining("it begins with 'hello'");
+    assertThatThrownBy(() -> parse("hello")).hasMessage("not a JSON object");
+    assertThatThrownBy(() -> parse("{'src': 'n0'}")).hasMessageContaining("use json.dumps");
+    assertThatThrownBy(() -> parse("{\"a\":1,}")).hasMessageStartingWith("not JSON at column 8: ");
     assertThatThrownBy(() -> parse("[]")).hasMessageContaining("not a JSON object");
     assertThatThrownBy(() -> parse("{")).hasMessageContaining("a message must be on one line");
-    assertThatThrownBy(() -> parse("\ufeff{}")).hasMessageContaining("byte order mark");
+    assertThatThrownBy(() -> parse("\ufeff{}")).hasMessageContaining("not a JSON object");
     assertThatThrownBy(() -> parse("{\"src\":\"n0\",\"dest\":\"n1\",\"body\":[1]}"))
         .hasMessageContaining("body must be an object");
     assertThatThrownBy(() -> parse("{\"id\":null,\"src\":\"n0\",\"dest\":\"n1\",\"body\":{}}"))

@@ -1,9 +1,8 @@
 package glomers.workbench.scenario.file;
 
+import glomers.common.protocol.JsonSyntax;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.FileError;
-import glomers.workbench.text.NotJson;
-import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,7 +32,7 @@ public record ScenarioFile(Optional<String> program, List<String> args, Scenario
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 
   public ScenarioFile {
@@ -39,7 +40,7 @@ public record ScenarioFile(Optional<String> program, List<String> args, Scenario
   }
 
   /**
-   * Reads a file.
+   * Reads a file in UTF-8 or UTF-16.
    *
    * @throws MalformedScenarioException if it can't be read or is not a scenario; the message says
    *     why
@@ -49,7 +50,7 @@ public record ScenarioFile(Optional<String> program, List<String> args, Scenario
       if (Files.size(file) > MAX_BYTES) {
         throw new MalformedScenarioException(file + ": a scenario file can't exceed 64 MiB");
       }
-      return parse(file.toString(), TextFile.read(file));
+      return parse(file.toString(), Files.readAllBytes(file));
     } catch (IOException e) {
       throw new MalformedScenarioException(
           file + " can't be read: " + FileError.whyUnreadable(file, e));
@@ -62,21 +63,26 @@ public record ScenarioFile(Optional<String> program, List<String> args, Scenario
    * @param name names it in an error
    */
   public static ScenarioFile parse(String name, String text) throws MalformedScenarioException {
-    return ScenarioParser.parse(name, json(name, text.getBytes(StandardCharsets.UTF_8)));
+    return parse(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static JsonNode json(String name, byte[] text) throws MalformedScenarioException {
-    try {
-      return JSON.readTree(text);
+  private static ScenarioFile parse(String name, byte[] text) throws MalformedScenarioException {
+    try (JsonParser parser = JSON.createParser(text)) {
+      JsonNode json = JSON.readTree(parser);
+      if (parser.nextToken() != null) {
+        TokenStreamLocation second = parser.currentTokenLocation();
+        throw notJson(name, second, JsonSyntax.secondValue(second));
+      }
+      return ScenarioParser.parse(name, json == null ? JSON.missingNode() : json);
     } catch (JacksonException e) {
-      String problem =
-          NotJson.in(text)
-              .map(found -> "line " + found.line() + " is " + found.problem())
-              .orElseGet(
-                  () ->
-                      e.getOriginalMessage().replace("Duplicate Object property", "duplicate key"));
-      throw new MalformedScenarioException(name + ": " + problem);
+      throw notJson(name, e.getLocation(), JsonSyntax.describe(e));
     }
+  }
+
+  private static MalformedScenarioException notJson(
+      String name, TokenStreamLocation location, String reason) {
+    String place = location == null ? "the text" : "line " + location.getLineNr();
+    return new MalformedScenarioException(name + ": " + place + " is not valid JSON" + reason);
   }
 
   /**

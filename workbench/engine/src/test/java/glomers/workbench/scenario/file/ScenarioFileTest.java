@@ -48,6 +48,15 @@ class ScenarioFileTest {
 
   @TempDir private Path directory;
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void a_file_is_the_same_however_an_editor_saves_it(String charset) throws Exception {
+    for (String text : List.of(LOSING, "\uFEFF" + LOSING.replace("\n", "\r\n"))) {
+      Path file = Files.write(directory.resolve("saved.json"), text.getBytes(charset));
+      assertThat(ScenarioFile.read(file)).isEqualTo(read(LOSING));
+    }
+  }
+
   @Test
   void nodes_may_have_names() throws Exception {
     ScenarioFile file =
@@ -160,10 +169,10 @@ class ScenarioFileTest {
       quoteCharacter = '`',
       textBlock =
           """
-          {"node-count": 2                           | line 1 is not JSON: the object is never closed
-          {"node-count": 2,}                         | line 1 is not JSON: trailing comma before '}' at column 18
-          {"seed": 1, "seed": 2}                     | duplicate key "seed"
-          {} {}                                      | line 1 is not JSON: extra '{' after the object
+          {"node-count": 2                           | line 1 is not valid JSON at column 17: Unexpected end-of-input
+          {"node-count": 2,}                         | line 1 is not valid JSON at column 18: Unexpected character ('}'
+          {"seed": 1, "seed": 2}                     | Duplicate Object property "seed"
+          {} {}                                      | line 1 is not valid JSON at column 4: A second value
           []                                         | a scenario must be a JSON object
           {"node": 2}                                | unknown field "node";
           {"\\u001b[2J": 2}                          | unknown field "\\x1b[2J";
