@@ -10,8 +10,8 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Settings;
 import glomers.workbench.text.FileError;
-import glomers.workbench.text.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -145,7 +145,8 @@ final class ScenarioFlags {
 
   private List<String> lines(Path file) {
     try {
-      return TextFile.read(file).lines().map(String::strip).filter(it -> !it.isEmpty()).toList();
+      String text = Files.readString(file).replace("\uFEFF", ""); // without a byte order mark
+      return text.lines().map(String::strip).filter(it -> !it.isEmpty()).toList();
     } catch (IOException e) {
       throw new UsageException(
           "--nodes-file " + file + " can't be read: " + FileError.whyUnreadable(file, e));

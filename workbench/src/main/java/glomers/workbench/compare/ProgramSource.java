@@ -6,10 +6,8 @@ import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.Language;
 import glomers.workbench.program.executable.ProgramCode;
 import glomers.workbench.text.Directories;
-import glomers.workbench.text.TextFile;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -160,11 +158,7 @@ record ProgramSource(String name, List<SourceLine> lines, List<String> newer) {
     if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
       return Optional.empty();
     }
-    StringWriter read = new StringWriter();
-    try (Reader in = TextFile.open(file)) {
-      in.transferTo(read);
-    }
-    String text = read.toString().replaceFirst("^\uFEFF", "");
+    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     return text.indexOf('\0') >= 0 ? Optional.empty() : Optional.of(text.lines().toList());
   }
 

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.SystemUnderTest.Executable;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,14 +46,6 @@ class ProgramSourceTest {
     assertThat(python.isInLanguageOf(new ProgramSource("my-3c", python.lines()))).isTrue();
     assertThat(python.isInLanguageOf(new ProgramSource("node.py", List.of()))).isTrue();
     assertThat(python.isInLanguageOf(ruby)).isFalse();
-  }
-
-  @Test
-  void a_byte_order_mark_and_utf_16_change_nothing() throws Exception {
-    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-      Files.writeString(directory.resolve("A.java"), "\uFEFFpackage a;\r\n", charset);
-      assertThat(project().lines()).containsExactly(new SourceLine(true, 1, "package a;"));
-    }
   }
 
   /** As a new project has it: the program starts itself. */

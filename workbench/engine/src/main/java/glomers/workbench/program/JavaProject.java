@@ -1,14 +1,12 @@
 package glomers.workbench.program;
 
 import glomers.workbench.text.FileError;
-import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -78,8 +76,10 @@ public record JavaProject(Path directory) {
 
   private Optional<String> inPom(String pattern) {
     try {
+      // The patterns are ASCII, and ISO 8859-1 accepts any other byte.
+      String pom = Files.readString(directory.resolve("pom.xml"), StandardCharsets.ISO_8859_1);
       return Pattern.compile(pattern)
-          .matcher(TextFile.read(directory.resolve("pom.xml")).replaceAll("(?s)<!--.*?-->", ""))
+          .matcher(pom.replaceAll("(?s)<!--.*?-->", ""))
           .results()
           .map(found -> found.group(1))
           .findFirst();
@@ -120,7 +120,11 @@ public record JavaProject(Path directory) {
     List<SourceFile> sources = new ArrayList<>();
     for (Path file : files()) {
       try {
-        sources.add(new SourceFile(file, TextFile.read(file)));
+        String text = Files.readString(file);
+        if (text.startsWith("\uFEFF")) { // the compiler would only call it an illegal character
+          throw new IOException("Maven rejects its byte order mark. Save it as plain UTF-8");
+        }
+        sources.add(new SourceFile(file, text));
       } catch (IOException e) {
         throw new ProgramException(file + " can't be read: " + FileError.text(e));
       }
@@ -132,7 +136,7 @@ public record JavaProject(Path directory) {
   public Optional<String> testWith(String method) {
     try {
       for (Path file : find(directory.resolve("src/test/java"), Integer.MAX_VALUE)) {
-        if (TextFile.read(file).contains("void " + method + "(")) {
+        if (Files.readString(file).contains("void " + method + "(")) {
           return Optional.of(file.getFileName().toString().replace(".java", ""));
         }
       }
@@ -145,25 +149,12 @@ public record JavaProject(Path directory) {
   /** Why Maven does not compile a program that the workbench compiles; empty if it does. */
   public Optional<String> problemForMaven() {
     int java = Runtime.version().feature();
-    if (release().filter(release -> release > java).isPresent()) {
-      return Optional.of(
-          "pom.xml requires Java %s, but you are running Java %s. To build with Maven, lower maven.compiler.release"
-              .formatted(release().get(), java));
-    }
-    try {
-      for (Path file : files()) {
-        byte[] bytes = Files.readAllBytes(file);
-        if (!Arrays.equals(bytes, TextFile.read(file).getBytes(StandardCharsets.UTF_8))) {
-          return Optional.of(
-              file
-                  + " has an encoding that Maven rejects: save it as UTF-8 without a byte order"
-                  + " mark");
-        }
-      }
-    } catch (IOException | ProgramException e) {
-      // it was deleted since
-    }
-    return Optional.empty();
+    return release()
+        .filter(release -> release > java)
+        .map(
+            release ->
+                "pom.xml requires Java %s, but you are running Java %s. To build with Maven, lower maven.compiler.release"
+                    .formatted(release, java));
   }
 
   /** Whether it has a POM and its own copy of the workbench's library. */

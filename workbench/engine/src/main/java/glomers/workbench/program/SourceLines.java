@@ -2,8 +2,8 @@ package glomers.workbench.program;
 
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.text.Printable;
-import glomers.workbench.text.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ public record SourceLines(List<SourceFile> files) {
     try {
       List<SourceFile> sources = new ArrayList<>();
       for (Path file : files) {
-        sources.add(new SourceFile(file, TextFile.read(file)));
+        sources.add(new SourceFile(file, Files.readString(file)));
       }
       return new SourceLines(sources);
     } catch (IOException e) {

@@ -1,6 +1,7 @@
 package glomers.workbench.text;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,6 +18,9 @@ public final class FileError {
     }
     if (e instanceof NoSuchFileException missing) {
       return missing.getFile() + " does not exist";
+    }
+    if (e instanceof CharacterCodingException) {
+      return "it is not valid UTF-8. Save it as UTF-8";
     }
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }

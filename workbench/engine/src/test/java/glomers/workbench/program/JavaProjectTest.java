@@ -54,7 +54,7 @@ class JavaProjectTest {
     JavaProject project = JavaProject.of(directory);
     assertThatThrownBy(project::read)
         .isInstanceOf(ProgramException.class)
-        .hasMessageStartingWith(file + " can't be read: line 1 can't be decoded");
+        .hasMessage(file + " can't be read: it is not valid UTF-8. Save it as UTF-8");
   }
 
   @Test
@@ -63,8 +63,7 @@ class JavaProjectTest {
     JavaProject project = JavaProject.of(directory);
     assertThat(project.problemForMaven()).isEmpty();
     Files.writeString(file, "\uFEFFclass Mine {}");
-    assertThat(project.problemForMaven().orElseThrow())
-        .startsWith(file + " has an encoding that Maven rejects");
+    assertThatThrownBy(project::read).hasMessageContaining("Maven rejects its byte order mark");
     Files.writeString(directory.resolve("pom.xml"), "<release>999</release>");
     assertThat(project.problemForMaven().orElseThrow())
         .startsWith("pom.xml requires Java 999, but");

@@ -8,8 +8,8 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.TargetsResult;
 import glomers.workbench.text.DeepJson;
 import glomers.workbench.text.Printable;
-import glomers.workbench.text.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public record StoredResults(
    */
   public static Optional<StoredResults> beside(Path history, CheckResult checked) {
     try {
-      JsonNode results = JSON.readTree(TextFile.read(history.resolveSibling("results.json")));
+      JsonNode results = JSON.readTree(Files.readAllBytes(history.resolveSibling("results.json")));
       if (!history.endsWith("history.jsonl") || !matches(results, checked)) {
         return Optional.empty();
       }

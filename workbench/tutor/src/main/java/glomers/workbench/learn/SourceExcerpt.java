@@ -2,9 +2,9 @@ package glomers.workbench.learn;
 
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.learn.steps.StepFailure;
-import glomers.workbench.text.TextFile;
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,9 +63,8 @@ public record SourceExcerpt(String file, List<Line> lines) {
     List<SourceExcerpt> excerpts = new ArrayList<>();
     for (Map.Entry<String, Set<Integer>> named : linesByFile.entrySet()) {
       for (Path file : filesNamed(named.getKey(), files, log)) {
-        try (BufferedReader text = new BufferedReader(TextFile.open(file))) {
-          excerpts.addAll(extract(named.getKey(), text.lines().toList(), named.getValue()));
-        }
+        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        excerpts.addAll(extract(named.getKey(), text.lines().toList(), named.getValue()));
       }
     }
     return excerpts;

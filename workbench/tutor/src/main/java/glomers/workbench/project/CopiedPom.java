@@ -2,8 +2,8 @@ package glomers.workbench.project;
 
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.text.FileError;
-import glomers.workbench.text.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class CopiedPom {
    */
   static String read(Path file, Map<String, String> values) throws ProgramException {
     try {
-      String pom = TextFile.read(file);
+      String pom = Files.readString(file);
       pom =
           replace(pom, "<build>.*?</build>|<artifactId>([^<]*)", values.get("artifact"))
               .orElse(pom);

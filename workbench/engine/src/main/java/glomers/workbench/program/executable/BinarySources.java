@@ -1,6 +1,5 @@
 package glomers.workbench.program.executable;
 
-import glomers.workbench.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,7 +63,7 @@ final class BinarySources {
    */
   private static Stream<String> ofCargo(Path binary) throws IOException {
     Path rule = binary.resolveSibling(binary.getFileName() + ".d");
-    String text = Files.isRegularFile(rule) ? TextFile.read(rule) : "";
+    String text = Files.isRegularFile(rule) ? Files.readString(rule) : "";
     return Stream.of(text.split("(?<!\\\\)\\s"))
         .map(name -> name.replace("\\ ", " "))
         .filter(name -> name.endsWith(".rs"))

@@ -1,6 +1,5 @@
 package glomers.workbench.program.executable;
 
-import glomers.workbench.text.TextFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,7 +52,7 @@ public enum Language {
 
   /** Returns the language that a file's extension or first line names. */
   public static Optional<Language> of(Path file) {
-    return of(file.toString(), TextFile.firstLine(file));
+    return of(file.toString(), ProgramFile.firstLine(file));
   }
 
   /** Like {@link #of(Path)}, for a file that has been read. */

@@ -2,7 +2,6 @@ package glomers.workbench.program.executable;
 
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.text.Printable;
-import glomers.workbench.text.TextFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +15,8 @@ import java.util.regex.Pattern;
 
 /** Checks whether a file can be started as a program, without starting it. Thread-safe. */
 public final class ProgramFile {
+  private static final int MAX_FIRST_LINE = 256;
+
   /** The bytes that some editors write at the beginning of a text in UTF-8. */
   private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
 
@@ -40,7 +41,7 @@ public final class ProgramFile {
     if (Files.isDirectory(program)) {
       return Optional.of(program + " is a directory, not a program");
     }
-    if (program.toString().endsWith(".jar") && TextFile.firstLine(program).startsWith("PK")) {
+    if (program.toString().endsWith(".jar") && firstLine(program).startsWith("PK")) {
       return Optional.of(
           program
               + " is a jar, so it needs a launcher script. Save these two lines in a file, make it"
@@ -57,7 +58,7 @@ public final class ProgramFile {
     if (!Files.isExecutable(program)) {
       return Optional.of(program + " is not executable: run chmod +x on it");
     }
-    return firstLineProblem(TextFile.firstLine(program)).map(problem -> program + ": " + problem);
+    return firstLineProblem(firstLine(program)).map(problem -> program + ": " + problem);
   }
 
   /**
@@ -66,7 +67,7 @@ public final class ProgramFile {
    * so a shell runs it: here, under Maelstrom, and on a command line.
    */
   public static boolean namesNoInterpreter(Path program) {
-    String line = TextFile.firstLine(program);
+    String line = firstLine(program);
     return Files.isReadable(program)
         && !isCompiled(program)
         && !line.startsWith("#!")
@@ -75,7 +76,7 @@ public final class ProgramFile {
 
   /** Whether a shell runs a file, because its first line names one, or names no interpreter. */
   public static boolean isShellScript(Path program) {
-    return namesNoInterpreter(program) || names(TextFile.firstLine(program), SHELLS);
+    return namesNoInterpreter(program) || names(firstLine(program), SHELLS);
   }
 
   /** Whether a script's first line names any version of an interpreter, given as a pattern. */
@@ -85,7 +86,7 @@ public final class ProgramFile {
 
   /** Whether a file is a program that a compiler made, and no script. */
   public static boolean isCompiled(Path program) {
-    String header = TextFile.beginning(program, HEADER_BYTES);
+    String header = beginning(program, HEADER_BYTES);
     return !header.startsWith("#!") && header.indexOf('\0') >= 0;
   }
 
@@ -116,7 +117,7 @@ public final class ProgramFile {
   private static Optional<String> sourceProblem(Path program) {
     return Language.of(program)
         .filter(language -> !language.hasInterpreter())
-        .filter(language -> !TextFile.firstLine(program).matches("(?s)#!.*|//+usr/.*"))
+        .filter(language -> !firstLine(program).matches("(?s)#!.*|//+usr/.*"))
         .map(
             language ->
                 "%s is %s source code: compile it, and pass the executable instead"
@@ -149,5 +150,22 @@ public final class ProgramFile {
     return Optional.of(
         "its first line names an interpreter that is missing or not executable: "
             + Printable.text(interpreter.group(1), line.length()));
+  }
+
+  /** Returns a file's first line, as far as Linux reads a {@code #!} line. */
+  static String firstLine(Path file) {
+    return beginning(file, MAX_FIRST_LINE).split("\n", 2)[0];
+  }
+
+  /**
+   * Returns a file's first bytes as ISO 8859-1, in which every byte is valid; empty if the file
+   * can't be read.
+   */
+  private static String beginning(Path file, int bytes) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(bytes), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      return "";
+    }
   }
 }

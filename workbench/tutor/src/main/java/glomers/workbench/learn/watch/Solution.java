@@ -6,8 +6,8 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
-import glomers.workbench.text.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -43,10 +43,10 @@ public record Solution(Path file) {
    * don't differ.
    */
   List<String> diff(List<Path> files) throws IOException {
-    List<String> ours = TextFile.read(file).lines().toList();
+    List<String> ours = Files.readString(file).lines().toList();
     List<String> lines = new ArrayList<>();
     for (Path own : files) {
-      List<String> theirs = TextFile.read(own).lines().toList();
+      List<String> theirs = Files.readString(own).lines().toList();
       boolean isProgram = theirs.stream().anyMatch(line -> line.contains("implements NodeProgram"));
       List<String> other = isProgram ? Methods.inOrderOf(theirs, ours) : List.of();
       String name = isProgram ? file.toString() : "/dev/null";
