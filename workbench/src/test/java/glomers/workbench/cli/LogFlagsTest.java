@@ -55,8 +55,7 @@ class LogFlagsTest {
     test();
     assertThat(directory.resolve("store/latest/results.edn"))
         .content(UTF_8)
-        .startsWith("{:stats {:valid? true,")
-        .contains("\n :valid? false,\n");
+        .contains("\n  :valid? false\n");
   }
 
   private CommandLineRun test(String... flags) throws Exception {

@@ -1,139 +1,75 @@
 package glomers.workbench.report;
 
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import us.bpsm.edn.Keyword;
+import us.bpsm.edn.printer.Printer;
+import us.bpsm.edn.printer.Printers;
+import us.bpsm.edn.protocols.Protocol;
 
 /**
- * Prints a results map as EDN, in the form of a real Maelstrom's {@code results.edn}. Keys are
- * keywords, or numbers if they are numeric. Values of Maelstrom's enumerations are keywords. A map
- * or list that fits on a line is printed on one line. Entries keep the map's order.
+ * Prints a results map as EDN, with the types of a real Maelstrom's {@code results.edn}. Keys are
+ * keywords, or numbers if they are numeric. Values of Maelstrom's enumerations are keywords.
  */
 public final class EdnPrinter {
-  private static final int WIDTH = 80;
-
   /** Keys whose values are keywords in Maelstrom's results. */
   private static final Set<String> ENUMERATIONS = Set.of("valid?", "outcome", "type", "f");
 
-  private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?");
-  private static final Pattern KEYWORD =
-      Pattern.compile("[A-Za-z*!_?$%&=<>][A-Za-z0-9*+!_?$%&=<>.-]*");
+  private static final Pattern NUMBER = Pattern.compile("(0|[1-9]\\d*)(\\.\\d+)?");
+  private static final Pattern KEYWORD = Pattern.compile("[a-z][a-z0-9?-]*");
+
+  /** A list of numbers, which stays on one line because it may have thousands. */
+  private record Numbers(List<?> all) {}
+
+  private static final Printer.Fn<Numbers> ON_ONE_LINE =
+      (numbers, out) -> out.softspace().append(Printers.printString(numbers.all));
+
+  /** Leaves out the suffix M, so that a ratio is read as a double, like Maelstrom's. */
+  private static final Printer.Fn<BigDecimal> PLAIN =
+      (number, out) -> out.softspace().append(number.toPlainString()).softspace();
+
+  private static final Protocol<Printer.Fn<?>> LAYOUT =
+      Printers.prettyProtocolBuilder()
+          .put(Numbers.class, ON_ONE_LINE)
+          .put(BigDecimal.class, PLAIN)
+          .build();
 
   private EdnPrinter() {}
 
-  /** Prints maps, lists, vectors of numbers, text, numbers, booleans and null. */
+  /** Prints maps, lists, text, numbers, booleans and null. */
   public static String print(Object value) {
-    return print(value, 0);
+    return Printers.printString(LAYOUT, typed(value));
   }
 
-  /**
-   * @param column the column at which the text begins
-   */
-  private static String print(Object value, int column) {
-    String flat = flat(value);
-    if (column + flat.length() <= WIDTH) {
-      return flat;
-    }
-    String separator = "\n" + " ".repeat(column + 1);
+  private static Object typed(Object value) {
     if (value instanceof Map<?, ?> map) {
-      List<String> entries = new ArrayList<>();
+      Map<Object, Object> typed = new LinkedHashMap<>();
       map.forEach(
           (key, entry) -> {
-            String start = key(key) + " ";
-            String text =
-                isEnumeration(key, entry) ? ":" + entry : print(entry, column + 1 + start.length());
-            entries.add(start + text);
+            boolean isKeyword = ENUMERATIONS.contains(key) && entry instanceof String;
+            typed.put(name(key), isKeyword ? name(entry) : typed(entry));
           });
-      return "{" + String.join("," + separator, entries) + "}";
-    }
-    if (value instanceof Object[] vector) {
-      return "[" + filled(Arrays.asList(vector), column + 1, separator) + "]";
+      return typed;
     }
     if (value instanceof Collection<?> list) {
-      boolean nested = list.stream().anyMatch(EdnPrinter::isNested);
-      return "("
-          + (nested
-              ? String.join(
-                  separator, list.stream().map(element -> print(element, column + 1)).toList())
-              : filled(list, column + 1, separator))
-          + ")";
+      List<Object> typed = list.stream().map(EdnPrinter::typed).toList();
+      return typed.stream().allMatch(Number.class::isInstance) ? new Numbers(typed) : typed;
     }
-    return flat;
+    return value == null || value instanceof Number || value instanceof Boolean
+        ? value
+        : value.toString();
   }
 
-  /** Puts as many elements on each line as fit. */
-  private static String filled(Collection<?> list, int column, String separator) {
-    StringBuilder text = new StringBuilder();
-    int end = column;
-    for (Object element : list) {
-      String next = flat(element);
-      if (text.length() > 0) {
-        boolean fits = end + 1 + next.length() < WIDTH;
-        text.append(fits ? " " : separator);
-        end = fits ? end + 1 : column;
-      }
-      text.append(next);
-      end += next.length();
+  private static Object name(Object key) {
+    String text = key.toString();
+    if (NUMBER.matcher(text).matches()) {
+      return new BigDecimal(text);
     }
-    return text.toString();
-  }
-
-  private static String flat(Object value) {
-    if (value instanceof Map<?, ?> map) {
-      List<String> entries = new ArrayList<>();
-      map.forEach(
-          (key, entry) ->
-              entries.add(
-                  key(key) + " " + (isEnumeration(key, entry) ? ":" + entry : flat(entry))));
-      return "{" + String.join(", ", entries) + "}";
-    }
-    if (value instanceof Collection<?> list) {
-      return "(" + String.join(" ", list.stream().map(EdnPrinter::flat).toList()) + ")";
-    }
-    if (value instanceof Object[] vector) {
-      return "[" + String.join(" ", Arrays.stream(vector).map(EdnPrinter::flat).toList()) + "]";
-    }
-    if (value == null) {
-      return "nil";
-    }
-    boolean isBare = value instanceof Number || value instanceof Boolean;
-    return isBare ? value.toString() : quoted(value.toString());
-  }
-
-  private static boolean isEnumeration(Object key, Object value) {
-    return value instanceof String text
-        && ENUMERATIONS.contains(key.toString())
-        && KEYWORD.matcher(text).matches();
-  }
-
-  private static boolean isNested(Object value) {
-    return value instanceof Map || value instanceof Collection;
-  }
-
-  private static String key(Object key) {
-    String name = key.toString();
-    if (NUMBER.matcher(name).matches()) {
-      return name;
-    }
-    return KEYWORD.matcher(name).matches() ? ":" + name : quoted(name);
-  }
-
-  private static String quoted(String text) {
-    StringBuilder quoted = new StringBuilder("\"");
-    for (char c : text.toCharArray()) {
-      switch (c) {
-        case '"' -> quoted.append("\\\"");
-        case '\\' -> quoted.append("\\\\");
-        case '\n' -> quoted.append("\\n");
-        case '\r' -> quoted.append("\\r");
-        case '\t' -> quoted.append("\\t");
-        default -> quoted.append(c);
-      }
-    }
-    return quoted.append('"').toString();
+    return KEYWORD.matcher(text).matches() ? Keyword.newKeyword(text) : text;
   }
 }

@@ -113,13 +113,9 @@ final class MaelstromResults {
     map.put("type", operation.type().toString());
     map.put("process", operation.process());
     map.put("f", operation.isBroadcast() ? "add" : operation.function());
-    map.put("value", operation.isOkRead() ? array(operation) : operation.value().orElse(null));
+    map.put(
+        "value", operation.isOkRead() ? operation.reading().all() : operation.value().orElse(null));
     return map;
-  }
-
-  /** An array, because it is printed as a vector in EDN, as the value of a read is in Maelstrom. */
-  private static Object[] array(Operation read) {
-    return read.reading().all().toArray();
   }
 
   private static void putUnlessEmpty(

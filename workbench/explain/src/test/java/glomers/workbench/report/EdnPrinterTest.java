@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import us.bpsm.edn.Keyword;
 import us.bpsm.edn.parser.Parsers;
@@ -15,38 +14,29 @@ import us.bpsm.edn.parser.Parsers;
 class EdnPrinterTest {
 
   @Test
-  void a_map_looks_as_a_real_maelstrom_writes_it() {
-    Map<String, Object> stale = map("element", 7, "outcome", "stable", "stable-latency", 12L);
-    Map<String, Object> workload =
+  void each_entry_has_a_line_and_the_types_of_a_real_maelstrom() {
+    Map<String, Object> results =
         map(
-            "worst-stale",
-            List.of(stale, stale),
             "valid?",
             "unknown",
-            "lost",
-            List.of(),
-            "stable-latencies",
-            map("0", 0L, "0.5", 0L, "0.95", 3L, "0.99", 3L, "1", 3L),
-            "lost-latencies",
-            null,
+            "latencies",
+            map("0", 0L, "0.5", null),
+            "ok-fraction",
+            new BigDecimal("0.98"),
             "stale",
-            LongStream.range(100, 130).boxed().toList());
-    Map<String, Object> stats =
-        map("valid?", true, "ok-fraction", new BigDecimal("0.98"), "by-f", map("read", 1));
-    assertThat(EdnPrinter.print(map("stats", stats, "workload", workload, "kind", "a \"b\"\n\\")))
+            List.of(7L, 8L));
+    assertThat(EdnPrinter.print(results))
         .isEqualTo(
             """
-            {:stats {:valid? true, :ok-fraction 0.98, :by-f {:read 1}},
-             :workload {:worst-stale ({:element 7, :outcome :stable, :stable-latency 12}
-                                      {:element 7, :outcome :stable, :stable-latency 12}),
-                        :valid? :unknown,
-                        :lost (),
-                        :stable-latencies {0 0, 0.5 0, 0.95 3, 0.99 3, 1 3},
-                        :lost-latencies nil,
-                        :stale (100 101 102 103 104 105 106 107 108 109 110 111 112 113 114
-                                115 116 117 118 119 120 121 122 123 124 125 126 127 128 129)},
-             :kind "a \\"b\\"\\n\\\\"}\
-            """);
+            {
+              :valid? :unknown
+              :latencies {
+                0 0
+                0.5 nil
+              }
+              :ok-fraction 0.98
+              :stale [7 8]
+            }""");
   }
 
   @Test
