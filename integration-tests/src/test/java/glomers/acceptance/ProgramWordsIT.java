@@ -73,7 +73,6 @@ class ProgramWordsIT {
                 + (command.equals("simulate") ? "" : " an executable file,")
                 + " or one of our programs: 3a, ")
         .contains(", crash-group\n");
-    assertThat(run(command + " batch").output()).contains("Did you mean 3c-batch?");
     assertThat(run(command + " 3e").output()).contains("3c-batch --challenge 3e");
     assertThat(run(command + " crash").output()).contains("crash-disk --challenge crash");
   }

@@ -1,15 +1,12 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.program.RepeatCommand;
-import glomers.workbench.runner.NearestWord;
 import glomers.workbench.runner.ProgramWord;
 import glomers.workbench.scenario.Format;
 import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Settings;
-import java.util.ArrayList;
+import glomers.workbench.text.Series;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,11 +49,9 @@ final class ArgumentErrors {
    * One line that names the error, and a suggestion. {@code all} builds a parser with every
    * command.
    */
-  static String message(ParameterException e, Supplier<CommandLine> all, List<String> nodeArgs) {
+  static String message(ParameterException e, Supplier<CommandLine> all) {
     if (e instanceof UnmatchedArgumentException unmatched) {
-      return unmatched.isUnknownOption()
-          ? unknownFlag(e.getCommandLine(), unmatched.getUnmatched().get(0), all, nodeArgs)
-          : unmatched(unmatched);
+      return unmatched.isUnknownOption() ? unknownFlag(unmatched, all) : unmatched(unmatched);
     }
     if (e instanceof MissingParameterException missing && !missing.getMissing().isEmpty()) {
       ArgSpec arg = missing.getMissing().get(0);
@@ -109,45 +104,23 @@ final class ArgumentErrors {
         word.equals("serve") // Maelstrom's command for its results
             ? ": reports need no server. Open store/latest/report.html, or add --open to a"
                 + " test"
-            : NearestWord.question(word, commands);
+            : ". Choose one of " + String.join(", ", commands);
     return "there is no command '" + word + "'" + advice;
   }
 
-  private static String unknownFlag(
-      CommandLine command, String word, Supplier<CommandLine> all, List<String> nodeArgs) {
-    String flag = word.contains("=") ? word.substring(0, word.indexOf('=')) : word;
+  private static String unknownFlag(UnmatchedArgumentException e, Supplier<CommandLine> all) {
+    CommandLine command = e.getCommandLine();
+    String flag = e.getUnmatched().get(0).split("=", -1)[0];
     String message = command.getCommandName() + " has no flag " + flag;
-    Optional<String> meant = NearestWord.of(flag, shown(command));
-    if (meant.isPresent()) {
-      return message + ". Did you mean " + meant.get() + "?";
-    }
     List<String> others = others(flag, all.get());
-    return others.isEmpty()
-        ? message + forNodes(command, word, nodeArgs)
-        : message + ". Commands that accept it: " + String.join(", ", others);
-  }
-
-  /**
-   * Says how to pass an unknown flag to the nodes, if the command runs any. The corrected command
-   * moves everything up to the command's next own flag, so the program must have been named.
-   */
-  private static String forNodes(CommandLine command, String flag, List<String> nodeArgs) {
-    if (!command.getHelp().synopsis(0).contains("-- node args")) {
-      return "";
+    if (!others.isEmpty()) {
+      return message + ". Commands that accept it: " + String.join(", ", others);
     }
-    List<String> words = new ArrayList<>(command.getParent().getParseResult().originalArgs());
-    int at = words.indexOf(flag);
-    String hint = ". A node's arguments follow a lone --";
-    if (at < 2
-        || (words.get(1).startsWith("-")
-            && !List.of("--bin", "--program").contains(words.get(1)))) {
-      return hint;
-    }
-    List<String> moved = new ArrayList<>(nodeArgs);
-    while (at < words.size() && !shown(command).contains(words.get(at).split("=", -1)[0])) {
-      moved.add(words.remove(at));
-    }
-    return hint + ", as in: " + RepeatCommand.of(words, moved);
+    boolean runsNodes = command.getHelp().synopsis(0).contains("-- node args");
+    List<String> similar = e.getSuggestions().stream().filter(shown(command)::contains).toList();
+    return message
+        + (similar.isEmpty() ? "" : ", but it has " + Series.of(similar, "and"))
+        + (runsNodes ? ". Arguments for the nodes follow a lone --" : "");
   }
 
   /** The commands that have a flag. */

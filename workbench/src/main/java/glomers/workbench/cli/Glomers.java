@@ -218,7 +218,7 @@ public final class Glomers implements Runnable {
     CommandLine commandLine = new CommandLine(glomers);
     commands.forEach(commandLine::addSubcommand);
     RefusedFlags.addTo(commandLine);
-    RepeatedFlags.addTo(commandLine);
+    commandLine.setOverwrittenOptionsAllowed(true); // as in Maelstrom, the last value counts
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setExpandAtFiles(false);
     commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(Terminal.ansi()));
@@ -233,7 +233,7 @@ public final class Glomers implements Runnable {
     }
     Supplier<CommandLine> all = () -> commandLine(Path.of(""), List.of(), new StopSignal());
     commandLine.setParameterExceptionHandler(
-        (e, words) -> refuse(ArgumentErrors.message(e, all, glomers.nodeArgs), e.getCommandLine()));
+        (e, words) -> refuse(ArgumentErrors.message(e, all), e.getCommandLine()));
     commandLine.setExecutionExceptionHandler(
         (e, command, result) ->
             e instanceof UsageException

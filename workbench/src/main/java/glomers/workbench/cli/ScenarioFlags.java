@@ -1,7 +1,6 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NearestWord;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Format;
@@ -168,7 +167,7 @@ final class ScenarioFlags {
         matched()
             .filter(option -> option.userObject() == setting && option.getValue() != Boolean.FALSE)
             .findFirst()
-            .map(RepeatedFlags::value);
+            .map(ScenarioFlags::word);
     Optional<T> value = word.flatMap(format.parse());
     if (word.isPresent() && value.isEmpty()) {
       String wrong =
@@ -176,8 +175,7 @@ final class ScenarioFlags {
               .filter(part -> format.parse().apply(part).isEmpty())
               .findFirst()
               .orElse(word.get());
-      String meant = NearestWord.question(wrong, format.choices());
-      throw new UsageException(ArgumentErrors.refusal(setting, wrong) + meant);
+      throw new UsageException(ArgumentErrors.refusal(setting, wrong));
     }
     return value;
   }
@@ -220,7 +218,7 @@ final class ScenarioFlags {
         .flatMap(
             option ->
                 option.arity().max() > 0
-                    ? Stream.of(option.longestName(), RepeatedFlags.value(option))
+                    ? Stream.of(option.longestName(), word(option))
                     : Stream.of(option.longestName()))
         .toList();
   }
@@ -249,5 +247,19 @@ final class ScenarioFlags {
         + word
         + "': choose one of "
         + String.join(", ", Challenge.ids());
+  }
+
+  /**
+   * Returns a flag's last value as typed, or all values joined by commas if it is multi-valued.
+   * Maelstrom's fault {@code kill} hits some nodes or all, so it becomes {@code crash,blackout}.
+   */
+  private static String word(OptionSpec option) {
+    List<String> values = option.originalStringValues();
+    if (option.userObject() == Settings.NEMESIS) {
+      return String.join(",", values).replaceAll("(?i)(?<![^, ])kill(?![^, ])", "crash,blackout");
+    }
+    return option.isMultiValue() || values.isEmpty()
+        ? String.join(",", values)
+        : values.get(values.size() - 1);
   }
 }

@@ -3,7 +3,6 @@ package glomers.workbench.runner;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.scenario.Challenge;
 import java.util.List;
-import java.util.Locale;
 
 /** The names of this workbook's parts, for checks, messages and shells that complete words. */
 public final class PartNames {
@@ -28,15 +27,8 @@ public final class PartNames {
         .formatted(OurProgram.solving(Challenge.of(challenge).orElseThrow()).name(), challenge);
   }
 
-  /** The error about a word that is not among some names, with a suggestion. */
+  /** The error about a word that is not among some names. */
   public static String unknown(String word, List<String> names) {
-    String message = "no template for '" + word + "': choose one of " + String.join(", ", names);
-    // Accepts part-3b and 3B. The edit distance doesn't help: any two names of two letters are near
-    // each other.
-    return names.stream()
-        .filter(word.toLowerCase(Locale.ROOT)::contains)
-        .findFirst()
-        .map(name -> message + ". Did you mean " + name + "?")
-        .orElse(message);
+    return "no template for '" + word + "': choose one of " + String.join(", ", names);
   }
 }

@@ -8,7 +8,6 @@ import glomers.workbench.scenario.Challenge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -94,22 +93,9 @@ public record ProgramWord(String word, Path directory) {
   }
 
   private static String noSuchProgram(String word, String kinds) {
+    String hint = Challenge.of(word).isPresent() ? PartNames.challengeHint(word) : "";
     return "there is no program '%s'. Specify %s: %s%s"
-        .formatted(word, kinds, String.join(", ", OurProgram.NAMES), hint(word));
-  }
-
-  /**
-   * Suggests a program name for a near miss such as "3B", "part-3b", "batch" or "3c-bacth", but not
-   * for a directory name such as "my-3b".
-   */
-  private static String hint(String word) {
-    if (Challenge.of(word).isPresent()) {
-      return PartNames.challengeHint(word);
-    }
-    String bare = word.toLowerCase(Locale.ROOT).replaceFirst("^part-?", "");
-    String fullName =
-        OurProgram.NAMES.stream().filter(it -> it.endsWith("-" + bare)).findFirst().orElse(bare);
-    return NearestWord.question(fullName, OurProgram.NAMES);
+        .formatted(word, kinds, String.join(", ", OurProgram.NAMES), hint);
   }
 
   private static NamedProgram resolvePartDirectory(NamedProgram named) {

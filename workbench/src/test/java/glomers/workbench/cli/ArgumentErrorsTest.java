@@ -3,7 +3,6 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.OurProgram;
-import glomers.workbench.runner.NearestWord;
 import glomers.workbench.runner.PartNames;
 import glomers.workbench.runner.StopSignal;
 import glomers.workbench.runner.UserException;
@@ -36,33 +35,21 @@ class ArgumentErrorsTest {
       quoteCharacter = '"',
       textBlock =
           """
-          tets 3b                   | there is no command 'tets'. Did you mean test?
-          help tset                 | there is no command 'tset'. Did you mean test?
+          tets 3b                   | there is no command 'tets'. Choose one of {commands}
+          help tset                 | there is no command 'tset'. Choose one of {commands}
           serve                     | there is no command 'serve': reports need no server. Open store/latest/report.html, or add --open to a test
-          learning                  | there is no command 'learning'
-          test 3bb                  | there is no program '3bb'. Specify {kinds}: {ours}. Did you mean 3b?
-          bench part-3c             | there is no program 'part-3c'. Specify {kinds}: {ours}. Did you mean 3c?
+          test 3bb                  | there is no program '3bb'. Specify {kinds}: {ours}
           test 3e                   | there is no program '3e'. Specify {kinds}: {ours}. To run our 3c-batch program in challenge 3e, use `3c-batch --challenge 3e`
           test ''                   | there is no program ''. Specify {kinds}: {ours}
           test                      | specify a program to test: {kinds}, such as {parts}
-          simulate 3bb              | there is no program '3bb'. Specify a directory with Java source, or one of our programs: {ours}. Did you mean 3b?
           simulate nope --races     | there is no program 'nope'. Specify a directory with Java source, or one of our programs: {ours}
           test 3b 3c                | unexpected argument: '3c'
-          compare 3b 3c-bacth       | there is no program '3c-bacth'. Specify {kinds}: {ours}. Did you mean 3c-batch?
+          compare 3b 3c-bacth       | there is no program '3c-bacth'. Specify {kinds}: {ours}
           analyze a b               | unexpected argument: 'b'
-          test 3b --tme-limit 5     | test has no flag --tme-limit. Did you mean --time-limit?
-          test 3b --tme-limit=5     | test has no flag --tme-limit. Did you mean --time-limit?
-          test 3b --time 5          | test has no flag --time. Did you mean --time-limit?
-          simulate 3b -seed 5       | simulate has no flag -seed. Did you mean --seed?
+          test 3b --tme-limit=5     | test has no flag --tme-limit. Arguments for the nodes follow a lone --
+          test 3b --time 5          | test has no flag --time, but it has --time-limit. Arguments for the nodes follow a lone --
           simulate 3b --bin x       | simulate has no flag --bin. Commands that accept it: test, compare, learn, bench, maelstrom
-          test 3b --frequency 5     | test has no flag --frequency. A node's arguments follow a lone --, as in: ./glomers test 3b -- --frequency 5
-          simulate 3c --relay origin --seed 1 -- x | simulate has no flag --relay. A node's arguments follow a lone --, as in: ./glomers simulate 3c --seed 1 -- x --relay origin
-          simulate --verbose 3c     | simulate has no flag --verbose. A node's arguments follow a lone --
-          learn --once --verbose 3c | learn has no flag --verbose. A node's arguments follow a lone --
-          test --bin x --offset -3  | test has no flag --offset. A node's arguments follow a lone --, as in: ./glomers test --bin x -- --offset -3
           analyze a --frequency 5   | analyze has no flag --frequency
-          test 3b --seed 1 --seed 1 | --seed can only be given once
-          test 3b --json --json     | --json can only be given once
           test 3b --time-limit abc  | invalid value 'abc' for --time-limit: expected a number of seconds, such as 20 or 0.5
           test 3b --time-limit 20d  | invalid value '20d' for --time-limit: expected a number of seconds, such as 20 or 0.5
           test 3b --time-limit NaN  | invalid value 'NaN' for --time-limit: expected a number of seconds, such as 20 or 0.5
@@ -80,7 +67,6 @@ class ArgumentErrorsTest {
           test 3b --topology ring   | invalid value 'ring' for --topology: expected one of [line, grid, tree, tree2, tree3, tree4, total]
           test 3b --latency-dist x  | invalid value 'x' for --latency-dist: expected one of [constant, uniform, exponential]
           test 3b --nemesis rain    | invalid value 'rain' for --nemesis: expected 'none' or comma-separated faults ({faults})
-          test 3b --nemesis prtition | invalid value 'prtition' for --nemesis: expected 'none' or comma-separated faults ({faults}). Did you mean partition?
           test 3b --nemesis none,loss | invalid value 'none,loss' for --nemesis: expected 'none' or comma-separated faults ({faults})
           test 3b --challenge 4a    | invalid value '4a' for --challenge: expected one of [3a, 3b, 3c, 3d, 3e, crash]
           test 3b --availability x  | invalid value 'x' for --availability: expected 'total' or a fraction such as 0.9
@@ -164,6 +150,9 @@ class ArgumentErrorsTest {
             .replace(
                 "{kinds}",
                 "a directory with Java source, an executable file, or one of our programs")
+            .replace(
+                "{commands}",
+                "test, simulate, compare, analyze, new, learn, play, bench, maelstrom, manual, help, generate-completion")
             .replace("{parts}", PartNames.ANY)
             .replace("{ours}", String.join(", ", OurProgram.NAMES))
             .replace("{faults}", Fault.Kind.names())
@@ -181,14 +170,6 @@ class ArgumentErrorsTest {
         .startsWith(
             "glomers: choose a command: test, simulate, compare, analyze, new, learn, play, bench,"
                 + " maelstrom");
-  }
-
-  @Test
-  void a_word_that_is_near_to_two_gets_no_suggestion() {
-    assertThat(NearestWord.of("tree4x", List.of("tree4", "tree2"))).contains("tree4");
-    assertThat(NearestWord.of("tree5", List.of("tree4", "tree2"))).isEmpty();
-    assertThat(NearestWord.of("--log", List.of("--log-stderr", "--log-net-send"))).isEmpty();
-    assertThat(NearestWord.of("copmare", List.of("compare", "analyze"))).contains("compare");
   }
 
   @Test
