@@ -47,7 +47,7 @@ case $part$java in *[!\ -~]*) [ -z "$(locale 2>&1 >/dev/null)" ] || export LC_AL
 # STDOUT is the wire, so the JVM's own messages go to STDERR. The node starts from an archive of its classes; a JVM ignores an archive of
 # another JVM. With a class path instead of -jar, the JVM doesn't even open the jar. A small young generation saves memory, but makes
 # large reads slower.
-set -- -XX:VMOptionsFile="$part/../common/hotspot.options" -XX:+DisplayVMOutputToStderr -XX:SharedArchiveFile="$part/target/node.jsa" \
+set -- -Xlog:disable -XX:+DisplayVMOutputToStderr -XX:SharedArchiveFile="$part/target/node.jsa" \
   -XX:+UseSerialGC -Xms32m -Xmn4m -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$classes" "$main" "$@"
 # Options that are meant for every JVM on this machine may contradict these, for example with another garbage collector.
 [ -z "${JAVA_TOOL_OPTIONS-}${JDK_JAVA_OPTIONS-}${_JAVA_OPTIONS-}" ] || "$java" --dry-run "$@" >/dev/null 2>&1 </dev/null ||

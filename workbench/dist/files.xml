@@ -26,7 +26,6 @@
       <includes>
         <include>LICENSE</include>
         <include>common/node.sh</include>
-        <include>common/hotspot.options</include>
         <include>common/src/main/java/**</include>
         <include>common/target/common.jar</include>
         <include>common/target/lib/*.jar</include>

@@ -239,9 +239,7 @@ class NodeScriptIT {
   /** Copies the script's files to a workbook in which only {@code common} is built. */
   private Path copyOfTheScript(Path home) throws Exception {
     Path common = Files.createDirectory(home.resolve("common"));
-    for (String file : List.of("node.sh", "hotspot.options")) {
-      Files.copy(Part.HOME.resolve("common").resolve(file), common.resolve(file));
-    }
+    Files.copy(Part.HOME.resolve("common/node.sh"), common.resolve("node.sh"));
     Files.createSymbolicLink(common.resolve("target"), Part.HOME.resolve("common/target"));
     Path directory = Files.createDirectory(home.resolve(part.directoryName()));
     return Executables.make(Files.copy(part.script(), directory.resolve("node")));

@@ -302,7 +302,7 @@ class OwnProgramTest {
             "src/._A.java",
             "lib/.DS_Store",
             "lib/glomers/common/0/common-0.jar");
-    List<String> renewed = List.of("lib/common.jar", "lib/hotspot.options");
+    List<String> renewed = List.of("lib/common.jar");
     ProjectFiles old = new ProjectFiles(directory.resolve("old"));
     for (String name : Stream.of(kept, skipped, renewed).flatMap(List::stream).toList()) {
       old.file(name, 1, "");

@@ -172,7 +172,6 @@ class NewProjectTest {
     Path binary = Files.write(first.resolve("src/tool"), new byte[] {-1, 0, -61, '\r'});
     assertThat(binary.toFile().setExecutable(true)).isTrue();
     Files.createSymbolicLink(first.resolve("src/linked"), tests);
-    Files.createSymbolicLink(first.resolve("src/loop"), first.resolve("src"));
     Files.createSymbolicLink(tests.resolve(".#MyTest.java"), Path.of("me@home"));
 
     Path next = directory.resolve("next");

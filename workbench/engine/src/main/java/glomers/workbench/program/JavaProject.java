@@ -1,5 +1,7 @@
 package glomers.workbench.program;
 
+import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
+
 import glomers.workbench.text.FileError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -163,27 +165,14 @@ public record JavaProject(Path directory) {
         && Files.isDirectory(directory.resolve("lib/glomers"));
   }
 
-  /**
-   * Returns all files below a subdirectory, sorted. Links are followed. Broken links, loops and
-   * unreadable directories are listed, too, so that nothing is overlooked.
-   */
-  public List<Path> below(String subdirectory) {
+  /** Returns all files and broken links below a subdirectory, sorted. Links are followed. */
+  public List<Path> below(String subdirectory) throws ProgramException {
     Path root = directory.resolve(subdirectory);
-    return Files.isDirectory(root) ? leaves(root).sorted().toList() : List.of();
-  }
-
-  private static Stream<Path> leaves(Path path) {
-    try (Stream<Path> entries = Files.list(path)) {
-      Path parent = path.toAbsolutePath().normalize().getParent();
-      for (Path above = parent; above != null; above = above.getParent()) {
-        if (Files.isSameFile(above, path)) {
-          return Stream.of(path);
-        }
-      }
-      return entries.toList().stream()
-          .flatMap(entry -> Files.isDirectory(entry) ? leaves(entry) : Stream.of(entry));
-    } catch (IOException e) {
-      return Stream.of(path);
+    try (Stream<Path> files =
+        Files.isDirectory(root) ? Files.walk(root, FOLLOW_LINKS) : Stream.empty()) {
+      return files.filter(file -> !Files.isDirectory(file)).sorted().toList();
+    } catch (IOException | UncheckedIOException e) {
+      throw new ProgramException(root + " can't be read: " + e.getMessage());
     }
   }
 

@@ -14,18 +14,14 @@ import java.util.stream.Stream;
 
 /** How a program from its source runs as a process. */
 public final class ProgramProcess {
-  /**
-   * STDOUT is for messages alone, so the JVM's own go to STDERR. Scripts have these options in a
-   * file, since OpenJ9 complains of them on the command line.
-   */
-  public static final String HOTSPOT_OPTIONS = "-Xlog:disable\n-Xlog:all=error:stderr\n";
-
   /** The executable of the running JDK. */
   public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
-  /** The options of the JVM, as in the parts' script {@code node}. */
+  /** The options of the JVM, as in a project's script {@code node}. STDOUT is for messages. */
   private static final List<String> OPTIONS =
       List.of(
+          "-Xlog:disable",
+          "-Xlog:all=error:stderr",
           "-XX:+DisplayVMOutputToStderr",
           "-XX:+UseSerialGC",
           "-Xms32m",
@@ -99,9 +95,6 @@ public final class ProgramProcess {
     requireMain(program);
     List<String> command = new ArrayList<>();
     command.add(JAVA.toString());
-    if (!System.getProperty("java.vm.name").contains("J9")) {
-      command.addAll(HOTSPOT_OPTIONS.lines().toList());
-    }
     command.addAll(OPTIONS);
     command.addAll(
         List.of(

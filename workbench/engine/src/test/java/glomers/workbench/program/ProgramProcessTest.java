@@ -1,7 +1,6 @@
 package glomers.workbench.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import glomers.workbench.program.Compilation.Compiled;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ class ProgramProcessTest {
   @Test
   void the_jvm_of_a_node_writes_its_own_messages_to_stderr(@TempDir Path directory)
       throws Exception {
-    assumeFalse(System.getProperty("java.vm.name").contains("J9"));
     String main =
         "public static void main(String[] args) {"
             + " glomers.common.io.StdioNode.main(Mine::new, args); }";

@@ -1,6 +1,7 @@
 package glomers.workbench.page;
 
 import glomers.workbench.text.DeepJson;
+import glomers.workbench.text.Markup;
 import glomers.workbench.text.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.SerializableString;
 import tools.jackson.core.StreamWriteFeature;
@@ -50,7 +50,7 @@ public final class HtmlPage {
     out.write("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
     out.write("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
     out.write("<link rel=\"icon\" href=\"data:,\">\n");
-    out.write("<title>" + escape(title) + "</title>\n");
+    out.write("<title>" + Markup.escape(title) + "</title>\n");
     out.write(
         "<style>\n" + resource("base.css") + resource("page.css") + "</style>\n</head>\n<body>\n");
     out.write("<noscript>Enable JavaScript to view this page.</noscript>\n");
@@ -115,20 +115,6 @@ public final class HtmlPage {
     try (InputStream in = resource) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
-  }
-
-  /** Escapes the characters that have a meaning in HTML. */
-  private static String escape(String text) {
-    return text.chars()
-        .mapToObj(
-            c ->
-                switch (c) {
-                  case '&' -> "&amp;";
-                  case '<' -> "&lt;";
-                  case '>' -> "&gt;";
-                  default -> String.valueOf((char) c);
-                })
-        .collect(Collectors.joining());
   }
 
   /** In JSON, a {@code <} only occurs in strings. As an escape, it can't end the element. */

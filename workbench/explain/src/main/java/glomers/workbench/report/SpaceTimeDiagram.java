@@ -8,6 +8,7 @@ import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.InjectedFault;
+import glomers.workbench.text.Markup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -147,8 +148,10 @@ public final class SpaceTimeDiagram {
     svg.append(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %s %s\" width=\"%s\" height=\"%s\""
             .formatted(width, height, width, height));
-    svg.append(" role=\"img\" aria-label=\"").append(escape(title + ". " + about)).append("\">\n");
-    svg.append("<title>").append(escape(about)).append("</title>\n").append(STYLE);
+    svg.append(" role=\"img\" aria-label=\"")
+        .append(Markup.escape(title + ". " + about))
+        .append("\">\n");
+    svg.append("<title>").append(Markup.escape(about)).append("</title>\n").append(STYLE);
     svg.append(
         "<defs><marker id=\"head\" viewBox=\"0 0 8 8\" refX=\"7\" refY=\"4\" markerWidth=\"7\""
             + " markerHeight=\"7\" orient=\"auto\"><path class=\"head\" d=\"M0 0L8 4L0 8z\"/>"
@@ -365,18 +368,11 @@ public final class SpaceTimeDiagram {
 
   private void text(String type, int x, int y, String content) {
     svg.append(
-        "<text class=\"%s\" x=\"%s\" y=\"%s\">%s</text>\n".formatted(type, x, y, escape(content)));
+        "<text class=\"%s\" x=\"%s\" y=\"%s\">%s</text>\n"
+            .formatted(type, x, y, Markup.escape(content)));
   }
 
   private static String seconds(long time) {
     return String.format(Locale.ROOT, "%s s", Operation.seconds(time));
-  }
-
-  /** Escapes the characters that have a meaning in XML. */
-  private static String escape(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
   }
 }

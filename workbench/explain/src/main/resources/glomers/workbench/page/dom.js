@@ -50,26 +50,15 @@ export function commandLine(command, title = null) {
 function copyButton(text) {
   const button = h("button", { type: "button", class: "copy", "aria-live": "polite" }, "Copy");
   button.addEventListener("click", async () => {
-    button.textContent = (await copy(text)) ? "Copied" : "Select the text and copy it";
+    try {
+      await navigator.clipboard.writeText(text);
+      button.textContent = "Copied";
+    } catch {
+      button.textContent = "Select the text and copy it";
+    }
     setTimeout(() => (button.textContent = "Copy"), 2000);
   });
   return button;
-}
-
-/** A page that was opened as a file has no clipboard in some browsers, so there is an older way besides. */
-async function copy(text) {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    const area = h("textarea", { class: "off-screen" });
-    area.value = text;
-    document.body.append(area);
-    area.select();
-    const done = document.execCommand("copy");
-    area.remove();
-    return done;
-  }
 }
 
 /** The one tooltip of the page. */

@@ -1,7 +1,6 @@
 package glomers.workbench.project;
 
 import glomers.workbench.program.NodeClassPath;
-import glomers.workbench.program.ProgramProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,13 +64,12 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
         Files.isDirectory(code) ? Optional.of(jar(code)) : Optional.empty());
   }
 
-  /** Writes the runtime jars, the JVM options and a Maven repository to a directory. */
+  /** Writes the runtime jars and a Maven repository to a directory. */
   void write(Path directory) throws IOException {
     Files.createDirectories(directory);
     for (Map.Entry<String, Path> jar : NodeClassPath.jars().entrySet()) {
       Files.write(directory.resolve(jar.getKey()), jar(jar.getValue()));
     }
-    Files.writeString(directory.resolve("hotspot.options"), ProgramProcess.HOTSPOT_OPTIONS);
     for (Map.Entry<String, byte[]> module : jars.entrySet()) {
       String name = module.getKey() + "-" + version;
       Path home = repository(directory, module.getKey());
@@ -87,9 +85,7 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
 
   /** Whether a path, relative to {@code lib}, belongs to any version of the library. */
   static boolean owns(Path file) {
-    return file.startsWith("glomers")
-        || file.toString().equals("hotspot.options")
-        || NodeClassPath.jars().containsKey(file.toString());
+    return file.startsWith("glomers") || NodeClassPath.jars().containsKey(file.toString());
   }
 
   private Path repository(Path directory, String module) {

@@ -11,6 +11,7 @@ import glomers.workbench.program.SourceFile;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.text.FileError;
+import glomers.workbench.text.Markup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -113,7 +114,7 @@ public final class NewProject {
   }
 
   /** Returns the files in {@code src}, and those that the user added to {@code lib}. */
-  private static Stream<Path> usersFiles(JavaProject project) {
+  private static Stream<Path> usersFiles(JavaProject project) throws ProgramException {
     Path lib = project.directory().resolve(LIBRARY);
     Stream<Path> added =
         project.below("lib").stream().filter(file -> !Library.owns(lib.relativize(file)));
@@ -121,12 +122,13 @@ public final class NewProject {
         .filter(file -> !file.getFileName().toString().matches(SKIPPED_FILES));
   }
 
-  private static List<Path> copiedFiles(JavaProject original) {
+  private static List<Path> copiedFiles(JavaProject original) throws ProgramException {
     return usersFiles(original).filter(Files::isRegularFile).filter(Files::isReadable).toList();
   }
 
   /** Copies the user's files to the draft, and returns them, relative to the directory. */
-  private List<Path> copyUsersFiles(JavaProject original, Path draft) throws IOException {
+  private List<Path> copyUsersFiles(JavaProject original, Path draft)
+      throws IOException, ProgramException {
     List<Path> names =
         copiedFiles(original).stream().map(original.directory()::relativize).toList();
     for (Path name : names) {
@@ -315,7 +317,7 @@ public final class NewProject {
   }
 
   private static Map<String, String> escaped(Map<String, String> values) {
-    return mapped(values, text -> text.replace("&", "&amp;").replace("<", "&lt;"));
+    return mapped(values, Markup::escape);
   }
 
   private static Map<String, String> quoted(Map<String, String> values) {

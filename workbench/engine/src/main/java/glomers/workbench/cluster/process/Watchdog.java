@@ -2,6 +2,7 @@ package glomers.workbench.cluster.process;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -38,8 +39,7 @@ public final class Watchdog {
               .start();
       return new Watchdog(shell.getOutputStream());
     } catch (IOException e) {
-      // There is no sh. The shutdown hook, and the end of STDIN, still stop well-behaved nodes.
-      return new Watchdog(OutputStream.nullOutputStream());
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -63,7 +63,7 @@ public final class Watchdog {
       pipe.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
       pipe.flush();
     } catch (IOException e) {
-      // The watchdog process has ended. See start.
+      // The watchdog process has ended. The shutdown hook still stops the nodes.
     }
   }
 }
