@@ -62,7 +62,7 @@ class ValuesInStoreTest {
     assertThat(outcome.workload().stale()).hasSizeGreaterThan(20);
     assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(Explainer.explain(outcome, messages).get(0).why())
-        .anyMatch(line -> line.contains("Unlike lin-kv, seq-kv may return stale data."));
+        .anyMatch(line -> line.contains("shared values through seq-kv"));
   }
 
   @Tag("slow")

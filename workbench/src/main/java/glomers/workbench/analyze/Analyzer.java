@@ -196,10 +196,8 @@ final class Analyzer {
             ? failures.nodeOf()
             : process -> "the node of client process " + process;
     Findings found = new Findings();
-    boolean mayUseService = outcome.filter(it -> it.net().services().isEmpty()).isEmpty();
-    boolean noGuess = mayUseService || outcome.orElseThrow().has(FindingKind.UNKNOWN_FAULT);
     List<Operation> operations = outcome.map(Outcome::history).orElse(history);
-    Anomalies.find(operations, nodeOf, finalReadsStart, failures.crashes(), noGuess, found::add);
+    Anomalies.find(operations, nodeOf, finalReadsStart, failures.crashes(), found::add);
     return found.list().stream()
         .filter(finding -> isMaelstromRun() || !finding.is(FindingKind.FORGOTTEN_VALUE))
         .toList();

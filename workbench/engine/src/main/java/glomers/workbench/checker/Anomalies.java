@@ -30,8 +30,6 @@ import java.util.function.IntFunction;
  * final reads begin after the recovery. The time of a read is its invocation. Not thread-safe.
  */
 public final class Anomalies {
-  private static final String WHY_FORGOTTEN =
-      ". Perhaps the code resets its state, or empties a list that it meant to copy";
 
   private static final String AS_MANY_ZEROS =
       "showed %s followed by %s. Perhaps the values were appended to a list that was created with"
@@ -40,7 +38,6 @@ public final class Anomalies {
 
   private final IntFunction<String> nodeOf;
   private final Crashes crashes;
-  private final boolean noGuess;
   private final Consumer<Finding> listener;
   private final Set<Long> broadcast = new LinkedHashSet<>();
   private final Set<Long> broadcastAgain = new LinkedHashSet<>();
@@ -49,9 +46,7 @@ public final class Anomalies {
   private final Map<String, Read> lastReads = new TreeMap<>(); // by node
   private final Map<String, ReadSnapshot> padded = new TreeMap<>(); // by node: its longest read
 
-  private Anomalies(
-      IntFunction<String> nodeOf, Crashes crashes, boolean noGuess, Consumer<Finding> listener) {
-    this.noGuess = noGuess;
+  private Anomalies(IntFunction<String> nodeOf, Crashes crashes, Consumer<Finding> listener) {
     this.nodeOf = nodeOf;
     this.crashes = crashes;
     this.listener = listener;
@@ -62,17 +57,14 @@ public final class Anomalies {
    *
    * @param nodeOf the node that a process reads from
    * @param finalReads when the final reads began, in nanoseconds since the operations began
-   * @param noGuess whether to omit the guess about forgotten values, because a service or an
-   *     unknown fault may have lost them
    */
   public static void find(
       Collection<Operation> history,
       IntFunction<String> nodeOf,
       long finalReads,
       Crashes crashes,
-      boolean noGuess,
       Consumer<Finding> listener) {
-    Anomalies anomalies = new Anomalies(nodeOf, crashes, noGuess, listener);
+    Anomalies anomalies = new Anomalies(nodeOf, crashes, listener);
     history.stream().filter(it -> it.byClient() && it.isOkRead()).forEach(anomalies::keepIfLongest);
     anomalies.padded.values().removeIf(longest -> !isPadded(longest));
     history.stream().filter(Operation::byClient).forEach(anomalies::add);
@@ -143,7 +135,7 @@ public final class Anomalies {
             .lastBefore(node, read.completion().time()) // a read may wait for the restart
             .map(InjectedFault::begin)
             .orElse(Long.MIN_VALUE);
-    shown.lackedBy(read, life).ifPresent(missing -> reportRegression(missing, node, read, fresh));
+    shown.lackedBy(read, life).ifPresent(missing -> reportRegression(missing, node, read));
   }
 
   /** Returns a value that a read lists twice, although no client has repeated it. */
@@ -182,22 +174,14 @@ public final class Anomalies {
         : Optional.empty();
   }
 
-  private void reportRegression(
-      RegressionTracker.Lacking missing, String node, Read read, List<Long> fresh) {
-    boolean startsOver = fresh.size() == read.completion().reading().values().size();
+  private void reportRegression(RegressionTracker.Lacking missing, String node, Read read) {
     String others =
         missing.more() == 0
             ? ""
             : ". " + Phrases.count(missing.more(), "other value") + " also disappeared";
     String text =
-        "%s showed value %s in the read at %s, but not in the read at %s%s%s"
-            .formatted(
-                node,
-                missing.value(),
-                at(missing.shownBy()),
-                at(read),
-                others,
-                startsOver && !noGuess ? WHY_FORGOTTEN : "");
+        "%s showed value %s in the read at %s, but not in the read at %s%s"
+            .formatted(node, missing.value(), at(missing.shownBy()), at(read), others);
     add(node, FindingKind.FORGOTTEN_VALUE, text, List.of(missing.shownBy(), read));
   }
 

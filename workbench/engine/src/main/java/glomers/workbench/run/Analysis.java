@@ -86,15 +86,10 @@ public record Analysis(Scenario scenario, Findings findings) {
    * Reports anomalies in the history, and the reasons of every verdict that is not valid.
    *
    * @param finalReads when the final reads began, in nanoseconds since the operations began
-   * @param usesService whether nodes asked a service
    */
   void explain(
-      List<Operation> operations,
-      long finalReads,
-      Crashes crashes,
-      CheckResult checkResult,
-      boolean usesService) {
-    Anomalies.find(operations, scenario::nodeOf, finalReads, crashes, usesService, findings::add);
+      List<Operation> operations, long finalReads, Crashes crashes, CheckResult checkResult) {
+    Anomalies.find(operations, scenario::nodeOf, finalReads, crashes, findings::add);
     Failures failures = new Failures(scenario::nodeOf, crashes);
     Reasons.of(operations, checkResult, failures).forEach(findings::add);
     if (checkResult.workload().verdict() != Verdict.UNKNOWN) { // else nothing-stable was reported

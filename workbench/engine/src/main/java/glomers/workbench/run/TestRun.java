@@ -185,11 +185,7 @@ public final class TestRun {
         nemeses.stream().flatMap(nemesis -> nemesis.injectedFaults().stream()).toList();
     if (completed) {
       analysis.explain(
-          operations,
-          finalReads,
-          new Crashes(injectedFaults),
-          new CheckResult(stats, workload),
-          !network.stats().services().isEmpty());
+          operations, finalReads, new Crashes(injectedFaults), new CheckResult(stats, workload));
     }
     return new Outcome(
         scenario,

@@ -51,8 +51,7 @@ class AnomaliesTest {
     assertThat(find())
         .containsExactly(
             "forgotten-value: n0 showed value 2 in the read at 4.000 s, but not in the read at"
-                + " 6.000 s. Perhaps the code resets its state, or empties a list that it meant to"
-                + " copy");
+                + " 6.000 s");
   }
 
   @Test
@@ -149,8 +148,7 @@ class AnomaliesTest {
             "unexpected-value: in the read at 1.000 s, n0 showed value 16777215, which nobody had"
                 + " broadcast",
             "forgotten-value: n0 showed value 16777215 in the read at 1.000 s, but not in the read"
-                + " at 3.000 s. Perhaps the code resets its state, or empties a list that it meant"
-                + " to copy",
+                + " at 3.000 s",
             "forgotten-value: n0 showed value 1 in the read at 3.000 s, but not in the read at"
                 + " 5.000 s");
   }
@@ -200,7 +198,6 @@ class AnomaliesTest {
         process -> "n" + process,
         finalReads,
         new Crashes(crashes),
-        /* usesService= */ false,
         finding -> listener.add(finding.what() + ": " + finding.message()));
     return listener;
   }

@@ -69,13 +69,6 @@ final class Calls {
     return broadcasts.getOrDefault(value, List.of());
   }
 
-  /** Whether a broadcast of a value and one of another value were in progress at the same time. */
-  boolean isConcurrent(long value) {
-    return all.stream()
-        .filter(other -> other.begin().isBroadcast() && other.begin().broadcastValue() != value)
-        .anyMatch(other -> broadcastsOf(value).stream().anyMatch(other::overlaps));
-  }
-
   /**
    * The last successful read of a node, if it shows what no client had broadcast, or a value more
    * than once.

@@ -32,10 +32,6 @@ public record ClientCall(String node, Operation begin, Optional<Operation> end) 
     return end.orElseThrow().reading().values();
   }
 
-  boolean overlaps(ClientCall other) {
-    return !endsBefore(other) && !other.endsBefore(this);
-  }
-
   boolean endsBefore(ClientCall other) {
     return end.isPresent() && end.get().index() < other.begin.index();
   }

@@ -9,7 +9,6 @@ import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.run.Outcome;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,16 +37,15 @@ final class Diagnosis {
   private final Calls calls;
   private final MessageColumns journal;
   private final Dissemination dissemination;
-  private final StoredValues stored;
+  private final List<String> stores; // the key-value services that nodes used
   private final boolean unseen;
   private final List<String> unread; // had it, and what they wrote is not known
   private final Outcome outcome;
-  private final boolean mayGuess; // whether to suggest what is wrong with the code
+  private final boolean mayGuess; // false if an unknown fault may explain what the code did
   private final Crashes crashes;
   private final CrashLosses crashLosses;
   private final Set<String> suspects = new LinkedHashSet<>(); // had it, and did not pass it on
   private final List<Fact> facts = new ArrayList<>();
-  private final Set<Advice> advice = new LinkedHashSet<>();
   private boolean isStale;
   private List<String> showingAtTheEnd = List.of(); // known only for a value that is missing
 
@@ -59,21 +57,20 @@ final class Diagnosis {
       Question question,
       TracedRun run,
       Dissemination dissemination,
-      StoredValues stored,
       boolean unseen,
       Outcome outcome) {
     this.question = question;
     calls = run.calls();
     journal = run.messages();
     this.dissemination = dissemination;
-    this.stored = stored;
     unread =
         outcome.net().unread().entrySet().stream()
             .filter(last -> dissemination.had(last.getKey()) && last.getValue() < question.before())
             .map(Map.Entry::getKey)
             .filter(node -> dissemination.takenBy(node).isEmpty())
             .toList();
-    this.unseen = unseen || !unread.isEmpty();
+    stores = outcome.net().services().stream().filter(it -> it.endsWith("-kv")).toList();
+    this.unseen = unseen || !unread.isEmpty() || !stores.isEmpty();
     this.outcome = outcome;
     mayGuess = !outcome.has(FindingKind.UNKNOWN_FAULT);
     crashes = new Crashes(outcome.injectedFaults());
@@ -103,9 +100,7 @@ final class Diagnosis {
         alike.stream().skip(NODES_REPORTED).flatMap(List::stream));
     List<String> untried =
         lacking.stream().filter(node -> !dissemination.had(node) && !tried.contains(node)).toList();
-    List<String> inStore = stored.sentences(question, lacking);
-    boolean storeLostIt = inStore.size() > 1; // the first sentence says only who stored it
-    if (!untried.isEmpty() && !storeLostIt) {
+    if (!untried.isEmpty()) {
       reportNotSent(untried, new LinkedHashSet<>(tried));
     }
     if (!unread.isEmpty() && tried.size() + untried.size() > 0) {
@@ -117,19 +112,7 @@ final class Diagnosis {
         .filter(node -> hasStopped(node, question.before()))
         .limit(NODES_REPORTED)
         .forEach(this::reportStopped);
-    inStore.forEach(this::say);
-    advice.removeIf(guess -> !mayGuess);
-    if (outcome.isSimulated()) {
-      advice.remove(Advice.UNLOCKED); // simulated handlers never overlap
-    }
-    if (!inStore.isEmpty()) {
-      advice.removeIf(guess -> guess.kind() != Advice.Kind.HANDLER); // they are about its memory
-    }
-    List<String> thrown = SuspectedExceptions.among(outcome.exceptions(), suspects, question);
-    (thrown.isEmpty()
-            ? advice.stream().sorted(Comparator.comparing(Advice::kind)).map(Advice::text).toList()
-            : thrown)
-        .forEach(this::say);
+    SuspectedExceptions.among(outcome.exceptions(), suspects, question).forEach(this::say);
     return facts;
   }
 
@@ -145,7 +128,7 @@ final class Diagnosis {
           .ifPresent(
               first ->
                   say(
-                      "%s did not send it to %s until %s, after the final reads had begun. Perhaps %1$s passes values on only when a message arrives."
+                      "%s did not send it to %s until %s, after the final reads had begun."
                           .formatted(first.src(), first.dest(), seconds(first.sent()))));
     }
     return facts;
@@ -184,9 +167,7 @@ final class Diagnosis {
     Optional<Transmission> first =
         dissemination.pathTo(node).stream().filter(hop -> hop.dest().equals(node)).findFirst();
     long handled = first.map(dissemination::handledAt).orElse(Possession.NEVER);
-    Holder holder = new Holder(node, question, calls, first, handled, journal);
-    facts.addAll(holder.facts());
-    advice.addAll(holder.advice());
+    facts.addAll(new Holder(node, question, calls, first, handled, journal).facts());
   }
 
   /**
@@ -245,15 +226,14 @@ final class Diagnosis {
       return;
     }
     if (unseen) {
-      Collection<String> services = outcome.net().services();
       String others =
-          services.isEmpty()
+          stores.isEmpty()
               ? "nodes also got values in ways that the workbench can't trace"
-              : "nodes may also have shared values through " + String.join(" and ", services);
+              : "nodes may also have shared values through " + String.join(" and ", stores);
       say(
           "No message %sis known to have carried it to %s%s. But %s, so it is unclear how far this value spread."
               .formatted(
-                  services.isEmpty() ? "" : "between nodes ",
+                  stores.isEmpty() ? "" : "between nodes ",
                   names(untried),
                   question.byThen(),
                   others));

@@ -90,15 +90,11 @@ public final class Explainer {
                 stale.stream().map(this::stale))
             .toList();
     boolean allUnseen = traced.possession().hasUnseenArrivals();
-    StoredValues stored = new StoredValues(calls, questions.stream().map(Question::value).toList());
-    if (!outcome.net().services().isEmpty()) {
-      stored.read(traced.messages().journal());
-    }
     List<Explanation> explanations = new ArrayList<>();
     for (Dissemination own : Dissemination.of(questions, traced, outcome.hasCopies())) {
       Question question = own.question();
       boolean unseen = allUnseen || traced.possession().cameUnseen(question.value());
-      Diagnosis diagnosis = new Diagnosis(question, traced, own, stored, unseen, outcome);
+      Diagnosis diagnosis = new Diagnosis(question, traced, own, unseen, outcome);
       boolean isLost = explanations.size() < lost.size();
       explanations.add(
           isLost

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Diagnoses a node that received a value in time, from a client or a peer, but omitted it from a
- * read. It reports what the node's reads returned, and suggests where to look for the bug.
+ * read. It reports what the node's reads returned.
  */
 final class Holder {
   /** The time allowed for handling a message. After that, a stale read is blamed on the handler. */
@@ -26,7 +26,6 @@ final class Holder {
   private final MessageColumns messages;
   private final List<ClientCall> reads;
   private final List<Fact> facts = new ArrayList<>();
-  private final List<Advice> advice = new ArrayList<>();
 
   /**
    * Diagnoses the given node by examining its reads.
@@ -70,10 +69,6 @@ final class Holder {
     return facts;
   }
 
-  List<Advice> advice() {
-    return advice;
-  }
-
   private void addFact(String sentence) {
     facts.add(Fact.of(sentence));
   }
@@ -91,11 +86,6 @@ final class Holder {
         addFact(
             "%s showed it in the read at %s, but not in the later read at %s."
                 .formatted(node, with.began(), without.get().began()));
-        if (with.shown().stream().noneMatch(without.get()::shows)) {
-          advice.add(Advice.STARTED_OVER);
-        } else if (calls.isConcurrent(question.value())) {
-          advice.add(Advice.UNLOCKED);
-        }
         return;
       }
     }
@@ -122,11 +112,9 @@ final class Holder {
     if (odd.isPresent()) {
       facts.add(Fact.of(Seen.instead(odd.get())));
     } else if (!acknowledged) {
-      firstDelivery.ifPresent(this::reportIgnored);
+      firstDelivery.ifPresent(this::reportSlowReply);
     } else if (reads.stream().filter(ClientCall::worked).allMatch(read -> read.shown().isEmpty())) {
       addFact(node + " never showed any value.");
-    } else if (calls.isConcurrent(question.value())) {
-      advice.add(Advice.UNLOCKED);
     }
   }
 
@@ -143,25 +131,21 @@ final class Holder {
         .ifPresentOrElse(
             read -> addFact(node + " first showed it in the read at " + read.began() + "."),
             () -> addFact("No read from " + node + " ever showed it."));
-    if (firstDelivery.isEmpty() && isAcknowledged()) {
-      advice.add(Advice.OLD_COPY);
-    } else if (firstDelivery.isPresent() && question.before() - handledAt > HANDLING_NANOS) {
-      reportIgnored(firstDelivery.get());
+    if (firstDelivery.isPresent() && question.before() - handledAt > HANDLING_NANOS) {
+      reportSlowReply(firstDelivery.get());
     }
   }
 
-  /** Advises on a message that had no effect. A reply that took time may have missed a timeout. */
-  private void reportIgnored(Transmission message) {
+  /** Reports if an ignored message is a reply that took long enough to miss a timeout. */
+  private void reportSlowReply(Transmission message) {
     long millis =
         Requests.find(message, messages)
             .map(request -> TimeUnit.NANOSECONDS.toMillis(message.arrived() - request.sent()))
             .orElse(0L);
-    boolean isSlow = millis >= MIN_TIMEOUT_MILLIS;
-    if (isSlow) {
+    if (millis >= MIN_TIMEOUT_MILLIS) {
       addFact(
           "The value reached %s in a reply, %s ms after %1$s had sent the request."
               .formatted(node, millis));
     }
-    advice.add(isSlow ? Advice.TIMED_OUT : Advice.lookAt(message));
   }
 }

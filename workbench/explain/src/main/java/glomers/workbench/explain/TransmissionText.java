@@ -72,11 +72,11 @@ public final class TransmissionText {
             message.dest(), message.src(), seconds(message.sent()), message.id(), type, fate);
   }
 
-  /** The sentences about a link on which nothing was sent since a message was lost. */
+  /** The sentence about a link on which nothing was sent since a message was lost. */
   String silence(Transmission last, String byThen) {
 
     String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "One of %s's last messages to %s%s was sent %s (message %s%s), but %s. Perhaps %1$s was still waiting for a reply."
+    return "One of %s's last messages to %s%s was sent %s (message %s%s), but %s."
         .formatted(
             last.src(),
             last.dest(),

@@ -211,7 +211,7 @@ class StormLapTest {
   void a_slow_timer_that_does_not_multiply_in_its_lap_leaves_the_guess_standing() throws Exception {
     Traced slow = Traced.of("more timers", 2);
     assertThat(slow.text()).endsWith("A timer triggers the next message.");
-    assertThat(slow.reworded()).isEqualTo(slow.original()).containsPattern("Perhaps|usual cause");
+    assertThat(slow.reworded()).isEqualTo(slow.original()).containsPattern("sped up|usual cause");
   }
 
   @Test

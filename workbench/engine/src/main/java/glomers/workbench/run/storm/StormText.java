@@ -26,8 +26,6 @@ record StormText(boolean realTime) {
   private static final String WAIT = ". Wait between retries (500 ms, for example)";
   private static final String SPED_UP =
       ". The first two attempts were %s ms apart, so the retries sped up";
-  private static final String SPED_UP_CAUSES =
-      ". Perhaps the node's timers multiply, or their delays shrink";
 
   /**
    * Describes a storm of one repeated body. If the sender also received the body many times, it is
@@ -46,7 +44,7 @@ record StormText(boolean realTime) {
     long millis = TimeUnit.NANOSECONDS.toMillis(busiest.message.firstInterval());
     return millis < (realTime ? MIN_REAL_PAUSE_MILLIS : MIN_PAUSE_MILLIS)
         ? busiest.storm(facts, WAIT, "")
-        : busiest.storm(facts, SPED_UP.formatted(millis), SPED_UP_CAUSES);
+        : busiest.storm(facts, SPED_UP.formatted(millis), "");
   }
 
   /** Whether a node appears to resend the body whenever it receives a reply. */

@@ -50,16 +50,14 @@ public final class WaitingNodes implements Watcher {
       return "";
     }
     if (!waiting.containsKey(next)) {
-      return "%s's last message was a request to %s that got no reply: %s. Perhaps %1$s is still waiting for a reply."
+      return "%s's last message was a request to %s that got no reply: %s."
           .formatted(node, asked.get(node).dest(), asked.get(node).bodyText());
     }
     String who =
         waiting.entrySet().stream()
             .map(entry -> text(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(". "));
-    return who
-        + ". Each request was its sender's last message. Perhaps a node stops"
-        + " handling messages while it waits, or holds a lock that its other handlers need.";
+    return who + ". Each request was its sender's last message.";
   }
 
   private static String text(String node, Packet request) {

@@ -147,19 +147,11 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
         run.has(Trait.LONG_LINES)
             ? subject.climbCommand()
             : subject.command(files.write(run.scenario()));
-    Finding explained =
-        completed
-            .cause()
-            .filter(cause -> failure.is(FindingKind.LOST))
-            .map(
-                cause ->
-                    new Finding(failure.what(), failure.node(), cause + ". " + failure.message()))
-            .orElse(failure);
     List<String> notes =
         run.has(Trait.SILENT)
             ? List.of(SILENCE)
             : run.has(Trait.LONG_LINES) ? List.of(LONG_LINES) : List.of();
-    return ofRun(ran, explained, command, notes);
+    return ofRun(ran, failure, command, notes);
   }
 
   /**

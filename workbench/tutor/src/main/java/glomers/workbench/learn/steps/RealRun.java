@@ -94,28 +94,19 @@ public record RealRun(
     CounterexampleFiles files = new CounterexampleFiles(directory);
     long startNanos = System.nanoTime();
     HabitCheck.Detector habits = detector();
-    PeerLoop peers = new PeerLoop();
-    CounterexampleFiles.Ran ran = files.run(subject, this, Tee.of(habits, peers, observer));
-    return new Completed(
-        this,
-        ran,
-        habits.finding(),
-        scenario.nodeCount() > 2 ? peers.description() : Optional.empty(),
-        directory,
-        System.nanoTime() - startNanos);
+    CounterexampleFiles.Ran ran = files.run(subject, this, Tee.of(habits, observer));
+    return new Completed(this, ran, habits.finding(), directory, System.nanoTime() - startNanos);
   }
 
   /**
    * The result of a completed run.
    *
-   * @param cause a possible explanation for lost values, inferred from the run's messages
    * @param directory the directory that contains the run's messages and logs
    */
   public record Completed(
       RealRun run,
       CounterexampleFiles.Ran ran,
       Optional<Finding> habit,
-      Optional<String> cause,
       Path directory,
       long nanos) {
 

@@ -57,7 +57,7 @@ class ServiceProgramsTest {
   }
 
   @Test
-  void a_lost_update_is_explained_by_the_write_that_replaced_the_value(@TempDir Path directory)
+  void the_explanation_of_a_lost_update_allows_for_the_store(@TempDir Path directory)
       throws Exception {
     Scenario scenario =
         ScenarioBuilder.of(Challenge.C3B).nodes(3).seconds(1).rate(60).latency(20).seed(1).build();
@@ -76,10 +76,8 @@ class ServiceProgramsTest {
         .allSatisfy(
             lost ->
                 assertThat(String.join(" ", lost.why()))
-                    .containsPattern("stored it in lin-kv at \\S+ s, under the key \"all\"")
-                    .containsPattern(
-                        "a write request from (n\\d) overwrote .* \\1 had read the key at")
-                    .doesNotContain("lock", "is unclear"));
+                    .contains("nodes may also have shared values through lin-kv")
+                    .doesNotContain("Nobody sent", "no further"));
     assertThat(run.outcome().findings())
         .anyMatch(finding -> finding.kind().equals("forgotten-value"))
         .noneMatch(finding -> finding.message().contains("lock"));
