@@ -1,6 +1,7 @@
 package glomers.workbench.report;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
@@ -12,6 +13,7 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -80,6 +82,17 @@ public record CostTable(String title, List<ProgramSweep> programs) {
     return sweep;
   }
 
+  /** Returns the figures of a program that ran only once. */
+  public static ProgramSweep measured(SystemUnderTest program, Outcome outcome) {
+    ProgramSweep sweep = new ProgramSweep(program.label());
+    Run run = Run.of(program, outcome);
+    sweep.add(run.result, run.figures);
+    if (!outcome.completed()) {
+      sweep.cutShort(outcome.reason().map(Finding::message).orElse("the run was aborted"));
+    }
+    return sweep;
+  }
+
   /** Returns the table of programs that were {@linkplain #measure measured} in a challenge. */
   public static CostTable of(String challenge, Scenario scenario, List<ProgramSweep> programs) {
     return new CostTable(
@@ -93,7 +106,10 @@ public record CostTable(String title, List<ProgramSweep> programs) {
   }
 
   private static String title(String challenge, Scenario scenario) {
-    return "Costs in challenge %s (%s)".formatted(challenge, ScenarioText.difficulty(scenario));
+    long millis = TimeUnit.NANOSECONDS.toMillis(scenario.latency().meanNanos());
+    String latency = millis == 0 ? "" : ", " + millis + " ms latency";
+    return "Costs in challenge %s (%s%s)"
+        .formatted(challenge, ScenarioText.difficulty(scenario), latency);
   }
 
   /** Returns the heading, and a row for each program, which begins with its label. */

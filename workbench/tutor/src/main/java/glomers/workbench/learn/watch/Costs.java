@@ -1,10 +1,11 @@
 package glomers.workbench.learn.watch;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.finding.Finding;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.CostTable;
+import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
@@ -17,57 +18,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/**
- * Compares a program's message count and latencies with those of the workbook's solution, in the
- * same fault-free simulation. Immutable.
- *
- * @param programs the costs of the learner's program, followed by those of the workbook's solution;
- *     empty if the learner's program could not be measured
- * @param problem why the learner's program could not be measured
- * @param showsMedian false if reads are so rare that most values arrive before the next read
- */
-record Costs(List<Program> programs, Optional<String> problem, boolean showsMedian) {
+/** Puts a learner's program beside ours in a {@link CostTable}. Not thread-safe. */
+final class Costs {
   private static final int LATENCY_MILLIS = 100;
 
-  private static final String SETTINGS =
-      "Measured at %s ms latency with no faults (--seed 0). Delay is how long an acknowledged value stayed missing from reads."
-          .formatted(LATENCY_MILLIS);
-
-  private static final String NOT_KNOWN =
-      "Costs can't be measured because the program fails when the latency is %s ms: "
-          .formatted(LATENCY_MILLIS);
-
-  Costs {
-    programs = List.copyOf(programs);
-  }
-
-  /**
-   * The costs of one program.
-   *
-   * @param medianMillis the median time for which an acknowledged value was missing from reads
-   */
-  record Program(String label, double messagesPerValue, long medianMillis, long maxMillis) {
-    private List<String> row() {
-      return List.of(
-          label,
-          String.format(Locale.ROOT, "%.1f", messagesPerValue),
-          medianMillis + " ms",
-          maxMillis + " ms");
-    }
-
-    private Map<String, Object> json() {
-      Map<String, Object> json = new LinkedHashMap<>();
-      json.put("messages-per-value", messagesPerValue);
-      json.put("half-ms", medianMillis);
-      json.put("all-ms", maxMillis);
-      return json;
-    }
-  }
+  private final Challenge challenge;
+  private final Optional<Solution> solution;
+  private final Scenario withoutFaults;
+  private final Map<OurProgram, ProgramSweep> ours = new LinkedHashMap<>(); // measured only once
 
   /**
    * The costs, formatted for display.
@@ -86,84 +49,84 @@ record Costs(List<Program> programs, Optional<String> problem, boolean showsMedi
   }
 
   /**
-   * Measures the learner's program and the workbook's solution. Returns empty if the learner's
-   * nodes run as processes, or if the challenge has only one node.
-   *
-   * @param solution the fallback source of the workbook's solution, used if this challenge's module
-   *     (such as {@code part-3b}) is not available in this JVM
-   * @param known a run of the learner's program, which is used if it has the same scenario
+   * @param solution the source of our solution, used if this challenge's module (such as {@code
+   *     part-3b}) is not available in this JVM
    */
-  static Optional<Costs> of(
-      Subject subject, Challenge challenge, Optional<Solution> solution, Optional<Outcome> known) {
-    Scenario scenario =
-        ScenarioBuilder.of(challenge).faults(List.of()).latency(LATENCY_MILLIS).build();
-    if (subject.inProcess().isEmpty() || scenario.nodeCount() == 1) {
-      return Optional.empty();
-    }
+  Costs(Challenge challenge, Optional<Solution> solution) {
+    this.challenge = challenge;
+    this.solution = solution;
+    withoutFaults = ScenarioBuilder.of(challenge).faults(List.of()).latency(LATENCY_MILLIS).build();
+  }
+
+  /**
+   * Runs the learner's program once, with latency and without faults. Returns empty if its nodes
+   * run as processes, or if the challenge has only one node.
+   *
+   * @param known a run of that program, which is used if it has the same scenario
+   */
+  Optional<Outcome> runOnce(Subject subject, Optional<Outcome> known) {
     // The steps run with --strict, which changes only the verdict of a run that completes.
-    Outcome outcome =
-        known
-            .filter(run -> run.lenient().scenario().equals(scenario))
-            .orElseGet(
-                () ->
-                    Simulation.run(scenario, subject.inProcess().get(), subject.program().args()));
-    Optional<String> problem = problem(outcome);
-    if (problem.isPresent()) {
-      return Optional.of(new Costs(List.of(), problem, false));
+    return known
+        .map(Outcome::lenient)
+        .filter(run -> run.scenario().equals(withoutFaults))
+        .or(
+            () ->
+                subject
+                    .inProcess()
+                    .filter(any -> withoutFaults.nodeCount() > 1)
+                    .map(nodes -> Simulation.run(withoutFaults, nodes, subject.program().args())));
+  }
+
+  /** Returns the table for a {@linkplain #runOnce single run} of the learner's program. */
+  Table ofOneRun(Subject subject, Outcome run) {
+    List<ProgramSweep> all = new ArrayList<>();
+    all.add(CostTable.measured(subject.program().withLabel(subject.label()), run));
+    OurProgram program = OurProgram.solving(challenge);
+    nodes(program, subject.label())
+        .map(nodes -> Simulation.run(withoutFaults, nodes, program.args()))
+        .ifPresent(outcome -> ours.put(program, CostTable.measured(system(program), outcome)));
+    all.addAll(ours.values());
+    return table(CostTable.ofOneSeed(challenge.id(), withoutFaults, all));
+  }
+
+  /** Returns the table for the runs with faults that the last step made. */
+  Table ofSeeds(ProgramSweep own) throws InterruptedException {
+    Scenario scenario = ScenarioBuilder.of(challenge).build();
+    for (OurProgram program : OurProgram.solving(challenge).variants()) {
+      Optional<Supplier<NodeProgram>> nodes = nodes(program, own.name());
+      if (nodes.isPresent()) {
+        ours.put(program, CostTable.measure(system(program), nodes.get(), scenario, () -> false));
+      }
     }
-    List<Program> programs = new ArrayList<>(List.of(program(subject.label(), outcome)));
-
-    boolean hasTargets = challenge.targets().isPresent();
-    OurProgram other = OurProgram.solving(challenge);
-    String solutionLabel = subject.isExercise() || hasTargets ? other.name() : "ours";
-    nodes(other, solution)
-        .filter(any -> !solutionLabel.equals(subject.label()))
-        .map(nodes -> program(solutionLabel, Simulation.run(scenario, nodes, other.args())))
-        .ifPresent(programs::add);
-    return Optional.of(new Costs(programs, Optional.empty(), hasTargets));
+    List<ProgramSweep> all = Stream.concat(Stream.of(own), ours.values().stream()).toList();
+    return table(CostTable.of(challenge.id(), scenario, all));
   }
 
-  /** Finds our program on the class path, or else compiles {@code solution}. */
-  static Optional<Supplier<NodeProgram>> nodes(OurProgram ours, Optional<Solution> solution) {
-    return system(ours).inProcess().or(() -> solution.flatMap(Solution::program));
+  /** Returns the figures of a single run for JSON; empty if it has none. */
+  static Optional<Map<String, Object>> json(Outcome run) {
+    Map<String, Long> latencies = run.workload().stableLatencies();
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("messages-per-value", run.messagesPerValue());
+    json.put("half-ms", latencies.get("0.5"));
+    json.put("all-ms", latencies.get("1"));
+    return Optional.of(json).filter(any -> run.completed() && !latencies.isEmpty());
   }
 
-  static SystemUnderTest system(OurProgram ours) {
-    return SystemUnderTest.part(ours.baseName(), Path.of(ours.source()), ours.args())
-        .withLabel(ours.label());
+  private Table table(CostTable table) {
+    List<String> notes = new ArrayList<>(table.notes());
+    ours.keySet().forEach(it -> notes.add(it.label() + " (our solution): " + it.idea()));
+    return new Table(table.title() + ":", table.rows(), notes);
   }
 
-  /** Returns why the run's costs can't be measured, or empty if they can. */
-  private static Optional<String> problem(Outcome outcome) {
-    return outcome.completed() && !outcome.workload().stableLatencies().isEmpty()
+  /** Finds one of our programs, unless it was measured before, or is the one under test. */
+  private Optional<Supplier<NodeProgram>> nodes(OurProgram program, String tested) {
+    return ours.containsKey(program) || program.label().equals(tested)
         ? Optional.empty()
-        : Optional.of(outcome.reason().map(Finding::message).orElse("no value was stable"));
+        : system(program).inProcess().or(() -> solution.flatMap(Solution::program));
   }
 
-  boolean isKnown() {
-    return problem.isEmpty();
-  }
-
-  Table table() {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("", "messages per value", "median delay", "longest delay"));
-    programs.forEach(program -> rows.add(program.row()));
-    rows.replaceAll(row -> showsMedian ? row : List.of(row.get(0), row.get(1), row.get(3)));
-    return new Table(SETTINGS, rows, List.of());
-  }
-
-  /** Returns the table as lines of text, or an explanation if the costs are unknown. */
-  List<String> lines() {
-    return isKnown() ? table().lines() : List.of(Lines.wrapped(NOT_KNOWN + problem.get()));
-  }
-
-  /** Returns the costs of the learner's program for the JSON output. */
-  Map<String, Object> json() {
-    return programs.get(0).json();
-  }
-
-  private static Program program(String label, Outcome outcome) {
-    Map<String, Long> latencies = outcome.workload().stableLatencies();
-    return new Program(label, outcome.messagesPerValue(), latencies.get("0.5"), latencies.get("1"));
+  private static SystemUnderTest system(OurProgram program) {
+    return SystemUnderTest.part(program.baseName(), Path.of(program.source()), program.args())
+        .withLabel(program.label());
   }
 }

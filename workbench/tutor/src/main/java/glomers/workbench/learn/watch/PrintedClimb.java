@@ -41,7 +41,7 @@ public final class PrintedClimb implements Climb.Listener {
   private final LadderText text;
   private final NextAction next;
   private final Optional<Solution> solution;
-  private final CostsUnderFaults costsUnderFaults;
+  private final Costs costs;
   private final PrintStream out;
   private final LearnProgress progress;
   private final ClimbPage page;
@@ -76,7 +76,7 @@ public final class PrintedClimb implements Climb.Listener {
     this.solution = solution;
     this.out = out;
     this.directory = directory;
-    costsUnderFaults = new CostsUnderFaults(ladder.challenge(), solution);
+    costs = new Costs(ladder.challenge(), solution);
     progress = LearnProgress.in(directory);
     page = new ClimbPage(source, ladder, progress, directory);
     files = new CounterexampleFiles(directory);
@@ -155,17 +155,15 @@ public final class PrintedClimb implements Climb.Listener {
     if (passed.isEmpty()) {
       return;
     }
-    if (lastStep.costs().isPresent()) {
-      Costs.Table table = costsUnderFaults.beside(lastStep.costs().get());
-      table.lines().forEach(out::println);
-      page.showCosts(table);
-    } else {
-      Optional<Costs> costs =
-          Costs.of(passed.get(), ladder.challenge(), solution, lastStep.measured());
-      costs.ifPresent(table -> table.lines().forEach(out::println));
-      if (costs.filter(Costs::isKnown).isPresent()) {
-        page.showCosts(costs.get().table());
-      }
+    Optional<Costs.Table> table =
+        lastStep.costs().isPresent()
+            ? Optional.of(costs.ofSeeds(lastStep.costs().get()))
+            : costs
+                .runOnce(passed.get(), lastStep.measured())
+                .map(run -> costs.ofOneRun(passed.get(), run));
+    if (table.isPresent()) {
+      table.get().lines().forEach(out::println);
+      page.showCosts(table.get());
     }
     if (!next.commands().isEmpty()) {
       out.println("What comes next:");
@@ -176,9 +174,9 @@ public final class PrintedClimb implements Climb.Listener {
   /** If the latest climb passed all steps, adds the costs of one run without faults to its JSON. */
   void addCostsToJson() {
     passed
-        .flatMap(it -> Costs.of(it, ladder.challenge(), Optional.empty(), lastStep.measured()))
-        .filter(Costs::isKnown)
-        .ifPresent(costs -> json.put("costs", costs.json()));
+        .flatMap(it -> costs.runOnce(it, lastStep.measured()))
+        .flatMap(Costs::json)
+        .ifPresent(figures -> json.put("costs", figures));
   }
 
   /**
