@@ -34,36 +34,6 @@ stale() {
   [ -z "$newer" ] || echo "${newer#"$home/"} is newer than the last build"
 }
 
-# Prints javac's messages in javac's form: file, line, message, and a caret below the position. Prints nothing if there are none.
-compiler_messages() {
-  awk -v home="$([ "$PWD" = "$home" ] && echo "$home/")" '
-    function show(kind, line,   file, rest, at, number, source, column) {
-      match(line, /:\[[0-9]+,[0-9]+\] /)
-      file = substr(line, 1, RSTART - 1)
-      rest = substr(line, RSTART + RLENGTH)
-      split(substr(line, RSTART + 2, RLENGTH - 4), at, ",")
-      print (index(file, home) == 1 ? substr(file, length(home) + 1) : file) ":" at[1] ": " kind ": " rest
-      for (number = 1; (getline source < file) > 0 && number < at[1]; number++);
-      close(file)
-      for (column = index(source, "\t"); column > 0; column = index(source, "\t"))
-        source = substr(source, 1, column - 1) sprintf("%*s", 8 - (column - 1) % 8, "") substr(source, column + 1)
-      print source
-      printf "%*s\n", at[2], "^"
-    }
-    /^\[(ERROR|WARNING)\] COMPILATION / { on = 1; next }
-    /^\[INFO\] [0-9]+ (error|warning)s? *$/ { on = 0 }
-    !on { next }
-    /^\[(ERROR|WARNING)\] .*:\[[0-9]+,[0-9]+\] / {
-      kind = /^\[ERROR/ ? "error" : "warning"
-      sub(/^\[[A-Z]+\] /, "")
-      show(kind, $0)
-      next
-    }
-    /^\[(ERROR|WARNING)\] / { sub(/^\[[A-Z]+\] /, ""); print; next }
-    /^  / { print }
-  ' "$1"
-}
-
 # Reads Maven's output. On a terminal, shows the module that is built, and counts the seconds.
 progress() {
   [ -t 2 ] || { cat >/dev/null; return; }
@@ -88,10 +58,9 @@ build() {
   # The workbench compiles an exercise when a command names it, so a broken one must not stop this build.
   (cd "$home" && mvn -B package -Dmaven.test.skip=true -am -pl "workbench,${parts//$'\n'/,}") 2>&1 </dev/null | tee "$log" | progress >&2
   if [ "${PIPESTATUS[0]}" != 0 ]; then
-    messages=$(compiler_messages "$log")
-    # For any other failure, prints Maven's error without its hints on how to run Maven.
-    [ -n "$messages" ] || messages=$(sed -n -e '/-> \[Help 1\]$/{s/ -> \[Help 1\]$//;s/^\[ERROR\] //p;q;}' -e 's/^\[ERROR\] //p' "$log")
-    printf '%s\n' "$messages" | head -n 40 >&2
+    # Prints Maven's error, which ends with the compiler's messages, without the hints on how to run Maven.
+    sed -n -e '/COMPILATION ERROR/,/BUILD FAILURE/d' -e '/-> \[Help 1\]$/{s/ *-> \[Help 1\]$//;s/^\[ERROR\] //p;q;}' -e 's/^\[ERROR\] //p' "$log" |
+      head -n 40 >&2
     die "the build failed. The full log is in $log"
   fi
 }

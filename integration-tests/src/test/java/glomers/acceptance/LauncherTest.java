@@ -119,16 +119,12 @@ class LauncherTest {
   }
 
   @Test
-  void compare_leaves_the_processors_to_the_nodes_if_a_word_names_an_executable_file()
-      throws Exception {
+  void real_processes_and_a_single_try_of_learn_get_only_the_fast_compiler() throws Exception {
     String lean = "-XX:TieredStopAtLevel=1";
-    String file = home.resolve("glomers").toString();
-    assertThat(launch("compare", "3b", file).output()).contains(lean);
-    assertThat(launch("compare", "--bin=node").output()).contains(lean);
-    assertThat(launch("compare", "--scenario", file, "--real").output()).contains(lean);
-    assertThat(launch("compare", home.toString(), "--scenario", file, "--", file).output())
-        .contains("\n-cp\n")
-        .doesNotContain(lean);
+    assertThat(launch("test", "3b").output()).contains(lean);
+    assertThat(launch("compare", "--real").output()).contains(lean);
+    assertThat(launch("learn", "3b", "--once").output()).contains(lean);
+    assertThat(launch("compare", "--", "--real").output()).contains("\n-cp\n").doesNotContain(lean);
   }
 
   @Test
@@ -324,18 +320,12 @@ class LauncherTest {
   }
 
   @Test
-  void the_messages_of_the_compiler_have_the_compilers_form() throws Exception {
+  void an_error_of_the_compiler_is_shown_once() throws Exception {
     script(
         "bin/mvn",
         """
         cat <<'LOG'
         [INFO] Scanning for projects...
-        [WARNING] COMPILATION WARNING :\s
-        [INFO] -------------------------------------------------------------
-        [WARNING] HOME/workbench/src/main/java/Node.java:[1,1] found raw type: java.util.List
-          missing type arguments for generic class java.util.List<E>
-        [INFO] 1 warning
-        [INFO] -------------------------------------------------------------
         [ERROR] COMPILATION ERROR :\s
         [INFO] -------------------------------------------------------------
         [ERROR] HOME/workbench/src/main/java/Node.java:[2,17] cannot find symbol
@@ -354,15 +344,10 @@ class LauncherTest {
             .replace("HOME", home.toString()));
     Run run = launch();
     assertThat(run.output())
+        .containsOnlyOnce("cannot find symbol")
         .endsWith(
             """
-            workbench/src/main/java/Node.java:1: warning: found raw type: java.util.List
-            class Node {
-            ^
-              missing type arguments for generic class java.util.List<E>
-            workbench/src/main/java/Node.java:2: error: cannot find symbol
-                    private Nod node;
-                            ^
+            HOME/workbench/src/main/java/Node.java:[2,17] cannot find symbol
               symbol:   class Nod
             glomers: the build failed. The full log is in HOME/target/build.log
             """
