@@ -3,15 +3,13 @@ package glomers.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static glomers.architecture.Workbook.CLASSES;
-import static glomers.architecture.Workbook.PLANTED_ROOT;
-import static glomers.architecture.Workbook.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
-import glomers.architecture.planted.common.KnowingCommon;
-import glomers.architecture.planted.part3x.KnowingPart;
-import glomers.architecture.planted.workbench.KnowingWorkbench;
 import glomers.workbench.program.OurProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,37 +60,34 @@ class IndependentPartsTest {
 
   @Test
   void parts_are_independent_of_each_other() {
-    Workbook.assertHolds(independent(ROOT));
-    Workbook.assertReportsEach(independent(PLANTED_ROOT), KnowingPart.class);
+    independent("glomers").check(CLASSES);
+  }
+
+  @Test
+  void that_rule_reports_a_part_that_knows_another() {
+    String planted = "glomers.architecture.planted";
+    JavaClasses classes = new ClassFileImporter().importPackages(planted);
+    assertThatThrownBy(() -> independent(planted).check(classes))
+        .hasMessageContaining("KnowingPart");
   }
 
   @Test
   void common_and_the_workbench_know_no_part() {
-    Workbook.assertHolds(knowNoPart(ROOT));
-    Workbook.assertReportsEach(knowNoPart(PLANTED_ROOT), KnowingCommon.class);
-    Workbook.assertReportsEach(knowNoPart(PLANTED_ROOT), KnowingWorkbench.class);
+    noClasses()
+        .that()
+        .resideInAnyPackage("glomers.common..", "glomers.workbench..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("glomers.part3*..")
+        .check(CLASSES);
   }
 
   @Test
   void no_module_depends_on_itself_in_a_circle() {
-    Workbook.assertHolds(noCycles(ROOT));
-    Workbook.assertReportsEach(noCycles(PLANTED_ROOT), KnowingPart.class);
+    slices().matching("glomers.(*)..").should().beFreeOfCycles().check(CLASSES);
   }
 
   private static ArchRule independent(String root) {
     return slices().matching(root + ".(part3*)..").should().notDependOnEachOther();
-  }
-
-  private static ArchRule knowNoPart(String root) {
-    return noClasses()
-        .that()
-        .resideInAnyPackage(root + ".common..", root + ".workbench..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage(root + ".part3*..");
-  }
-
-  private static ArchRule noCycles(String root) {
-    return slices().matching(root + ".(*)..").should().beFreeOfCycles();
   }
 }

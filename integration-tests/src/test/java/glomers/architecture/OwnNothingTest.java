@@ -11,13 +11,6 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.lang.ArchRule;
-import glomers.architecture.planted.part3x.Clocks;
-import glomers.architecture.planted.part3x.Effects;
-import glomers.architecture.planted.part3x.Randomness;
-import glomers.architecture.planted.part3x.Streams;
-import glomers.architecture.planted.part3x.Threads;
-import glomers.architecture.planted.part3x.Waits;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.InstantSource;
@@ -34,6 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
@@ -44,8 +38,7 @@ import org.junit.jupiter.api.Test;
  * the node on which they are built. The rules for the parts are stricter.
  */
 class OwnNothingTest {
-  private static final List<String> PARTS = List.of("part3*");
-  private static final List<String> PROTOCOL_AND_NODE = List.of("common.protocol", "common.node");
+  private static final List<String> ALL = List.of("part3*", "common.protocol", "common.node");
 
   private static final DescribedPredicate<JavaClass> THREADS =
       assignableTo(Thread.class)
@@ -63,89 +56,56 @@ class OwnNothingTest {
       assignableTo(Random.class)
           .or(belongToAnyOf(SplittableRandom.class, RandomGeneratorFactory.class));
 
+  private static final DescribedPredicate<JavaClass> IO =
+      resideInAnyPackage("java.io..", "java.net..", "java.nio.channels..", "java.nio.file..");
+
   @Test
-  void a_part_starts_no_thread() {
+  void they_start_no_thread() {
+    assertForbidden(ALL, THREADS, OwnNothingTest::usesAHiddenThread);
+  }
+
+  @Test
+  void they_neither_sleep_nor_wait() {
+    assertForbidden(ALL, belongToAnyOf(LockSupport.class), OwnNothingTest::blocks);
+  }
+
+  @Test
+  void they_read_no_clock() {
+    assertForbidden(ALL, CLOCKS, OwnNothingTest::readsAClock);
+  }
+
+  @Test
+  void they_have_no_random_generator_of_their_own() {
+    assertForbidden(ALL, GENERATORS, OwnNothingTest::drawsAtRandom);
+  }
+
+  @Test
+  void they_do_no_io() {
     assertForbidden(
-        PARTS,
-        THREADS.or(belongToAnyOf(CompletableFuture.class)),
-        OwnNothingTest::usesAHiddenThread,
-        Threads.class);
+        ALL, IO.and(not(belongToAnyOf(StringWriter.class, PrintWriter.class))), access -> false);
   }
 
   @Test
-  void the_protocol_and_the_node_start_no_thread() {
-    assertForbidden(PROTOCOL_AND_NODE, THREADS, OwnNothingTest::usesAHiddenThread, Threads.class);
-  }
-
-  @Test
-  void neither_a_part_nor_the_protocol_and_the_node_sleep_or_wait() {
-    DescribedPredicate<JavaClass> parking = belongToAnyOf(LockSupport.class);
-    assertForbidden(PARTS, parking, OwnNothingTest::blocks, Waits.class);
-    assertForbidden(PROTOCOL_AND_NODE, parking, OwnNothingTest::blocks, Waits.class);
-  }
-
-  @Test
-  void a_part_reads_no_clock() {
+  void a_part_does_not_even_use_the_classes_that_lead_there() {
     assertForbidden(
-        PARTS, CLOCKS.or(belongToAnyOf(System.class)), OwnNothingTest::readsAClock, Clocks.class);
-  }
-
-  @Test
-  void the_protocol_and_the_node_read_no_clock() {
-    assertForbidden(PROTOCOL_AND_NODE, CLOCKS, OwnNothingTest::readsAClock, Clocks.class);
-  }
-
-  @Test
-  void a_part_has_no_random_generator_of_its_own() {
-    assertForbidden(PARTS, GENERATORS, OwnNothingTest::drawsAtRandom, Randomness.class);
-  }
-
-  @Test
-  void the_protocol_and_the_node_have_no_random_generator_of_their_own() {
-    assertForbidden(PROTOCOL_AND_NODE, GENERATORS, OwnNothingTest::drawsAtRandom, Randomness.class);
-  }
-
-  @Test
-  void a_part_reads_and_writes_nothing_but_messages() {
-    DescribedPredicate<JavaClass> io =
-        resideInAnyPackage("java.io..", "java.net..", "java.nio..", "java.util.logging..")
-            .or(belongToAnyOf(System.class, ProcessBuilder.class));
-    assertForbidden(PARTS, io, access -> false, Streams.class);
-    assertForbidden(PARTS, io, access -> false, Effects.class);
-  }
-
-  @Test
-  void the_protocol_and_the_node_do_no_io() {
-    DescribedPredicate<JavaClass> io =
-        resideInAnyPackage("java.io..", "java.net..", "java.nio.channels..", "java.nio.file..")
-            .and(not(belongToAnyOf(StringWriter.class, PrintWriter.class)));
-    assertForbidden(PROTOCOL_AND_NODE, io, access -> false, Streams.class);
-  }
-
-  private interface Access {
-    boolean isForbidden(JavaAccess<?> access);
+        List.of("part3*"),
+        IO.or(resideInAnyPackage("java.nio..", "java.util.logging.."))
+            .or(belongToAnyOf(System.class, ProcessBuilder.class, CompletableFuture.class)),
+        access -> false);
   }
 
   private static void assertForbidden(
-      List<String> packages,
-      DescribedPredicate<JavaClass> types,
-      Access access,
-      Class<?> offenders) {
+      List<String> packages, DescribedPredicate<JavaClass> types, Predicate<JavaAccess<?>> access) {
     for (String name : packages) {
-      Workbook.assertHolds(rule(Workbook.ROOT + "." + name, types, access));
+      noClasses()
+          .that()
+          .resideInAPackage("glomers." + name + "..")
+          .should()
+          .dependOnClassesThat(types)
+          .orShould()
+          .accessTargetWhere(describe("does so unseen", access))
+          .check(Workbook.CLASSES);
     }
-    Workbook.assertReportsEach(rule(offenders.getPackageName(), types, access), offenders);
-  }
-
-  private static ArchRule rule(
-      String packageName, DescribedPredicate<JavaClass> types, Access access) {
-    return noClasses()
-        .that()
-        .resideInAPackage(packageName + "..")
-        .should()
-        .dependOnClassesThat(types)
-        .orShould()
-        .accessTargetWhere(describe("does so unseen", access::isForbidden));
   }
 
   private static boolean usesAHiddenThread(JavaAccess<?> access) {

@@ -47,14 +47,9 @@ final class Listings {
   /**
    * @param sources the text of each source file, by its path in the workbook
    */
-  Listings(Map<String, String> sources) {
+  private Listings(Map<String, String> sources) {
     this.sources = new TreeMap<>();
     sources.forEach((path, text) -> this.sources.put(path, text.lines().toList()));
-  }
-
-  private Listings(Listings others, String path, String text) {
-    sources = new TreeMap<>(others.sources);
-    sources.put(path, text.lines().toList());
   }
 
   /** Returns the instance for the workbook's sources, which are read once for all tests. */
@@ -65,13 +60,8 @@ final class Listings {
     return workbook;
   }
 
-  /** The same sources, with another text of one file. */
-  Listings with(String path, String text) {
-    return new Listings(this, path, text);
-  }
-
   /** The source files of the workbook, by their paths. */
-  static Map<String, String> sources() throws IOException {
+  private static Map<String, String> sources() throws IOException {
     Map<String, String> sources = new TreeMap<>();
     for (String root : ROOTS) {
       try (Stream<Path> files = Files.walk(PagesTest.HOME.resolve(root))) {

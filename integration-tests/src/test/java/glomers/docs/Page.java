@@ -41,13 +41,6 @@ record Page(Path path, String text) {
     return pages;
   }
 
-  /** The page with another text in one line. */
-  Page withLine(int number, String line) {
-    List<String> lines = new ArrayList<>(lines());
-    lines.set(number - 1, line);
-    return new Page(path, String.join("\n", lines) + "\n");
-  }
-
   List<String> lines() {
     return text.lines().toList();
   }

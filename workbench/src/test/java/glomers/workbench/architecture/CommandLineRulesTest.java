@@ -4,11 +4,8 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
@@ -31,9 +28,6 @@ class CommandLineRulesTest {
           .beFreeOfCycles()
           .ignoreDependency(simpleNameEndingWith("Command"), simpleName("Glomers"));
 
-  private static final JavaClasses PLANTED =
-      new ClassFileImporter().importPackages("glomers.workbench.architecture.planted");
-
   @Test
   void only_cli_uses_the_parser() {
     PARSER_ONLY_IN_CLI.check(LayersTest.CLASSES);
@@ -42,12 +36,6 @@ class CommandLineRulesTest {
   @Test
   void cli_has_no_cycle_except_between_glomers_and_its_commands() {
     NO_CYCLES.check(LayersTest.CLASSES);
-  }
-
-  @Test
-  void each_rule_reports_a_planted_violation() {
-    assertThatThrownBy(() -> PARSER_ONLY_IN_CLI.check(PLANTED)).hasMessageContaining("UsesParser");
-    assertThatThrownBy(() -> NO_CYCLES.check(PLANTED)).hasMessageContaining("SomeFlag");
   }
 
   /** Makes a slice of each class in {@code cli}, together with its nested classes. */

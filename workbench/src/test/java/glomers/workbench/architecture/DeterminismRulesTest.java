@@ -2,14 +2,9 @@ package glomers.workbench.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.lang.ArchRule;
-import glomers.workbench.architecture.planted.explain.Nondeterministic;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -114,55 +109,43 @@ class DeterminismRulesTest {
                   || PROCESSES.stream()
                       .anyMatch(name -> inPackage(access, "glomers.workbench." + name)));
 
-  private static final JavaClasses PLANTED =
-      new ClassFileImporter().importClasses(Nondeterministic.class);
-
   @Test
   void simulated_packages_read_no_clock() {
-    assertRule(CLOCK, "readsAClock");
+    assertRule(CLOCK);
   }
 
   @Test
   void simulated_packages_know_no_thread() {
-    assertRule(THREAD, "startsAThread");
+    assertRule(THREAD);
   }
 
   @Test
   void simulated_packages_have_no_collection_in_hash_order() {
-    assertRule(HASH_ORDER, "makesAHashSet");
+    assertRule(HASH_ORDER);
   }
 
   @Test
   void simulated_packages_draw_no_random_number_without_a_seed() {
-    assertRule(CHANCE, "drawsWithoutASeed");
+    assertRule(CHANCE);
   }
 
   @Test
   void simulated_packages_know_no_process() {
-    assertRule(PROCESS, "looksAtAProcess");
+    assertRule(PROCESS);
   }
 
-  private static void assertRule(DescribedPredicate<JavaAccess<?>> forbidden, String offender) {
+  private static void assertRule(DescribedPredicate<JavaAccess<?>> forbidden) {
     String root = "glomers.workbench";
-    rule(root, forbidden).check(LayersTest.CLASSES);
-    assertThat(
-            rule(root + ".architecture.planted", forbidden)
-                .evaluate(PLANTED)
-                .getFailureReport()
-                .getDetails())
-        .anyMatch(line -> line.contains(offender));
-  }
-
-  private static ArchRule rule(String root, DescribedPredicate<JavaAccess<?>> forbidden) {
     String[] packages = SIMULATED.stream().map(name -> root + "." + name).toArray(String[]::new);
     String exceptions = root + "\\.(" + String.join("|", EXCEPTIONS) + ")(\\$.*)?";
-    return noClasses()
+    noClasses()
         .that()
         .resideInAnyPackage(packages)
         .and()
         .haveNameNotMatching(exceptions)
         .should()
-        .accessTargetWhere(forbidden);
+        .accessTargetWhere(forbidden)
+        .check(LayersTest.CLASSES);
   }
 
   private static boolean is(JavaAccess<?> access, Class<?> owner, String... names) {

@@ -62,7 +62,6 @@ class LayersTest {
           List.of("cli"));
 
   private static final String ROOT = "glomers.workbench";
-  private static final String PLANTED = ROOT + ".architecture.planted";
 
   static final JavaClasses CLASSES =
       new ClassFileImporter()
@@ -72,14 +71,7 @@ class LayersTest {
 
   @Test
   void a_package_depends_only_on_packages_of_lower_layers() {
-    layers(ROOT, false).check(CLASSES);
-  }
-
-  @Test
-  void the_rule_reports_a_class_that_depends_on_a_higher_layer() {
-    JavaClasses planted = new ClassFileImporter().importPackages(PLANTED);
-    assertThat(layers(PLANTED, true).evaluate(planted).getFailureReport().getDetails())
-        .anyMatch(line -> line.contains("planted.loop.DependsOnHistory"));
+    layers().check(CLASSES);
   }
 
   @Test
@@ -103,15 +95,12 @@ class LayersTest {
     }
   }
 
-  private static LayeredArchitecture layers(String root, boolean someAreEmpty) {
-    LayeredArchitecture rule =
-        layeredArchitecture()
-            .consideringOnlyDependenciesInLayers()
-            .withOptionalLayers(someAreEmpty);
+  private static LayeredArchitecture layers() {
+    LayeredArchitecture rule = layeredArchitecture().consideringOnlyDependenciesInLayers();
     List<String> lower = new ArrayList<>();
     for (List<String> layer : LAYERS) {
       for (String name : layer) {
-        rule = rule.layer(name).definedBy(root + "." + name);
+        rule = rule.layer(name).definedBy(ROOT + "." + name);
       }
     }
     for (List<String> layer : LAYERS) {

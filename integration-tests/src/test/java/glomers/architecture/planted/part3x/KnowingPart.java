@@ -4,9 +4,7 @@ package glomers.architecture.planted.part3x;
 public final class KnowingPart {
   private KnowingPart() {}
 
-  static final class KnowsAnotherPart {
-    Class<?> known() {
-      return glomers.architecture.planted.part3y.Part.class;
-    }
+  static Class<?> known() {
+    return glomers.architecture.planted.part3y.Part.class;
   }
 }

@@ -1,10 +1,6 @@
 package glomers.architecture.planted.part3y;
 
-/** A second part, which makes a dependency cycle. */
+/** A second part, which the first one knows. */
 public final class Part {
   private Part() {}
-
-  static Class<?> known() {
-    return glomers.architecture.planted.part3x.KnowingPart.class;
-  }
 }

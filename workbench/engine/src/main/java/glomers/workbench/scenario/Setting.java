@@ -185,11 +185,6 @@ public final class Setting<T> {
     return arguments(scenario, explicit);
   }
 
-  /** Whether Maelstrom also accepts this setting's flag. */
-  public boolean isInMaelstrom() {
-    return inMaelstrom;
-  }
-
   /**
    * Returns this setting's flag and value for Maelstrom's command line; empty if they can be
    * omitted, or if Maelstrom has no such flag.

@@ -26,11 +26,6 @@ public final class Scripts {
     return Python.FILE.isPresent();
   }
 
-  /** The executable of Python. */
-  public static String pythonFile() {
-    return Python.FILE.orElseThrow();
-  }
-
   /** Makes an executable file. */
   public static Path executable(Path file, String text) throws IOException {
     return makeExecutable(Files.writeString(file, text));

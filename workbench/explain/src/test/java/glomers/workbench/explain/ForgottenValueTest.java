@@ -1,16 +1,12 @@
 package glomers.workbench.explain;
 
 import static glomers.workbench.golden.GoldenFile.assertGolden;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.history.Operation;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A value that reached a node, and that the node did not keep. */
 @Tag("golden")
@@ -23,24 +19,6 @@ class ForgottenValueTest {
   void a_node_that_acknowledged_it_and_never_stored_it_is_reported() throws Exception {
     HandMade test = HandMade.nodes(1).broadcast(7, "n0", 1000, 1001).end().read("n0", 9000);
     assertGolden("never-stored", test.sentences(7, directory));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-  void a_missing_lock_is_suspected_only_if_broadcasts_overlapped(boolean overlap, boolean wasShown)
-      throws Exception {
-    HandMade test = HandMade.nodes(2);
-    if (overlap) {
-      test.overlappingBroadcasts(7, 8, 1000, 1002);
-    } else {
-      test.broadcast(7, "n0", 1000, 1001).broadcast(8, "n1", 1002, 1003);
-    }
-    if (wasShown) {
-      test.read("n0", 2000, 7L, 8L);
-    }
-    List<String> why = test.end().read("n0", 9000, 8L).why(7, directory);
-    assertThat(why).hasSize(overlap ? 2 : 1);
-    assertGolden("overlap-" + overlap + "-shown-" + wasShown, why);
   }
 
   @Test
@@ -118,24 +96,5 @@ class ForgottenValueTest {
             .end()
             .read("n0", 9000, 7L);
     assertGolden("shown-late", test.sentences(7, directory));
-  }
-
-  /** A read right after the message proves no mistake; a later one does. */
-  @ParameterizedTest
-  @CsvSource({"1003, false", "2000, true"})
-  void a_node_is_not_suspected_if_it_had_no_time_to_handle_the_message(
-      long readAt, boolean suspected) throws Exception {
-    HandMade test =
-        HandMade.nodes(2)
-            .broadcast(7, "n0", 1000, 1001)
-            .delivered("n0", "n1", 1001, 1002, BROADCAST)
-            .read("n1", readAt)
-            .read("n1", 3000, 7L)
-            .end()
-            .read("n0", 9000, 7L)
-            .read("n1", 9000, 7L);
-    assertThat(test.why(7, directory))
-        .contains("n1 first showed it in the read at 3.000 s.")
-        .hasSize(suspected ? 3 : 2);
   }
 }

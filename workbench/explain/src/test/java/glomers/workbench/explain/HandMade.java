@@ -64,18 +64,6 @@ final class HandMade {
     return operation(node, Operation.BROADCAST, Optional.of(value), begin, Type.OK, end);
   }
 
-  /** Broadcasts to n0 and n1 that begin together, and end together. */
-  HandMade overlappingBroadcasts(long first, long second, long begin, long end) {
-    for (Type type : List.of(Type.INVOKE, Type.OK)) {
-      now = type == Type.OK ? end : begin;
-      history.add(0, type, Operation.BROADCAST, Optional.of(first));
-      history.add(1, type, Operation.BROADCAST, Optional.of(second));
-    }
-    invocations.add(ScheduledOperation.broadcast(nanos(begin), "n0", first));
-    invocations.add(ScheduledOperation.broadcast(nanos(begin), "n1", second));
-    return this;
-  }
-
   HandMade unacknowledged(long value, String node, long begin, Object error) {
     return operation(node, Operation.BROADCAST, Optional.of(value), begin, Type.INFO, begin, error);
   }

@@ -1,3 +1,0 @@
-package glomers.workbench.architecture.planted.cli;
-
-record SomeCommand(Glomers glomers, SomeFlag flag) {}
