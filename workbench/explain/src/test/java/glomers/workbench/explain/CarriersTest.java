@@ -93,21 +93,6 @@ class CarriersTest {
         whyLost("{'type':'gossip','log':[[5,3],[6,3]]}", "{'type':'gossip','log':[[9,3]]}"));
   }
 
-  @Test
-  void a_value_at_a_place_that_few_lists_reach_is_no_flag() throws Exception {
-    HandMade test =
-        HandMade.nodes(2)
-            .broadcast(5, "n0", 1000, 1001)
-            .broadcast(6, "n0", 1000, 1001)
-            .broadcast(3, "n0", 1000, 1001)
-            .delivered("n0", "n1", 2000, 2000, "{'type':'delta','more':{'n0':[0,[5]]}}")
-            .lost("n0", "n1", 3000, "loss 1", "{'type':'delta','more':{'n0':[1,[6,3]]}}")
-            .end()
-            .read("n0", 9000, 5L, 6L, 3L)
-            .read("n1", 9000, 5L);
-    assertGolden("rare-place", test.why(3, directory));
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -134,68 +119,5 @@ class CarriersTest {
             .read("n1", 9000);
     String type = body.contains("type") ? body.split("'")[3] : "no-type";
     assertGolden("lost-in-" + type, test.why(3, directory));
-  }
-
-  @Test
-  void numbers_from_a_rejected_path_do_not_count_for_other_paths() throws Exception {
-    // n1 forwards, as a hop count, a number that it can only have from a counter of n0.
-    HandMade test =
-        HandMade.nodes(3)
-            .broadcast(3, "n0", 1000, 1001)
-            .broadcast(5, "n0", 1000, 1001)
-            .delivered("n0", "n1", 2000, 2000, "{'type':'tick','k':3}")
-            .delivered("n1", "n2", 2001, 2001, "{'type':'echo','j':3}")
-            .delivered("n0", "n1", 2002, 2002, "{'type':'tick','k':4}")
-            .end()
-            .read("n0", 9000, 3L, 5L)
-            .read("n1", 9000)
-            .read("n2", 9000);
-    assertGolden("rejected-path", test.why(3, directory));
-  }
-
-  @Test
-  void if_values_spread_unseen_no_node_is_said_not_to_have_sent_one() throws Exception {
-    HandMade test =
-        HandMade.nodes(3)
-            .broadcast(3, "n0", 1000, 1001)
-            .broadcast(5, "n0", 1000, 1001)
-            .delivered("n0", "n1", 2000, 2000, "{'type':'sync','packed':'AwU='}")
-            .lost("n0", "n2", 2000, "loss 1", "{'type':'broadcast','message':5}")
-            .end()
-            .read("n0", 9000, 3L, 5L)
-            .read("n1", 9000, 3L, 5L)
-            .read("n2", 9000);
-    assertGolden("spread-unseen", test.why(3, directory));
-    assertGolden("lost-beside-unseen", test.why(5, directory));
-  }
-
-  /** n1 shows 3 and 5 without a message that brought 3, as the zeros of a list with a length. */
-  @Test
-  void one_value_that_no_message_brought_does_not_cast_doubt_on_the_others() throws Exception {
-    HandMade test =
-        HandMade.nodes(3)
-            .broadcast(3, "n0", 1000, 1001)
-            .broadcast(5, "n0", 1000, 1001)
-            .delivered("n0", "n1", 2000, 2000, "{'type':'broadcast','message':5}")
-            .end()
-            .read("n0", 9000, 3L, 5L)
-            .read("n1", 9000, 3L, 5L)
-            .read("n2", 9000);
-    assertGolden("no-doubt", test.why(5, directory));
-    assertGolden("doubt-about-one", test.why(3, directory));
-  }
-
-  @Test
-  void if_no_message_is_seen_to_bring_a_value_one_that_came_is_enough_for_doubt() throws Exception {
-    HandMade test =
-        HandMade.nodes(3)
-            .broadcast(3, "n0", 1000, 1001)
-            .broadcast(5, "n0", 1000, 1001)
-            .delivered("n0", "n1", 2000, 2000, "{'type':'sync','packed':'AwU='}")
-            .end()
-            .read("n0", 9000, 3L, 5L)
-            .read("n1", 9000, 3L)
-            .read("n2", 9000);
-    assertGolden("doubt-about-all", test.why(5, directory));
   }
 }

@@ -64,8 +64,15 @@ final class HandMade {
     return operation(node, Operation.BROADCAST, Optional.of(value), begin, Type.OK, end);
   }
 
-  HandMade unacknowledged(long value, String node, long begin, Object error) {
-    return operation(node, Operation.BROADCAST, Optional.of(value), begin, Type.INFO, begin, error);
+  HandMade unacknowledged(long value, String node, long begin) {
+    return operation(
+        node,
+        Operation.BROADCAST,
+        Optional.of(value),
+        begin,
+        Type.INFO,
+        begin,
+        Operation.NO_ANSWER);
   }
 
   HandMade read(String node, long begin, Object... shown) {
@@ -220,16 +227,6 @@ final class HandMade {
 
   private Path file(Path directory) throws IOException {
     return Files.writeString(directory.resolve("messages.jsonl"), journal);
-  }
-
-  /** The explanation of one value, sentence by sentence. */
-  List<String> sentences(long value, Path directory) throws IOException {
-    return explain(value, directory).sentences();
-  }
-
-  /** What clients saw of one value, sentence by sentence. */
-  List<String> seen(long value, Path directory) throws IOException {
-    return explain(value, directory).seen();
   }
 
   /** Why one value was lost or late, sentence by sentence. */

@@ -69,7 +69,7 @@ class ValueSpreadTest {
             .crash("n1", 2000, 3000)
             .crash("n2", 2000, 3000)
             .crash("n3", 2000, 3000)
-            .unacknowledged(7, "n3", 2500, "net-timeout")
+            .unacknowledged(7, "n3", 2500)
             .read("n1", 3500)
             .read("n2", 4000, 7L)
             .delivered("n0", "n1", 5000, 5001, SEVEN)
