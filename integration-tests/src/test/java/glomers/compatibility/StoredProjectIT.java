@@ -58,7 +58,7 @@ class StoredProjectIT {
 
   @Tag("slow")
   @Test
-  void a_copy_of_its_program_gets_tests_that_pass_a_solution() throws Exception {
+  void with_the_test_of_a_new_project_it_passes_a_solution() throws Exception {
     Promises.copyFiles(directory);
     Path project = directory.resolve("my-3b");
     String solution =
@@ -69,12 +69,14 @@ class StoredProjectIT {
         solution
             .replace("glomers.part3b", "broadcast")
             .replace("MultiNodeBroadcast", "BroadcastNode"));
-    String[] words = {"new", "3b", "copy", "--from", "my-3b/src/main/java"};
-    assertThat(Glomers.run(directory, nullOutputStream(), nullOutputStream(), words)).isZero();
+    assertThat(Glomers.run(directory, nullOutputStream(), nullOutputStream(), "new", "3b", "fresh"))
+        .isZero();
+    String test = "src/test/java/broadcast/BroadcastNodeTest.java";
+    Files.writeString(project.resolve(test), Files.readString(directory.resolve("fresh/" + test)));
     Path log = directory.resolve("maven.log");
     int status =
-        new ProcessBuilder("mvn", "-o", "-B", "verify")
-            .directory(directory.resolve("copy").toFile())
+        new ProcessBuilder("mvn", "-o", "-B", "-Dworkbook=" + HOME, "verify")
+            .directory(project.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start()

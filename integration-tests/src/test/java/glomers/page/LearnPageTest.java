@@ -61,7 +61,7 @@ class LearnPageTest {
       climb(solution());
       until(page, "Attempt 5.");
       assertThat(page.texts("#climb .badge")).containsExactly("All steps pass");
-      assertThat(page.texts("#costs tbody th")).containsExactly("yours", "ours");
+      assertThat(page.texts("#costs tbody th")).containsExactly("yours", "3b");
       assertThat(page.texts("#next code"))
           .isNotEmpty()
           .allMatch(command -> command.contains("glomers "));

@@ -57,7 +57,7 @@ class PackageIT {
     assertThat(run("glomers", "test", "3a-queue", "--time-limit", "1", "--seed", "1"))
         .startsWith("3a-queue: 1 node");
     assertThat(run("glomers", "new", "3c", "mine", "--from", "3c-batch"))
-        .contains("BatchBroadcast.java");
+        .contains("BroadcastNode.java");
   }
 
   /** Each key has its effect, also after the key that goes on to the next challenge. */
@@ -89,17 +89,7 @@ class PackageIT {
       assertThat(learn.status()).isZero();
     }
     synchronized (FIVE_NODES) {
-      assertThat(
-              run(
-                  "glomers",
-                  "test",
-                  "3c",
-                  "--program",
-                  "my 3c",
-                  "--time-limit",
-                  "1",
-                  "--seed",
-                  "1"))
+      assertThat(run("glomers", "test", "--program", "my 3c", "--time-limit", "1", "--seed", "1"))
           .contains("Everything looks good!");
     }
     assertThat(run("glomers", "compare", "--program", "my 3c")).contains("my 3c");

@@ -49,7 +49,7 @@ class AnalyzeCommandTest {
 
   @Test
   void a_run_of_ours_without_usable_results_is_unknown() throws Exception {
-    Files.writeString(directory.resolve("history.jsonl"), GOOD);
+    Files.writeString(directory.resolve("history.jsonl"), asJson(GOOD));
     String[] command = {"analyze", "history.jsonl", "--no-report"};
     assertThat(CommandLineRun.of(directory, command).status()).isZero();
     Files.writeString(directory.resolve("messages.jsonl"), "");
@@ -65,7 +65,7 @@ class AnalyzeCommandTest {
 
   @Test
   void a_run_of_ours_without_results_is_invalid_if_its_history_shows_that() throws Exception {
-    Files.writeString(directory.resolve("history.jsonl"), GOOD.replace("[3]", "[3 4]"));
+    Files.writeString(directory.resolve("history.jsonl"), asJson(GOOD.replace("[3]", "[3 4]")));
     Files.writeString(directory.resolve("messages.jsonl"), "");
     CommandLineRun run = CommandLineRun.of(directory, "analyze", "history.jsonl", "--no-report");
     assertThat(run.out()).contains("unexpected-value", "Analysis invalid!");
@@ -74,7 +74,7 @@ class AnalyzeCommandTest {
 
   @Test
   void a_stored_finding_named_not_flushed_is_shown() throws Exception {
-    Files.writeString(directory.resolve("history.jsonl"), GOOD);
+    Files.writeString(directory.resolve("history.jsonl"), asJson(GOOD));
     String[] command = {"analyze", "history.jsonl", "--no-report", "--json"};
     String finding =
         "\"findings\": [{\"kind\": \"not-flushed\", \"message\": \"n0 held back 1 reply\"}]";
@@ -158,13 +158,13 @@ class AnalyzeCommandTest {
          "explanations": [{"value": 3, "outcome": "lost", "text": ["A stored sentence."]}]}
         """);
     Files.writeString(directory.resolve("report.html"), "");
-    Files.writeString(directory.resolve("history.jsonl"), GOOD + LOST);
+    Files.writeString(directory.resolve("history.jsonl"), asJson(GOOD + LOST));
     assertThat(CommandLineRun.of(directory, "analyze", "history.jsonl").out())
         .contains(
             "value 3 lost?\n                A stored sentence.\n  report        report.html\n")
         .doesNotContain("forgotten-value", "no-messages", "warning");
     assertThat(directory.resolve("store")).doesNotExist();
-    Files.writeString(directory.resolve("history.jsonl"), GOOD);
+    Files.writeString(directory.resolve("history.jsonl"), asJson(GOOD));
     assertThat(CommandLineRun.of(directory, "analyze", ".").out()).doesNotContain("A stored");
   }
 
@@ -311,5 +311,13 @@ class AnalyzeCommandTest {
     args[1] = "history.edn";
     System.arraycopy(flags, 0, args, 2, flags.length);
     return CommandLineRun.of(directory, args);
+  }
+
+  /** Converts the histories of this class, which have no text and no nested map. */
+  private static String asJson(String edn) {
+    return edn.replaceAll(":(\\w+) :(\\w+)", "\"$1\": \"$2\"")
+        .replaceAll(":(\\w+) ", "\"$1\": ")
+        .replaceAll("(\\d) (\\d)", "$1, $2")
+        .replace("nil", "null");
   }
 }

@@ -213,8 +213,9 @@ class OwnProgramTest {
         "--",
         "--fast");
     assertError(
-        "glomers: there is no challenge '4a': choose one of 3a, 3b, 3c, 3d, 3e, crash\n",
+        "glomers: invalid value '4a' for --challenge",
         "simulate",
+        "--challenge",
         "4a",
         "--program",
         "mine");

@@ -45,9 +45,9 @@ public record Fault(String name, String kind, String words, String step) {
       duplicates-in-reads    | duplicate-in-read         | more than once | duplicates
       relays-nothing         | not-everywhere            | lacked values that other nodes had at the end | -
       further-key            | unknown-key               | the extra top-level key "trace" | init
-      stray-print            | malformed-line            | (not a JSON object): hello                | init
+      stray-print            | malformed-line            | not a JSON object | init
       pretty-json            | malformed-line            | a message must be on one line | stores
-      python-dict            | malformed-line            | got a single quote | stores
+      python-dict            | malformed-line            | use json.dumps instead of str | stores
       nan                    | malformed-line            | NaN | stores
       unknown-dest           | invalid-dest              | "n99", which doesn't exist | stores
       asks-lin-tso           | unknown-request           | sent lin-tso an unsupported request, which the service will never answer: n | -

@@ -74,10 +74,10 @@ class MaelstromsJsonTest {
       delimiter = '|',
       textBlock =
           """
-          {"log":"new\t7"}}     | {"log":"new\\t7"} | unexpected byte 09
+          {"log":"new\t7"}}     | {"log":"new\\t7"} | Illegal unquoted character
           {"by":"Jos\u00e9"}}   | {"by":"Jos\ufffd"} | not valid UTF-8
-          {"type":"x"}}{"a":1} | {"type":"x"}      | extra '{' after the object
-          {"type":"x"}} hello  | {"type":"x"}      | extra 'hello' after the object
+          {"type":"x"}}{"a":1} | {"type":"x"}      | A second value
+          {"type":"x"}} hello  | {"type":"x"}      | Unrecognized token 'hello'
           null}                | {}                | it has no body
           [ ]}                 | {}                | its body is an empty string or list instead of an object
           ""}                  | {}                | its body is an empty string or list instead of an object
@@ -109,7 +109,7 @@ class MaelstromsJsonTest {
     assertThat(parse(HEAD + objects + "}").json())
         .isEqualTo(objects.replace("1.50", "1.5").getBytes(StandardCharsets.UTF_8));
     assertThatThrownBy(() -> parse(HEAD + "{\"b\":" + deep + "}}"))
-        .hasMessageContaining("nested more than 1000 levels deep");
+        .hasMessageContaining("nesting depth (1001) exceeds");
   }
 
   @Test

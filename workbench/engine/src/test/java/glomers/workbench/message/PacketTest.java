@@ -23,8 +23,8 @@ class PacketTest {
           """
           {"src":"\\ud800","dest":"n0","body":{}}              | src must be a plain name such as "n0"
           {"src":"n0","dest":"n1","body":{"a":1},"body":{}}    | it has two bodies
-          {"src":"n0","dest":"n1","body":{"\u00ff":1}}         | not valid UTF-8 at column 34
-          {"\u00c3":1,"src":"n0","dest":"n1","body":{}}        | not valid UTF-8 at column 3
+          {"src":"n0","dest":"n1","body":{"\u00ff":1}}         | not valid UTF-8
+          {"\u00c3":1,"src":"n0","dest":"n1","body":{}}        | not valid UTF-8
           """)
   void of_a_line_that_a_node_does_not_get_as_it_was_sent_the_reason_is_kept(
       String line, String reason) throws Exception {

@@ -124,7 +124,7 @@ final class Nodes implements NodeLog {
     examine(node, task);
   }
 
-  /** Runs a node's code. Snapshots must be taken in here, because static fields are swapped. */
+  /** Runs a node's code, and reports what it has changed. */
   private void examine(String node, Runnable code) {
     Timeline.Event event = timeline.current();
     NodeFields own = fields.get(node);
