@@ -32,7 +32,7 @@ class PlayCommandTest {
           3b-topology,--moves,give n0; drop n0-n1; end                    | 1   | but n1 lacks it
           3b,--node-count,4                                               | 254 | --node-count must be from 1 to 3
           --topology,line                                                 | 254 | a puzzle has its own cluster
-          --puzzle,8                                                      | 254 | --puzzle must be from 1 to 7
+          --puzzle,9                                                      | 254 | --puzzle must be from 1 to 8
           3b,--puzzle,1                                                   | 254 | either PROGRAM or --puzzle
           docs/nodes/node.py                                              | 254 | The puzzles need no program
           docs/exercises/src/main/java/glomers/exercises/service          | 254 | calls the service lin-kv
@@ -42,6 +42,20 @@ class PlayCommandTest {
     CommandRun run = CommandRun.of(Programs.HOME, ("play," + arguments).split(",", -1));
     assertThat(run.output()).contains(text);
     assertThat(run.status()).isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3c, give n0; deliver all; deliver all; crash n1; end, true",
+    "3c, give n0; crash n1; end, false",
+    "3b, give n0; crash n0; end, false",
+    "crash-disk, give n0; crash n0; end, false",
+    "docs/mistakes/crash-skips-last-record, give n0; crash n0; end, false"
+  })
+  void a_crash_is_excused_only_after_a_win_against_a_program_for_3c(
+      String program, String moves, boolean isExcused) throws Exception {
+    String output = CommandRun.of(Programs.HOME, "play", program, "--moves", moves).output();
+    assertThat(output.contains("need not survive one")).as(output).isEqualTo(isExcused);
   }
 
   @Test

@@ -7,6 +7,7 @@ import glomers.workbench.play.Opponent;
 import glomers.workbench.play.PlayServer;
 import glomers.workbench.runner.ProgramWord;
 import glomers.workbench.runner.Programs;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +40,20 @@ class PlayServerTest {
             .startsWith("HTTP/1.1 403")
             .doesNotContain(game.root());
       }
+    }
+  }
+
+  @Test
+  void an_invitation_leads_to_the_page_only_once() throws Exception {
+    try (ServedGame game = puzzles()) {
+      String path = URI.create(game.server().invitation("?puzzle=2")).getPath();
+      assertThat(game.get(path, "example.org")).startsWith("HTTP/1.1 403");
+      assertThat(game.get(path, "localhost"))
+          .startsWith("HTTP/1.1 303")
+          .contains(game.root() + "?puzzle=2");
+      assertThat(game.get(path, "localhost"))
+          .startsWith("HTTP/1.1 403")
+          .doesNotContain(game.root());
     }
   }
 

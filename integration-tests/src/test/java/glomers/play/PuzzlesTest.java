@@ -8,9 +8,8 @@ import glomers.workbench.play.Puzzle;
 import glomers.workbench.runner.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,17 +34,20 @@ class PuzzlesTest {
   @ParameterizedTest
   @CsvSource({
     "1, give n0; drop n0-n1, 3c-three-tries",
-    "2, give n0; cut n0-n1; wait; wait, 3c-origin",
+    "2, give n0; cut n0-n1; wait long, 3c-origin",
     "3, give n0; wait, 3c-origin",
     "5, give n0; wait; give n0, 3c-batch",
     "6, give n0; drop n0-n1; crash n0, 3c-flood",
-    "7, give n0; deliver all; deliver all; crash n1, crash-disk"
+    "7, give n0; deliver all; deliver all; crash n1, crash-disk",
+    "8, give n0; drop n0-n1; give n1; drop n1-n0; drop n1-n2, 3c-antientropy"
   })
   void the_shortest_win_needs_its_last_move_and_fails_against_the_cure(
       int puzzle, String moves, String cure) throws Exception {
     JsonNode won = game.play(moves + "; end", "&puzzle=" + puzzle);
     assertThat(results(won)).containsExactly("WON", "NOT_WON");
     assertThat(won.at("/games/1/name").asString()).isEqualTo(cure);
+    assertThat(won.get("remark").asString())
+        .isEqualTo("The shortest win has %s moves before the end.", moves.split(";", -1).length);
     assertEndingFits(puzzle, won);
     String shorter = moves.substring(0, moves.lastIndexOf(';'));
     assertThat(results(game.play(shorter + "; end", "&puzzle=" + puzzle)))
@@ -53,8 +55,13 @@ class PuzzlesTest {
   }
 
   @Test
-  void the_puzzle_that_cannot_be_won_says_so_after_the_first_try() throws Exception {
-    assertThat(game.play("end", "&puzzle=4").get("isFinished").asBoolean()).isFalse();
+  void the_puzzle_that_cannot_be_won_says_so_after_the_first_attack() throws Exception {
+    for (String idle : List.of("end", "give n0; end", "cut n0-n1; wait; end")) {
+      JsonNode early = game.play(idle, "&puzzle=4");
+      assertThat(early.get("isFinished").asBoolean()).isFalse();
+      assertThat(early.get("remark").asString()).startsWith("You have not attacked yet");
+    }
+    assertEndingFits(4, game.play("give n0; wait; end", "&puzzle=4"));
     JsonNode tried = game.play("give n0; drop n0-n1; cut n0-n2; wait; end", "&puzzle=4");
     assertThat(results(tried)).containsExactly("NOT_WON");
     assertEndingFits(4, tried);
@@ -87,8 +94,8 @@ class PuzzlesTest {
     assertThat(data.at("/games/0/sources/0/text").asString())
         .containsOnlyOnce(ending.code())
         .contains(Puzzle.ALL.get(number - 1).methods());
-    assertThat(data.at("/games/0/position/rows").valueStream().map(PuzzlesTest::text))
-        .anyMatch(Pattern.compile(ending.event()).asPredicate());
+    assertThat(data.at("/games/0/position/rows").findValues("marks").toString())
+        .containsAnyOf(ending.marks().stream().map(Enum::name).toArray(String[]::new));
     try (Stream<Path> pages = Files.list(Programs.HOME.resolve("docs"))) {
       String prefix = "%02d-".formatted(ending.chapter());
       Path chapter =
@@ -98,14 +105,6 @@ class PuzzlesTest {
               .orElseThrow();
       assertThat(Files.readString(chapter)).contains("\n## " + ending.section() + "\n");
     }
-  }
-
-  private static String text(JsonNode row) {
-    return row.get("title").asString()
-        + row.get("details")
-            .valueStream()
-            .map(it -> " " + it.get("text").asString())
-            .collect(Collectors.joining());
   }
 
   private static Stream<String> results(JsonNode data) {

@@ -164,7 +164,8 @@ final class LearnCommand implements Callable<Integer> {
         return once();
       }
       BlockingQueue<Character> pressed = new LinkedBlockingQueue<>();
-      Loop loop = new Loop(climb(), pressed); // a wrong argument is named before STDIN is read
+      PrintedClimb climb = climb(); // a wrong argument is named before STDIN is read
+      Loop loop = new Loop(climb, pressed);
       try (Keys keys = Keys.open(System.in, pressed::add)) {
         Loop.End end = loop.run(keys.immediate());
         while (end == Loop.End.NEXT || end == Loop.End.SKIP) {
@@ -175,7 +176,10 @@ final class LearnCommand implements Callable<Integer> {
             open = false; // its page is open already
             loop.optional().ifPresent(skip::add);
           }
-          loop = new Loop(climb(), pressed);
+          PrintedClimb next = climb();
+          climb.handOver(next);
+          climb = next;
+          loop = new Loop(climb, pressed);
           leftBehind.ifPresent(loop::tell);
           end = loop.run(keys.immediate());
         }

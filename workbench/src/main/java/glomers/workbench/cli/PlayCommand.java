@@ -24,7 +24,7 @@ import picocli.CommandLine.ParentCommand;
     name = "play",
     description = {
       "Lets you be the network, and try to break a program.",
-      "It serves a page for your browser until you press Ctrl-C. Without PROGRAM, the page has seven puzzles.",
+      "It serves a page for your browser until you press Ctrl-C. Without PROGRAM, the page has eight puzzles.",
       "If it prints a game, the exit status is 1 if you have won, 2 if the game can't be judged, and otherwise 0."
     },
     customSynopsis = "glomers play [PROGRAM] [flags] [-- node args]",

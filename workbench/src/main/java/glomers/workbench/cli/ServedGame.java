@@ -28,11 +28,10 @@ record ServedGame(Optional<Opponent> own, Optional<Integer> puzzle, List<Move> m
     CountDownLatch stopped = new CountDownLatch(1);
     StopSignal.Running running = stop.running(stopped::countDown);
     try (PlayServer server = PlayServer.start(own)) {
-      String address = server.address() + query();
       out.accept("Open this address in your browser. To stop the game, press Ctrl-C here.");
-      out.accept(address);
+      out.accept(server.address() + query());
       if (opensPage) {
-        WebBrowser.open(address);
+        WebBrowser.open(server.invitation(query()));
       }
       stopped.await();
     } catch (IOException e) {

@@ -21,6 +21,7 @@ public final class GameText {
     say("Puzzle %s: %s (%s)".formatted(number, puzzle.title(), puzzle.program()));
     say("Goal: " + puzzle.goal() + "\n");
     Position position = print(Opponent.ours().get(puzzle.program()), puzzle.rules(), moves);
+    puzzle.remark(position).ifPresent(GameText::say);
     Puzzle.Ending ending = puzzle.ending();
     if (puzzle.isFinishedBy(position)) {
       say("\n" + ending.lesson() + ". " + ending.cause() + "\n\n" + ending.remedy());
@@ -33,15 +34,17 @@ public final class GameText {
 
   /** Prints a free game, and returns the exit status. */
   public static int print(Opponent opponent, List<Move> moves) throws UserException {
-    return status(print(opponent, opponent.rules, moves));
+    Position position = print(opponent, opponent.rules, moves);
+    opponent.advice(position).ifPresent(System.out::println);
+    return status(position);
   }
 
   private static Position print(Opponent opponent, Rules rules, List<Move> moves)
       throws UserException {
-    Position position = opponent.play(rules, moves);
+    Position position = opponent.play(opponent.latest(), rules, moves);
     opponent.requireNotRefused(position);
     printRows(position);
-    position.exceptions().forEach(GameText::say);
+    position.exceptions().forEach(exception -> say(exception + "\n"));
     position
         .verdict()
         .ifPresentOrElse(

@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A program to play against, which is loaded again whenever its source changes. Not thread-safe.
- */
+/** A program to play against, which is loaded again whenever its source changes. Thread-safe. */
 public final class Opponent {
 
   /** A game in which a program has the chance to call a service. */
@@ -35,10 +33,16 @@ public final class Opponent {
   final Rules rules; // of a free game against it
   private final NamedProgram program;
   private final List<String> args;
-  private SystemUnderTest system; // null until a version has been loaded
-  private List<SourceFile> sources = List.of(); // of that version
-  private List<SourceFile> tried = List.of(); // the latest version, even if it can't be loaded
-  private Optional<String> problem = Optional.empty(); // why that version can't be loaded
+  private Version version; // null until one has been loaded; guarded by this
+  private List<SourceFile> tried = List.of(); // the latest source, even if it can't be loaded
+
+  /**
+   * A loaded version of the program.
+   *
+   * @param sources its files, without a part's launcher
+   * @param problem why the saved version can't be loaded, so that this older one is played
+   */
+  record Version(SystemUnderTest system, List<SourceFile> sources, Optional<String> problem) {}
 
   private Opponent(String name, String idea, NamedProgram program, List<String> args, Rules rules) {
     this.name = name;
@@ -81,7 +85,7 @@ public final class Opponent {
             : new JavaProject(program.path()).name();
     Opponent opponent = new Opponent(name, "", program, args, rules);
     try {
-      opponent.requireNotRefused(opponent.play(rules, TRIAL));
+      opponent.requireNotRefused(opponent.play(opponent.latest(), rules, TRIAL));
     } catch (NotSimulatedException e) {
       throw refusal(e.getMessage());
     }
@@ -101,36 +105,50 @@ public final class Opponent {
         reason + "\nThe puzzles need no program of your own: " + command);
   }
 
+  /** Plays a game. Other games don't wait for it. */
+  Position play(Version played, Rules rules, List<Move> moves) {
+    Position position =
+        Game.play(Programs.inProcess(played.system), played.system.args(), rules, moves);
+    boolean usesDisk =
+        position.rows().stream()
+            .flatMap(row -> row.details().stream())
+            .anyMatch(detail -> detail.kind() == Position.Detail.Kind.DISK);
+    boolean isFor3c = challenge().solved() == Challenge.C3C && !usesDisk;
+    return isFor3c && position.hasResult(Position.Result.WON) && position.has(Position.Mark.CRASH)
+        ? position.withCaveat(
+            "Challenge 3c has no crashes, so a program for 3c need not survive one.")
+        : position;
+  }
+
+  private Challenge challenge() {
+    return program.challenge().flatMap(Challenge::of).orElse(Challenge.DEFAULT);
+  }
+
   /**
-   * Plays against the latest version that can be loaded.
+   * Returns the saved version. If that can't be loaded, an older version stays.
    *
    * @throws UserException if no version could be loaded so far
    */
-  Position play(Rules rules, List<Move> moves) throws UserException {
-    loadLatest();
-    return Game.play(Programs.inProcess(system), system.args(), rules, moves);
-  }
-
-  /** Loads the saved version. If that fails, an older version stays, if there is one. */
-  private void loadLatest() throws UserException {
+  synchronized Version latest() throws UserException {
     try {
       reload();
     } catch (UserException e) {
-      if (system == null) {
+      if (version == null) {
         throw e;
       }
-      problem = Optional.of(e.getMessage());
+      version = new Version(version.system, version.sources, Optional.of(e.getMessage()));
     }
+    return version;
   }
 
   /** Returns the search for a win against the latest version that can be loaded. */
   Exploration exploration() throws UserException {
-    loadLatest();
+    SystemUnderTest system = latest().system;
     return Exploration.of(Programs.inProcess(system))
         .args(system.args())
         .nodes(rules.nodes())
         .topology(rules.topology())
-        .crashes(program.challenge().equals(Optional.of(Challenge.CRASH.id())));
+        .crashes(challenge() == Challenge.CRASH);
   }
 
   private void reload() throws UserException {
@@ -143,10 +161,13 @@ public final class Opponent {
           ? refusal(e.getMessage() + ". The game can run only Java programs.")
           : UserException.badArgument(e.getMessage());
     }
-    if (system == null || !tried.equals(before)) {
-      system = program.load(args, NamedProgram.Use.SIMULATION);
-      sources = tried;
-      problem = Optional.empty();
+    if (version == null || !tried.equals(before)) {
+      SystemUnderTest system = program.load(args, NamedProgram.Use.SIMULATION);
+      List<SourceFile> sources =
+          tried.stream()
+              .filter(file -> !(system.isPart() && file.path().endsWith("Main.java")))
+              .toList();
+      version = new Version(system, sources, Optional.empty());
     }
   }
 
@@ -155,15 +176,18 @@ public final class Opponent {
     return program instanceof NamedProgram.Ours;
   }
 
-  /** Returns why the last game was played against an older version than the saved one. */
-  Optional<String> problem() {
-    return problem;
+  /** Returns the command line that runs a command of the workbench with this program. */
+  String command(String name) {
+    return RepeatCommand.of(List.of(name, program.name()), args);
   }
 
-  /** Returns the source of the version that was played, without a part's launcher. */
-  List<SourceFile> sources() {
-    return sources.stream()
-        .filter(file -> !(system.isPart() && file.path().endsWith("Main.java")))
-        .toList();
+  /** Says how to find the mistake that a won game has shown in the player's own program. */
+  Optional<String> advice(Position position) {
+    boolean isHelpful =
+        !isSolution()
+            && position.hasResult(Position.Result.WON)
+            && (challenge().isOwn() || !position.has(Position.Mark.CRASH));
+    return Optional.of("To look for the line with the mistake, run `" + command("learn") + "`.")
+        .filter(any -> isHelpful);
   }
 }

@@ -34,7 +34,7 @@ final class PageData {
    * @param query the address's parameters: {@code puzzle}, {@code moves} and {@code against}
    * @throws UserException if one of our programs is missing or broken
    */
-  synchronized Map<String, Object> of(Map<String, String> query) throws UserException {
+  Map<String, Object> of(Map<String, String> query) throws UserException {
     List<String> errors = new ArrayList<>();
     int number = puzzleNumber(query.get("puzzle"), errors);
     Optional<Puzzle> puzzle =
@@ -45,23 +45,30 @@ final class PageData {
     }
     Opponent first = puzzle.map(it -> ours.get(it.program())).or(() -> own).orElseThrow();
     Rules rules = puzzle.map(Puzzle::rules).orElse(first.rules);
-    Position position = first.play(rules, moves);
+    Opponent.Version version = first.latest();
+    Position position = first.play(version, rules, moves);
     boolean isFinished = puzzle.filter(it -> it.isFinishedBy(position)).isPresent();
-    List<Object> games = new ArrayList<>(List.of(game(first, position)));
+    List<Object> games = new ArrayList<>(List.of(game(first, version, position)));
     String against = query.getOrDefault("against", isFinished ? puzzle.get().cure() : "");
     if (ours.containsKey(against) && position.verdict().isPresent()) {
-      games.add(game(ours.get(against), ours.get(against).play(rules, moves)));
+      Opponent second = ours.get(against);
+      Opponent.Version latest = second.latest();
+      games.add(game(second, latest, second.play(latest, rules, moves)));
     } else if (!against.isEmpty() && !ours.containsKey(against)) {
       errors.add("'" + against + "' is not one of the programs that this page offers.");
     }
 
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("launcher", RepeatCommand.launcher());
+    List<String> byNumber = List.of("play", "--puzzle", Integer.toString(number));
+    data.put(
+        "command", number == 0 ? first.command("play") : RepeatCommand.of(byNumber, List.of()));
     data.put("own", own.map(it -> it.name).orElse(""));
     data.put("titles", Puzzle.ALL.stream().map(Puzzle::title).toList());
     data.put("number", number);
     data.put("puzzle", puzzle);
     data.put("isFinished", isFinished);
+    data.put("remark", number == 0 ? first.advice(position) : puzzle.get().remark(position));
     data.put("rules", rules);
     data.put("moves", moves.stream().map(Move::toString).toList());
     data.put("errors", errors.stream().distinct().toList());
@@ -74,13 +81,10 @@ final class PageData {
     return data;
   }
 
-  /** Looks for a win in the free game, without keeping other requests waiting. */
+  /** Looks for a win in the free game. */
   Map<String, Object> search() throws UserException {
-    Exploration exploration;
-    synchronized (this) {
-      exploration =
-          own.orElseThrow(() -> new UserException("There is no free game.")).exploration();
-    }
+    Exploration exploration =
+        own.orElseThrow(() -> new UserException("There is no free game.")).exploration();
     ExplorationResult explored = exploration.run();
     Map<String, Object> data = ExplorationText.json(exploration, explored);
     data.put("coverage", ExplorationText.coverage(explored).stream().map(Row::text).toList());
@@ -108,14 +112,15 @@ final class PageData {
     return own.isPresent() ? 0 : 1;
   }
 
-  private static Map<String, Object> game(Opponent opponent, Position position) {
+  private static Map<String, Object> game(
+      Opponent opponent, Opponent.Version version, Position position) {
     Map<String, Object> game = new LinkedHashMap<>();
     game.put("name", opponent.name);
     game.put("isSolution", opponent.isSolution());
-    game.put("problem", opponent.problem());
+    game.put("problem", version.problem());
     game.put(
         "sources",
-        opponent.sources().stream()
+        version.sources().stream()
             .map(it -> Map.of("file", it.path().getFileName().toString(), "text", it.text()))
             .toList());
     game.put("headline", position.verdict().map(it -> it.result().headline));

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
@@ -39,7 +40,7 @@ public final class PlayServer implements AutoCloseable {
   private static final Map<String, String> HEADERS =
       Map.of(
           "Content-Security-Policy",
-          "default-src 'self'; img-src data:; frame-ancestors 'none'",
+          "default-src 'self'; img-src data:",
           "X-Content-Type-Options",
           "nosniff",
           "Referrer-Policy",
@@ -54,7 +55,8 @@ public final class PlayServer implements AutoCloseable {
   // With the default of one thread, a connection that stalls would block all others.
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final PageData data;
-  private final String root;
+  private final String root = secretPath();
+  private final Map<String, String> invitations = new ConcurrentHashMap<>(); // from path to target
 
   private record Response(int status, String type, String body) {
     static Response error(int status, String text) {
@@ -69,9 +71,12 @@ public final class PlayServer implements AutoCloseable {
   private PlayServer(HttpServer server, PageData data) {
     this.server = server;
     this.data = data;
+  }
+
+  private static String secretPath() {
     byte[] secret = new byte[16];
     new SecureRandom().nextBytes(secret);
-    root = "/" + HexFormat.of().formatHex(secret) + "/";
+    return "/" + HexFormat.of().formatHex(secret) + "/";
   }
 
   /** Starts to serve the puzzles on a free port, and a free game if there is an opponent. */
@@ -88,7 +93,23 @@ public final class PlayServer implements AutoCloseable {
 
   /** Returns the address of the page, which contains the secret. */
   public String address() {
-    return "http://127.0.0.1:" + server.getAddress().getPort() + root;
+    return origin() + root;
+  }
+
+  /**
+   * Returns an address that leads to the page only once. It is for a browser's command line, which
+   * other users of the machine can read.
+   *
+   * @param query the query of the page's address, with its question mark; or empty
+   */
+  public String invitation(String query) {
+    String path = secretPath();
+    invitations.put(path, root + query);
+    return origin() + path;
+  }
+
+  private String origin() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -107,9 +128,12 @@ public final class PlayServer implements AutoCloseable {
     List<String> hosts = exchange.getRequestHeaders().getOrDefault("Host", List.of());
     String path = exchange.getRequestURI().getRawPath();
     String start = path.substring(0, Math.min(path.length(), root.length()));
-    if (hosts.size() != 1
-        || !LOOPBACK.matcher(hosts.get(0)).matches()
-        || !MessageDigest.isEqual(start.getBytes(UTF_8), root.getBytes(UTF_8))) {
+    boolean isLocal = hosts.size() == 1 && LOOPBACK.matcher(hosts.get(0)).matches();
+    String target = isLocal ? invitations.remove(path) : null;
+    if (target != null) {
+      exchange.getResponseHeaders().set("Location", target);
+      return new Response(303, "text/plain", "The game is at another address.\n");
+    } else if (!isLocal || !MessageDigest.isEqual(start.getBytes(UTF_8), root.getBytes(UTF_8))) {
       return Response.error(
           403,
           "Open the whole address that the command play has printed. It changes with each start.");

@@ -3,6 +3,7 @@ package glomers.workbench.play;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Rules;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -12,6 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param program the name of the {@link Opponent}
  * @param story what the program does, and what is at stake
  * @param methods a piece of the first line of each method that the page shows unfolded
+ * @param shortest how many moves the shortest win has before {@code end}; 0 if nobody can win
  * @param cure the name of the opponent that survives the attack; empty if nobody can win
  */
 public record Puzzle(
@@ -23,6 +25,7 @@ public record Puzzle(
     String hint,
     List<String> methods,
     Ending ending,
+    int shortest,
     String cure) {
   /** The puzzles in order; the first has the number 1. */
   public static final List<Puzzle> ALL = read("puzzles.json", Puzzle[].class);
@@ -43,7 +46,7 @@ public record Puzzle(
    *
    * @param lesson the idea, as a heading
    * @param code a piece of the source line that the cause is about
-   * @param event a regular expression for the text of the events that the cause is about
+   * @param marks those of the events that the cause is about
    * @param remedy how the cure works
    * @param section the heading in the chapter that explains the idea
    * @param next the question that leads on
@@ -52,7 +55,7 @@ public record Puzzle(
       String lesson,
       String cause,
       String code,
-      String event,
+      List<Position.Mark> marks,
       String remedy,
       int chapter,
       String section,
@@ -62,10 +65,30 @@ public record Puzzle(
     return List.of(JsonMapper.shared().readValue(Puzzle.class.getResourceAsStream(name), type));
   }
 
-  /** Whether the player has earned the ending: by a win, or by a try if nobody can win. */
+  /** Whether the player has earned the ending: by a win, or by an attack if nobody can win. */
   boolean isFinishedBy(Position position) {
     return cure.isEmpty()
-        ? position.hasResult(Position.Result.NOT_WON) && !position.values().isEmpty()
+        ? position.hasResult(Position.Result.NOT_WON) && isAttack(position)
         : position.hasResult(Position.Result.WON);
+  }
+
+  /** Whether the player has lost a message, or has held one back until a timer fired. */
+  private static boolean isAttack(Position position) {
+    return position.has(Position.Mark.LOSS)
+        || position.rows().stream()
+            .map(Position.Row::kind)
+            .takeWhile(kind -> kind != Position.Row.Kind.END)
+            .anyMatch(Position.Row.Kind.TIMER::equals);
+  }
+
+  /** Returns what the puzzle adds to the judge's verdict; empty if nothing. */
+  Optional<String> remark(Position position) {
+    if (cure.isEmpty()) {
+      return Optional.of(
+              "You have not attacked yet: make the network lose a message, or delay one.")
+          .filter(any -> position.hasResult(Position.Result.NOT_WON) && !isAttack(position));
+    }
+    return Optional.of("The shortest win has " + shortest + " moves before the end.")
+        .filter(any -> isFinishedBy(position));
   }
 }

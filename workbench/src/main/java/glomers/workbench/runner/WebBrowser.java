@@ -3,12 +3,14 @@ package glomers.workbench.runner;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Opens a file in the user's browser, with the command that the system has for it. */
 public final class WebBrowser {
-  /** The name of an environment variable with another command. */
+  /** The name of an environment variable with other commands to try, separated by colons. */
   public static final String VARIABLE = "BROWSER";
 
   /** How long to wait for a failure. A browser that works may run for hours. */
@@ -16,6 +18,13 @@ public final class WebBrowser {
 
   /** The shell's exit status for a command that it can't find. */
   private static final int NOT_FOUND = 127;
+
+  /**
+   * Runs a script out of the reach of Ctrl-C, which the terminal sends to our whole process group.
+   * macOS has no setsid, but there the system starts the browser.
+   */
+  private static final String DETACHED =
+      "trap '' INT; exec $(command -v setsid >/dev/null && echo setsid) /bin/sh -c \"$@\"";
 
   private WebBrowser() {}
 
@@ -26,25 +35,30 @@ public final class WebBrowser {
 
   /** Opens a page by its path or its URL, or says on STDERR why it can't. */
   public static void open(String page) {
-    String command = command();
-    int status = run(command, page);
-    if (status != 0) {
-      String problem =
+    String problem = "";
+    for (String command : commands()) {
+      int status = run(command, page);
+      if (status == 0) {
+        return;
+      }
+      problem =
           status == NOT_FOUND
-              ? "can't run '%s' to open the page"
-              : "'%s' exited with status " + status;
-      String advice = ". Open %s yourself, or set $%s to a browser.".formatted(page, VARIABLE);
-      System.err.println("glomers: " + problem.formatted(command) + advice);
+              ? "can't run '" + command + "' to open the page"
+              : "'" + command + "' exited with status " + status;
     }
+    String advice = ". Open %s yourself, or set $%s to a browser.".formatted(page, VARIABLE);
+    System.err.println("glomers: " + problem + advice);
   }
 
   /** Returns the command's exit status, or 0 if it is still running. */
   private static int run(String command, String page) {
     // The shell splits a command into arguments, which would break a path with spaces.
-    String script = new File(command).isFile() ? "\"$0\" \"$1\"" : command + " \"$1\"";
+    String line = new File(command).isFile() ? "\"$0\"" : command;
+    String script =
+        line.contains("%s") ? line.replaceAll("'%s'|\"%s\"|%s", "\"\\$1\"") : line + " \"$1\"";
     try {
       Process browser =
-          new ProcessBuilder("/bin/sh", "-c", script, command, page)
+          new ProcessBuilder("/bin/sh", "-c", DETACHED, "sh", script, command, page)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
@@ -57,12 +71,13 @@ public final class WebBrowser {
     }
   }
 
-  private static String command() {
-    String named = System.getenv(VARIABLE);
-    if (named != null && !named.isBlank()) {
-      return named.strip();
-    }
+  private static List<String> commands() {
+    List<String> named =
+        Stream.of(System.getenv().getOrDefault(VARIABLE, "").split(":", -1))
+            .map(String::strip)
+            .filter(command -> !command.isEmpty())
+            .toList();
     boolean mac = System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("mac");
-    return mac ? "open" : "xdg-open";
+    return named.isEmpty() ? List.of(mac ? "open" : "xdg-open") : named;
   }
 }

@@ -3,10 +3,13 @@
 import { h } from "./dom.js";
 import { lineLink } from "./listing.js";
 
-/** @import { Data, Go, NodeState, Position, Value } from "./types.js" */
+/** @import { Data, Go, InFlight, NodeState, Position, Value } from "./types.js" */
 
-const MAX_LISTED = 60;
 const LINKS = ["n0-n1", "n0-n2", "n1-n2"];
+/** A field with more characters gets a box that scrolls. */
+const LONG_FIELD = 150;
+/** How many of the oldest messages are listed, and how many of the newest. */
+let listed = 30;
 
 /**
  * A button that adds a move. An impossible one can still have the focus, so that the keyboard does not lose its place.
@@ -26,13 +29,20 @@ export function nodes(/** @type {Position} */ position) {
       "div",
       { class: "node-card" },
       h("h3", {}, node.name, " ", holdings(node, position.values)),
-      node.fields.map(({ name, text, before }) => {
-        const isChanged = position.verdict === null && text !== before;
-        return h("p", { class: isChanged ? "field changed" : "field" }, `${name} = ${text}`, isChanged ? h("small", {}, `was ${before}`) : null);
+      node.fields.map(({ name, text, change }) => {
+        const isChanged = position.verdict === null && change !== "";
+        const value = h("span", text.length > LONG_FIELD ? { class: "long", tabindex: 0 } : {}, `${name} = ${text}`);
+        return h("p", { class: isChanged ? "field changed" : "field" }, value, isChanged ? h("small", {}, change) : null);
       }),
     ),
   );
   return h("div", { class: "node-cards" }, cards);
+}
+
+/** What the nodes hold, in one line that stays in view on a narrow screen. It only repeats the nodes' cards. */
+export function summary(/** @type {Position} */ position) {
+  const held = position.nodes.map(({ name, read }) => h("span", {}, h("strong", {}, name), " ", read === null ? "?" : `[${read.slice(0, 10).join(", ")}${read.length > 10 ? ", …" : ""}]`));
+  return h("p", { class: "summary", "aria-hidden": "true" }, held, h("span", {}, `${position.flight.length} in flight`));
 }
 
 /** @type {(node: NodeState, values: Value[]) => HTMLElement[]} */
@@ -48,8 +58,13 @@ function holdings({ read }, values) {
   });
 }
 
+/** What the program has thrown. */
+export function exceptions(/** @type {Position} */ position) {
+  return position.exceptions.map((text) => h("p", { class: "problem" }, text));
+}
+
 /** Says what the player might do next. */
-function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, rows }) {
+function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, rows, hasTimer }) {
   const last = rows.findLast((row) => row.move !== "");
   if (last?.kind === "SKIPPED") {
     return `${last.move}: ${last.title}.`;
@@ -57,6 +72,8 @@ function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, 
     return "Your move. Start by giving 101 to one of the nodes.";
   } else if (all.some(({ read }) => read !== null && new Set(read).size < read.length)) {
     return "A node has a duplicate. End the game to see the verdict.";
+  } else if (messages.length === 0 && hasTimer) {
+    return "Nothing is in flight, but a timer is set. Wait to see whether it sends anything.";
   }
   return `${messages.length > 0 ? "The messages below wait for you." : "Nothing is in flight."} When your trap is set, end the game.`;
 }
@@ -75,7 +92,7 @@ export function controls(data, go) {
   const links = LINKS.filter((link) => position.nodes.some(({ name }) => link.endsWith(name))).map((link) => `${position.possible.includes(`heal ${link}`) ? "heal" : "cut"} ${link}`);
   const left = values - position.values.length;
   /** @type {(id: string, text: string, moves: string[]) => HTMLElement} */
-  const back = (id, text, moves) => h("button", { id, "aria-disabled": data.moves.length === 0 && "true", click: () => data.moves.length > 0 && go({ moves }) }, text);
+  const back = (id, text, moves) => h("button", { id, "aria-disabled": data.moves.length === 0 && "true", click: () => data.moves.length > 0 && go({ moves, replaces: id === "undo" }) }, text);
   return h(
     "div",
     {},
@@ -89,8 +106,8 @@ export function controls(data, go) {
       row(["wait", "wait long"], "Time passes until a timer sends something, or for two whole minutes. Messages in flight stay."),
       row(["end"], "All links heal, and all messages arrive. The program gets two minutes to recover, and then you see who has won."),
     ),
+    exceptions(position),
     flight(data, go),
-    position.exceptions.map((text) => h("p", { class: "problem" }, text)),
   );
 }
 
@@ -98,19 +115,26 @@ export function controls(data, go) {
 function flight(data, go) {
   const { flight: messages, possible } = data.games[0].position;
   const moves = ["deliver", ...data.rules.attacks.filter((move) => move === "drop")];
-  const items = messages.slice(0, MAX_LISTED).map(({ name, src, dest, text, line }) =>
+  const item = (/** @type {InFlight} */ { name, src, dest, text, line }) =>
     h(
       "li",
       {},
       h("span", {}, h("strong", {}, `${src} → ${dest}`), ` ${text} `, lineLink(line, 0)),
       h("span", { class: "buttons" }, moves.map((move) => button(data, go, `${move} ${name}`, possible.includes("deliver all")))),
-    ),
-  );
+    );
+  const between = messages.length - 2 * listed;
+  const showMore = () => {
+    listed *= 2;
+    document.getElementById("flight")?.replaceWith(flight(data, go));
+    (document.getElementById("more") ?? document.getElementById("flight"))?.focus();
+  };
+  const more = h("li", {}, `${between} more in between`, h("button", { id: "more", click: showMore }, "Show more"));
+  const items = between > 0 ? [messages.slice(0, listed).map(item), more, messages.slice(-listed).map(item)] : messages.map(item);
   return h(
     "section",
     { id: "flight", tabindex: -1 },
     h("div", { class: "buttons" }, h("h3", {}, `Messages in flight: ${messages.length}`), button(data, go, "deliver all")),
-    h("ul", {}, items, messages.length > MAX_LISTED ? h("li", {}, `and ${messages.length - MAX_LISTED} more`) : null),
+    h("ul", {}, items),
     messages.some(({ name }) => name.includes(".")) ? h("p", { class: "note" }, "A name that ends in .2 means the second oldest message on its link.") : null,
     possible.includes("wait") ? null : h("p", { class: "problem" }, "You have used all the moves of a game. You can still end it, or undo."),
   );

@@ -3,7 +3,7 @@
 import { h } from "./dom.js";
 import { lineLink } from "./listing.js";
 
-/** @import { Arrow, Detail, Position, Row } from "./types.js" */
+/** @import { Arrow, Position, Row } from "./types.js" */
 
 const ON_LANE = ["START", "GIVE", "ARRIVAL", "TIMER", "READ"];
 /** How far along its way a message is drawn if it was lost, or is still in flight. */
@@ -12,22 +12,21 @@ const PART_WAY = 0.72;
 /**
  * @param {Position} position
  * @param {number} game which of the page's games it is
- * @param {string} [cause] a regular expression for the events to highlight; without it, those in which a node gets a value after the end, or reads its disk
+ * @param {string[]} [cause] the marks of the events to highlight; without it, those in which a node gets a value after the end, or at its restart
  */
 export function diagram({ rows, arrows, nodes }, game, cause) {
   const all = nodes.map(({ name }) => name);
   const end = rows.findIndex((row) => row.kind === "END");
   let clock = "";
   const items = rows.map((row, i) => {
-    const text = [row.title, ...row.details.map((detail) => detail.text)].join(" ");
-    const isRescue = end >= 0 && ((i > end && row.gains.length > 0) || (row.kind === "CRASH" && text.includes("from its disk")));
-    const mark = cause === undefined ? isRescue && "rescue" : new RegExp(cause).test(text) && "cause";
+    const isRescue = end >= 0 && row.gains.length > 0 && (i > end || row.kind === "CRASH");
+    const mark = cause === undefined ? isRescue && "rescue" : row.marks.some((each) => cause.includes(each)) && "cause";
     const time = row.seconds === clock || row.seconds === "" ? null : h("span", { class: "clock" }, `${(clock = row.seconds)} s`);
     return h(
       "li",
       { class: `is-${row.kind.toLowerCase()}${end >= 0 && i >= end ? " after-end" : ""} ${mark || ""}` },
       h("p", {}, time, row.move === "" ? null : h("code", {}, row.move), " ", row.title),
-      joined(row.details).map(({ kind, text: words, line }) => h("p", { class: `detail is-${kind.toLowerCase()}` }, `${words} `, lineLink(line, game))),
+      row.details.map(({ kind, text: words, line }) => h("p", { class: `detail is-${kind.toLowerCase()}` }, `${words} `, lineLink(line, game))),
     );
   });
   const lanes = shape("svg", { "aria-hidden": "true" });
@@ -36,18 +35,6 @@ export function diagram({ rows, arrows, nodes }, game, cause) {
   const figure = h("div", { class: "events" }, lanes, list);
   new window.ResizeObserver(() => lanes.replaceChildren(...draw(all, rows, arrows, items, lanes.clientWidth, list.offsetHeight))).observe(list);
   return h("div", { class: "diagram" }, names, figure);
-}
-
-/** Joins the sends that differ only in their receiver. */
-function joined(/** @type {Detail[]} */ details) {
-  /** @type {Detail[]} */
-  const all = [];
-  for (const detail of details) {
-    const last = all.at(-1);
-    const isAlike = detail.kind === "SEND" && last?.line.line === detail.line.line && last.text.slice(0, -2) === detail.text.slice(0, -2);
-    all.push(isAlike ? { ...detail, text: `${all.pop()?.text} and ${detail.text.slice(-2)}` } : detail);
-  }
-  return all;
 }
 
 /** @type {(tag: string, attributes: Record<string, string | number>, text?: string) => SVGElement} */

@@ -1,5 +1,6 @@
 // @ts-check
 // The end of a game: who has won and why, and what to do next.
+import { exceptions } from "./board.js";
 import { h, prose } from "./dom.js";
 import { linesOf } from "./listing.js";
 import { giveUp } from "./search.js";
@@ -12,15 +13,16 @@ import { giveUp } from "./search.js";
  * @type {(data: Data, index: number) => string}
  */
 function reasons({ puzzle, games }, index) {
-  const { verdict, exceptions, rows } = games[index].position;
+  const { verdict, rows } = games[index].position;
   const skipped = rows.filter((row) => row.kind === "SKIPPED").length;
   const remark = skipped === 0 ? [] : `${skipped} of your moves ${skipped === 1 ? "was" : "were"} impossible here, and so skipped.`;
-  return [verdict?.sentences, puzzle === null ? verdict?.caveats : [], exceptions, remark].flat().join(" ");
+  return [verdict?.sentences, puzzle === null ? verdict?.caveats : [], remark].flat().join(" ");
 }
 
 /** @type {(data: Data, index: number) => HTMLElement} */
 export function outcome(data, index) {
-  return h("p", { class: "outcome" }, h("strong", {}, data.games[index].headline), " ", reasons(data, index));
+  const { headline, position } = data.games[index];
+  return h("div", { class: "outcome" }, h("p", {}, h("strong", {}, headline), " ", reasons(data, index)), exceptions(position));
 }
 
 /** @param {Puzzle} puzzle */
@@ -36,7 +38,7 @@ export function ending(data, go) {
   const told = isFinished ? (puzzle?.ending ?? null) : null;
   const headline = told === null ? game.headline : `${verdict?.result === "WON" ? "You win. " : ""}${told.lesson}.`;
   const retry = [
-    h("button", { id: "undo", class: told === null && "primary", click: () => go({ moves: moves.slice(0, -1) }) }, `Undo ${moves.at(-1) ?? ""}`),
+    h("button", { id: "undo", class: told === null && "primary", click: () => go({ moves: moves.slice(0, -1), replaces: true }) }, `Undo ${moves.at(-1) ?? ""}`),
     h("button", { id: "restart", click: () => go({ moves: [] }) }, "Start again"),
   ];
   return h(
@@ -45,6 +47,8 @@ export function ending(data, go) {
     h("p", { class: "note" }, puzzle === null ? `A free game against ${game.name}` : `Puzzle ${number}: ${puzzle.title}`, ". Your moves: ", h("code", {}, moves.join("; "))),
     h("h2", { id: "heading", tabindex: -1 }, headline),
     h("p", { class: "said" }, reasons(data, 0)),
+    exceptions(game.position),
+    data.remark === null ? null : h("p", { id: "remark" }, prose(data.remark)),
     told === null ? advice(data, go) : lesson(data, told, go),
     h("p", { class: "buttons" }, moves.length > 0 ? retry : null),
   );
@@ -53,7 +57,7 @@ export function ending(data, go) {
 /** A button for each program that the same moves can be played against. @type {(data: Data, go: Go) => HTMLElement} */
 export function others(data, go) {
   const buttons = Object.entries(data.others).map(([against, idea]) =>
-    h("button", { id: `against-${against}`, "aria-pressed": String(against === data.games[1]?.name), click: () => go({ against }) }, `${against}, which ${idea}`),
+    h("button", { id: `against-${against}`, "aria-pressed": String(against === data.games[1]?.name), click: () => go({ against, replaces: true }) }, `${against}, which ${idea}`),
   );
   return h("p", { class: "buttons others" }, "Play the same moves against:", buttons);
 }
@@ -77,7 +81,7 @@ function lesson({ launcher, number, titles, puzzle, games: [game] }, told, go) {
   const next =
     number < titles.length
       ? h("button", { id: "next", class: "primary", click: () => go({ puzzle: number + 1, moves: [] }) }, `Next puzzle: ${titles[number]}`)
-      : h("p", {}, prose(`Once you have solved chapter 5, run \`${launcher} play my-3c\`. Or try every weapon on the last cure: \`${launcher} play crash-disk\``));
+      : h("p", {}, prose(`Once you have solved chapter 5, run \`${launcher} play my-3c\`. Or try every weapon on our solution with a disk: \`${launcher} play crash-disk\``));
   const hasCure = puzzle?.cure !== "";
   return h(
     "div",

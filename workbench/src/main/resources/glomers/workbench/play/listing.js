@@ -37,11 +37,14 @@ export function lineLink(line, game) {
  * @param {string} [marked] a piece of the line to highlight
  */
 export function listing({ sources, position }, index, methods, marked) {
+  /** @type {Map<string, Set<string>>} the links with a message in flight, by the line that sent it */
+  const links = new Map();
+  position.flight.forEach(({ line, src, dest }) => links.set(idOf(line, index), (links.get(idOf(line, index)) ?? new Set()).add(`${src} → ${dest}`)));
   return sources.map(({ file, text }) => {
     const lines = linesOf(text);
     let isInMethod = false;
     const rows = lines.slice(lines.findIndex(({ code }) => !HEADER.test(code))).map(({ code, line }) => {
-      const sent = new Set(position.flight.filter((each) => each.line.file === file && each.line.line === line).map(({ src, dest }) => `${src} → ${dest}`));
+      const sent = links.get(idOf({ file, line }, index)) ?? new Set();
       const begins = methods?.some((method) => code.includes(method));
       const isShown = methods === undefined || begins || isInMethod;
       isInMethod = isShown && code !== "  }";

@@ -1,13 +1,14 @@
 // @ts-check
-// The page of the game. Its address holds the moves, so Back is undo, and a reload plays them against the program as it is saved.
-import { controls, nodes } from "./board.js";
+// The page of the game.
+import { follow, go } from "./address.js";
+import { controls, nodes, summary } from "./board.js";
 import { diagram } from "./diagram.js";
 import { h, prose } from "./dom.js";
 import { ending, hint, others, outcome } from "./ending.js";
 import { listing } from "./listing.js";
 import { giveUp } from "./search.js";
 
-/** @import { Change, Data, Game } from "./types.js" */
+/** @import { Data } from "./types.js" */
 
 const FREE_STORY =
   "You decide what happens to each message between these nodes, and when time passes. " +
@@ -16,43 +17,30 @@ const FREE_GOAL = 'Make a node lack a value for which a client has heard "ok", l
 
 const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const root = byId("game");
+/** The buttons that players click many times in a row. */
+const REPEATABLE = ["move-wait", "undo"];
 /** The puzzles that were finished in this tab. */
-const finished = new Set(JSON.parse(window.sessionStorage.getItem("finished") ?? "[]"));
+const finished = new Set(withStorage((storage) => JSON.parse(storage.getItem("finished") ?? "[]")));
 /** @type {Data} */
 let shown;
-let isBusy = false;
+let clicked = "";
 
-/** @param {Change} change */
-async function go({ puzzle = shown.number, moves = shown.moves, against }) {
-  const query = new window.URLSearchParams({
-    ...(puzzle > 0 && { puzzle: String(puzzle) }),
-    ...(moves.length > 0 && { moves: moves.join(";") }),
-    ...(against && { against }),
-  });
-  // A second click would refer to a position that is about to be replaced.
-  if (!isBusy) {
-    await load(`?${query}`, () => window.history.pushState(null, "", `?${query}`));
+/** If cookies are blocked, the storage throws, and the ticks last only until a reload. */
+function withStorage(/** @type {(storage: Storage) => number[] | void} */ use) {
+  try {
+    return use(window.sessionStorage) ?? [];
+  } catch {
+    return [];
   }
 }
 
-/** Shows the game of an address. If that fails, the game before stays. */
-async function load(/** @type {string} */ query, remember = () => {}) {
-  isBusy = true;
-  document.documentElement.dataset.ready = "false";
-  try {
-    const response = await window.fetch(`game${query}`);
-    if (response.ok) {
-      const data = await response.json();
-      remember();
-      show(data);
-    } else {
-      fail(await response.text());
-    }
-  } catch {
-    fail("The game's server does not answer. Start the command play again, and open the address that it prints.");
-  } finally {
-    isBusy = false;
-    document.documentElement.dataset.ready = "true";
+/** Ignores the second half of a double click, which may hit another button that has moved under the mouse. */
+function filterClick(/** @type {MouseEvent} */ event) {
+  const id = /** @type {Element} */ (event.target).closest("button")?.id ?? "";
+  if (event.detail <= 1) {
+    clicked = id;
+  } else if (id !== clicked || !REPEATABLE.includes(id)) {
+    event.stopPropagation();
   }
 }
 
@@ -76,7 +64,8 @@ function show(/** @type {Data} */ data) {
   const folds = [...root.querySelectorAll("details[open]")].map((fold) => fold.id);
   shown = data;
   if (data.isFinished) {
-    window.sessionStorage.setItem("finished", JSON.stringify([...finished.add(data.number)]));
+    finished.add(data.number);
+    withStorage((storage) => storage.setItem("finished", JSON.stringify([...finished])));
   }
   complain([...data.errors, ...(problem === null ? [] : [`${problem}\n\nThe game goes on with the last version that worked.`])]);
   // A page that got shorter would pull the scroll position up.
@@ -114,7 +103,7 @@ function playing(data) {
   );
   const history = h("div", { class: "follows", tabindex: 0, role: "region", "aria-label": "What has happened" }, diagram(game.position, 0));
   const world = h("section", { class: "world" }, h("h2", {}, "The nodes"), nodes(game.position), history);
-  return [h("div", { class: "columns playing" }, h("div", { class: "moves" }, task, controls(data, go), puzzle === null ? giveUp(go) : null), world, code(data))];
+  return [summary(game.position), h("div", { class: "columns playing" }, h("div", { class: "moves" }, task, controls(data, go), puzzle === null ? giveUp(go) : null), world, code(data))];
 }
 
 /** @param {Data} data */
@@ -123,7 +112,7 @@ function ended(data) {
   /** @type {(index: number, title: string) => HTMLElement} */
   const side = (index, title) => {
     const { position } = data.games[index];
-    const cause = index === 0 && isFinished ? puzzle?.ending.event : undefined;
+    const cause = index === 0 && isFinished ? puzzle?.ending.marks : undefined;
     return h("section", { id: index === 0 ? "own" : "other", class: "side" }, h("h2", {}, title), outcome(data, index), nodes(position), diagram(position, index, cause));
   };
   const left = side(0, `Your moves against ${puzzle === null ? first.name : "the puzzle's program"}`);
@@ -131,8 +120,8 @@ function ended(data) {
     return [ending(data, go), others(data, go), h("div", { class: "columns alone" }, left, code(data))];
   }
   const right = side(1, `The same moves against ${isFinished && second.name === puzzle?.cure ? "the cure, " : ""}${second.name}`);
-  const summary = `Show the code of ${second.name}${second.isSolution ? ", which solves a task of the book" : ""}`;
-  const fold = h("details", { id: "other-code" }, h("summary", {}, summary), listing(second, 1));
+  const label = `Show the code of ${second.name}${second.isSolution ? ", which solves a task of the book" : ""}`;
+  const fold = h("details", { id: "other-code" }, h("summary", {}, label), listing(second, 1));
   return [ending(data, go), others(data, go), h("div", { class: "columns" }, left, right, code(data), fold)];
 }
 
@@ -143,6 +132,5 @@ function code({ puzzle, isFinished, games: [game] }) {
   return h("section", { class: "code" }, h("h2", {}, "The program on each node"), lines, whole);
 }
 
-window.history.scrollRestoration = "manual";
-window.addEventListener("popstate", () => load(location.search));
-load(location.search);
+root.addEventListener("click", filterClick, true);
+follow({ show, fail });

@@ -1,6 +1,7 @@
 package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.workbench.runner.WebBrowser;
 import java.io.IOException;
@@ -91,6 +92,24 @@ class ReportFlagsTest {
     assertThat(Files.readString(pipe)).isEqualTo("1\n");
     assertThat(open("'" + browser + "' --new-window").err()).isEmpty();
     assertThat(Files.readString(pipe)).isEqualTo("2\n");
+    assertThat(open("no-such:false:'" + browser + "' -a %s -b:false").err()).isEmpty();
+    assertThat(Files.readString(pipe)).isEqualTo("3\n");
+  }
+
+  @Tag("slow")
+  @Test
+  void the_browser_is_not_stopped_by_ctrl_c() throws Exception {
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    // A browser may handle the signal itself, so it must be outside the terminal's process group.
+    String script =
+        "echo $(ps -o pgid= -p $$ -p " + ProcessHandle.current().pid() + ") > '" + pipe + "'\n";
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", "command -v setsid && command -v ps").start().waitFor() == 0,
+        "no setsid or ps");
+    assertThat(open(CommandLineRun.script(directory.resolve("browser"), script).toString()).err())
+        .isEmpty();
+    assertThat(Files.readString(pipe).strip().split(" ", -1)).hasSize(2).doesNotHaveDuplicates();
   }
 
   private CommandLineRun simulate(String... more) throws Exception {

@@ -28,8 +28,11 @@ class ServedGameTest {
     Path mine = Files.createDirectory(directory.resolve("mine"));
     Files.writeString(mine.resolve("Mine.java"), Source.program("", ""));
     String[] words = (command + ",mine,--node-count,2,--open").split(",", -1);
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    String browser = "echo %s > '" + pipe + "'";
     Process process =
-        CommandLineRun.process(directory, Map.of("BROWSER", "true"), List.of(), words).start();
+        CommandLineRun.process(directory, Map.of("BROWSER", browser), List.of(), words).start();
     try {
       String page =
           process
@@ -39,6 +42,8 @@ class ServedGameTest {
               .findFirst()
               .orElseThrow();
 
+      String secret = URI.create(page).getPath();
+      assertThat(Files.readString(pipe)).startsWith("http://127.0.0.1:").doesNotContain(secret);
       JsonNode data = get(page.replace("/?", "/game?"));
 
       assertThat(data.get("moves").toString()).isEqualTo("[\"give n0\",\"end\"]");

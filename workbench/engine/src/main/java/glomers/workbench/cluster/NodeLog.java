@@ -26,7 +26,7 @@ public interface NodeLog {
   default void sendsUnsynced(String node, long now, Message message, List<String> records) {}
 
   /** The running node sets a timer, which will fire this much later than its program asked. */
-  default void setsTimer(long offsetNanos) {}
+  default void setsTimer(Runnable task, long offsetNanos) {}
 
   /** The operations wait for the timers' offsets, and begin at this time on the loop's clock. */
   default void waitsUntil(long begin) {}

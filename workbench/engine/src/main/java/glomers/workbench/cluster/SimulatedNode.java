@@ -330,7 +330,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
       generation = firing == null ? null : firing.offspring();
       long offset = Math.min((long) (timerPhase * delay.toNanos()), MAX_OFFSET_NANOS);
       largestOffset = Math.max(largestOffset, offset);
-      logFile.setsTimer(offset);
+      logFile.setsTimer(task, offset);
       event = loop.after(Math.min(delay.toNanos(), Long.MAX_VALUE - offset) + offset, this);
     }
 

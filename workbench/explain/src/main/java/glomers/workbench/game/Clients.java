@@ -10,11 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Makes the requests of a game's clients, and keeps what the nodes answer. Not thread-safe. */
 final class Clients {
   /** The values that the player can give, in order. */
   static final List<Long> VALUES = List.of(101L, 102L, 103L, 104L, 105L);
+
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
 
   private final Timeline timeline;
   private final List<Value> values = new ArrayList<>();
@@ -30,6 +35,13 @@ final class Clients {
     Message request = Message.request("c1", node, ++lastId, body);
     waiting.put(lastId, request);
     return Packet.of(request);
+  }
+
+  /** Returns the game's values that a message has among its fields, apart from its ids. */
+  static List<String> valuesIn(Packet packet) {
+    Set<String> numbers = new TreeSet<>();
+    NUMBER.matcher(packet.payload().toString()).results().forEach(it -> numbers.add(it.group()));
+    return VALUES.stream().map(String::valueOf).filter(numbers::contains).toList();
   }
 
   long nextValue() {

@@ -3,6 +3,8 @@ package glomers.workbench.game;
 import glomers.workbench.checker.Verdict;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of an exploration. Immutable.
@@ -42,7 +44,9 @@ public record ExplorationResult(
 
     /** Returns what the judge says. */
     public String problem() {
-      return String.join(" ", position.verdict().orElseThrow().sentences());
+      Position.Verdict verdict = position.verdict().orElseThrow();
+      return Stream.concat(verdict.sentences().stream(), verdict.caveats().stream())
+          .collect(Collectors.joining(" "));
     }
 
     @Override

@@ -3,7 +3,6 @@ package glomers.workbench.game;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.game.Move.Kind;
-import glomers.workbench.game.Position.Field;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.game.Position.Value;
 import glomers.workbench.game.Position.Verdict;
@@ -11,9 +10,7 @@ import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.history.Operation;
 import glomers.workbench.scenario.Scenario;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -35,7 +32,6 @@ public final class Game {
   private final Timeline timeline;
   private final Links links;
   private final List<String> crashes = new ArrayList<>();
-  private final Map<String, Map<String, String>> fieldsBefore = new LinkedHashMap<>(); // by node
   private Optional<Verdict> verdict = Optional.empty();
   private int moves;
   private Position present; // null until the game waits for late answers to its own reads
@@ -61,7 +57,7 @@ public final class Game {
     table.start();
     table.endMove();
     for (int i = 0; i < all.size() && table.halted().isEmpty(); i++) {
-      play(all.get(i));
+      play(all.get(i), i == all.size() - 1);
     }
   }
 
@@ -69,7 +65,15 @@ public final class Game {
   boolean end(int maxTimers) {
     Ending ending = new Ending(table, rules, crashes);
     verdict = Optional.of(ending.play(maxTimers));
+    readIfOverLimit();
     return ending.isShortened();
+  }
+
+  private void readIfOverLimit() {
+    table.readIfOverLimit(
+        halted ->
+            new Judge(rules, table.clients.values(), List.of(), table.clients::read, crashes, "")
+                .decideEarly(halted));
   }
 
   /** Returns how the game has ended; empty if it goes on. */
@@ -107,18 +111,18 @@ public final class Game {
     return present == null ? position() : present;
   }
 
-  private void play(Move move) {
-    timeline.beginMove(move);
+  private void play(Move move, boolean isLatest) {
+    timeline.beginMove(move, isLatest);
     Optional<String> objection = objection(move);
     if (objection.isPresent()) {
       timeline.begin(Row.Kind.SKIPPED, "Skipped, because " + objection.get());
     } else {
-      if (timeline.isExamining()) {
-        rules.nodeIds().forEach(node -> fieldsBefore.put(node, table.nodes.fields(node)));
-      }
+      table.nodes.markFields();
       make(move);
     }
     moves++;
+    table.settle();
+    readIfOverLimit();
     table.endMove();
   }
 
@@ -212,18 +216,12 @@ public final class Game {
         table.clients.values(),
         links.describeFlight(),
         possible().stream().map(Move::toString).toList(),
+        table.hasTimer(),
         table.nodes.exceptions(),
         verdict());
   }
 
   private Position.Node node(String name) {
-    Map<String, String> before = fieldsBefore.getOrDefault(name, Map.of());
-    List<Field> fields = new ArrayList<>();
-    table
-        .nodes
-        .fields(name)
-        .forEach(
-            (field, text) -> fields.add(new Field(field, text, before.getOrDefault(field, text))));
-    return new Position.Node(name, table.clients.read(name), fields);
+    return new Position.Node(name, table.clients.read(name), table.nodes.fields(name));
   }
 }

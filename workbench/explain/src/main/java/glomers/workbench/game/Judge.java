@@ -100,16 +100,27 @@ record Judge(
     return new Verdict(isWon ? Result.WON : Result.NOT_WON, sentences, caveats(outlook));
   }
 
+  /**
+   * Judges a game that a limit has halted. A missing value may only be late, but a read that
+   * repeats or invents a value wins at any time.
+   */
+  Verdict decideEarly(Verdict halted) {
+    List<String> sentences = new ArrayList<>(duplicates());
+    if (rules.goal() == Rules.Goal.BROKEN_PROMISE) {
+      sentences.addAll(invented());
+    }
+    if (sentences.isEmpty() || rules.goal() == Rules.Goal.SURVIVORS_DISAGREE) {
+      return halted;
+    }
+    sentences.add("The nodes were read early, because the game had reached one of its limits.");
+    return new Verdict(Result.WON, sentences, List.of());
+  }
+
   private List<String> caveats(Outlook outlook) {
-    List<String> caveats = new ArrayList<>();
-    if (outlook == Outlook.TIMER_LEFT && isAnythingMissing()) {
-      caveats.add(
-          "The game stops here, and can't rule out that a timer could still deliver what is missing.");
-    }
-    if (!crashes.isEmpty()) {
-      caveats.add("Challenge 3c has no crashes, so a program for 3c need not survive one.");
-    }
-    return caveats;
+    return outlook == Outlook.TIMER_LEFT && isAnythingMissing()
+        ? List.of(
+            "The game stops here, and can't rule out that a timer could still deliver what is missing.")
+        : List.of();
   }
 
   private List<String> missing(Outlook outlook) {

@@ -4,6 +4,7 @@ import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Arrow;
 import glomers.workbench.game.Position.Detail;
 import glomers.workbench.game.Position.InFlight;
+import glomers.workbench.game.Position.Mark;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.game.Timeline.Event;
 import glomers.workbench.message.Packet;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The links between the nodes, which hold each message until the player decides. Not thread-safe.
@@ -28,10 +30,12 @@ final class Links {
   private final Set<Message> flight = new LinkedHashSet<>(); // the oldest first
   private final Set<Message> looped = new LinkedHashSet<>(); // those from a node to itself
   private final Set<Set<String>> cuts = new LinkedHashSet<>();
-  private final List<Message> drawn = new ArrayList<>(); // those that may get an arrow
-  // The description of each request, by its sender and its id, for the description of its reply.
-  private final Map<List<Object>, String> requests = new LinkedHashMap<>();
+  private final Set<Message> drawn = new LinkedHashSet<>(); // those that may get an arrow
+  // Each request, by its sender and its id, for the description of its reply.
+  private final Map<List<Object>, Request> requests = new LinkedHashMap<>();
   private long sent;
+
+  private record Request(String text, List<String> values) {}
 
   /** A message between nodes. */
   static final class Message {
@@ -61,14 +65,22 @@ final class Links {
     boolean isCut = !isLooped && isCut(packet.src(), packet.dest());
     if (timeline.isExamining()) {
       drawn.add(message);
-      packet.msgId().ifPresent(id -> requests.put(List.of(packet.src(), id), content(packet)));
-      String text =
-          (packet.isReply() ? "replies " : "sends ") + content(packet) + " to " + packet.dest();
-      timeline.add(
-          isCut ? Detail.Kind.LOSS : Detail.Kind.SEND,
-          text + (isCut ? ", but the link is cut" : ""),
-          line);
+      String content = content(packet);
+      packet
+          .msgId()
+          .ifPresent(
+              id ->
+                  requests.put(
+                      List.of(packet.src(), id), new Request(content, Clients.valuesIn(packet))));
+      String what = (packet.isReply() ? "replies " : "sends ") + content;
+      if (isCut) {
+        timeline.add(
+            Detail.Kind.LOSS, what + " to " + packet.dest() + ", but the link is cut", line);
+      } else {
+        timeline.addSend(what, packet.dest(), line);
+      }
     }
+    message.sent.undelivered++;
     if (isCut) {
       end(message, true);
     } else {
@@ -87,7 +99,10 @@ final class Links {
       String what = content(packet) + " from " + packet.src() + answered(packet);
       event.title = packet.dest() + " receives " + what;
       event.cause = message.sent;
+      Stream<String> asked = requestOf(packet).stream().flatMap(it -> it.values.stream());
+      event.carried = Stream.concat(Clients.valuesIn(packet).stream(), asked).distinct().toList();
     }
+    message.sent.undelivered--;
     end(message, false);
   }
 
@@ -128,6 +143,12 @@ final class Links {
     looped.remove(message);
     message.ended = timeline.current();
     message.isLost = isLost;
+    if (timeline.isExamining()) {
+      drawn.add(message);
+      if (isLost) {
+        message.ended.marks.add(Mark.LOSS);
+      }
+    }
   }
 
   /** Returns how many messages the nodes have sent to nodes. */
@@ -169,9 +190,9 @@ final class Links {
     return moves;
   }
 
-  /** Frees the messages of the last move that got no arrow, because their event got no row. */
+  /** Frees the messages of the last move that get no arrow, because neither end has a row. */
   void endMove() {
-    drawn.removeIf(message -> message.sent.row < 0);
+    drawn.removeIf(it -> !it.sent.isShown && (it.ended == null || !it.ended.isShown));
   }
 
   List<InFlight> describeFlight() {
@@ -190,10 +211,7 @@ final class Links {
   }
 
   List<Arrow> arrows() {
-    return drawn.stream()
-        .filter(it -> it.ended == null || it.ended.row >= 0)
-        .map(Links::arrow)
-        .toList();
+    return drawn.stream().map(Links::arrow).distinct().toList();
   }
 
   private static Arrow arrow(Message message) {
@@ -213,7 +231,10 @@ final class Links {
 
   /** Names the request that a reply answers, because a reply itself rarely contains the value. */
   private String answered(Packet packet) {
-    String request = requests.get(List.of(packet.dest(), packet.inReplyTo().orElse(-1)));
-    return request == null ? "" : " (the reply to " + request + ")";
+    return requestOf(packet).map(it -> " (the reply to " + it.text + ")").orElse("");
+  }
+
+  private Optional<Request> requestOf(Packet reply) {
+    return Optional.ofNullable(requests.get(List.of(reply.dest(), reply.inReplyTo().orElse(-1))));
   }
 }

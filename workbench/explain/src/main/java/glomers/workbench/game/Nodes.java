@@ -10,21 +10,24 @@ import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.SimulatedCluster;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
+import glomers.workbench.game.Position.Mark;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.text.Printable;
 import glomers.workbench.trace.NodeFields;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The simulated nodes of a game. Reports to the timeline what their code changes, logs and throws.
@@ -32,17 +35,22 @@ import java.util.stream.Stream;
  */
 final class Nodes implements NodeLog {
   private static final int MAX_EXCEPTIONS = 5;
+  private static final int MAX_REASON_CHARS = 200;
 
   private final EventLoop loop;
   private final Timeline timeline;
   private final SimulatedCluster cluster;
   private final Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
   private final Map<String, NodeFields> fields = new LinkedHashMap<>();
-  // The values that have appeared in each node's fields since its latest start.
-  private final Map<String, Set<Long>> seen = new LinkedHashMap<>();
+  // How often each node's fields have each value that has appeared there since its latest start.
+  private final Map<String, Map<Long, Integer>> counts = new LinkedHashMap<>();
+  // For each timer that a timer of the same sort has set, the event in which that happened.
+  private final Map<Runnable, Timeline.Event> setters = new WeakHashMap<>();
   private final Set<String> stale = new LinkedHashSet<>(); // they have run since their snapshot
   private final Set<String> exceptions = new LinkedHashSet<>();
   private String starting = "";
+  private Runnable firing; // the task of the timer that runs, if its event is examined
+  private boolean hasSetTimer; // whether that task has set one
   private long timers; // how many have fired
   private boolean isOver; // whether timers are only counted, and no longer run
 
@@ -87,9 +95,18 @@ final class Nodes implements NodeLog {
     return timers > before;
   }
 
-  /** Returns the text of each field, as of the node's last examined event. */
-  Map<String, String> fields(String node) {
-    return fields.get(node).texts();
+  /** Makes {@link #fields} report the changes from here on. */
+  void markFields() {
+    fields.values().forEach(NodeFields::mark);
+  }
+
+  /** Returns a node's fields, as of its last examined event. */
+  List<Position.Field> fields(String node) {
+    NodeFields own = fields.get(node);
+    List<Position.Field> all = new ArrayList<>();
+    own.texts()
+        .forEach((name, text) -> all.add(new Position.Field(name, text, own.sinceMark(name))));
+    return all;
   }
 
   List<String> exceptions() {
@@ -99,7 +116,7 @@ final class Nodes implements NodeLog {
   @Override
   public Environment starts(String node, Environment environment) {
     starting = node;
-    seen.put(node, new LinkedHashSet<>());
+    counts.put(node, new LinkedHashMap<>());
     return environment;
   }
 
@@ -114,14 +131,35 @@ final class Nodes implements NodeLog {
     if (isOver) {
       return;
     }
-    if (timeline.isExamining()) {
-      // Node wraps the program's timer tasks, so any other task is an RPC's timeout.
-      boolean isTimeout = task.getClass().getNestHost() != Node.class;
-      String title =
-          isTimeout ? node + " has waited too long for a reply" : "A timer fires on " + node;
-      timeline.begin(Row.Kind.TIMER, title, node);
+    if (!timeline.isExamining()) {
+      examine(node, task);
+      return;
     }
+    String title =
+        isTimeout(task) ? node + " has waited too long for a reply" : "A timer fires on " + node;
+    Timeline.Event event = timeline.begin(Row.Kind.TIMER, title, node);
+    Timeline.Event setter = setters.remove(task);
+    firing = task;
+    hasSetTimer = false;
     examine(node, task);
+    firing = null;
+    if (setter != null && setter.undelivered > 0 && event.undelivered == 0 && !hasSetTimer) {
+      timeline.add(Detail.Kind.STOP, "sends nothing to a peer, and sets no other timer");
+      event.marks.add(Mark.STOP);
+    }
+  }
+
+  @Override
+  public void setsTimer(Runnable task, long offsetNanos) {
+    hasSetTimer = true;
+    if (firing != null && isTimeout(firing) == isTimeout(task)) {
+      setters.put(task, timeline.current());
+    }
+  }
+
+  /** Node wraps the program's timer tasks, so any other task is an RPC's timeout. */
+  private static boolean isTimeout(Runnable task) {
+    return task.getClass().getNestHost() != Node.class;
   }
 
   /** Runs a node's code, and reports what it has changed. */
@@ -130,7 +168,7 @@ final class Nodes implements NodeLog {
     NodeFields own = fields.get(node);
     if (timeline.isExamining() && stale.remove(node)) {
       own.update(); // earlier events made these changes
-      gains(node);
+      Clients.VALUES.forEach(value -> recount(node, value));
     }
     // The fields are shown as they were before the game's own reads.
     if (!timeline.isExamining() || event.kind == Row.Kind.READ) {
@@ -143,13 +181,26 @@ final class Nodes implements NodeLog {
       timeline.add(Detail.Kind.CHANGE, change.text());
       event.matters |= !change.isOfCounters() && event.kind != Row.Kind.START;
     }
-    event.gains.addAll(gains(node));
+    for (long value : Clients.VALUES) {
+      boolean isKnown = counts.get(node).containsKey(value);
+      int growth = recount(node, value);
+      if (growth > 0 && !isKnown) {
+        event.gains.add(Long.toString(value));
+      } else if (growth != 0 && event.kind == Row.Kind.ARRIVAL) {
+        boolean isCarried = event.carried.contains(Long.toString(value));
+        event.marks.add(growth > 0 ? Mark.ADDS_AGAIN : isCarried ? Mark.SETTLES : Mark.DISCARDS);
+      }
+    }
   }
 
-  /** Returns the values that are in a node's latest snapshot for the first time since its start. */
-  private List<String> gains(String node) {
-    Stream<Long> present = Clients.VALUES.stream().filter(fields.get(node)::contain);
-    return present.filter(seen.get(node)::add).map(String::valueOf).toList();
+  /** Counts a value in a node's latest snapshot, and returns by how much that count has grown. */
+  private int recount(String node, long value) {
+    int count = fields.get(node).count(value);
+    int growth = count - counts.get(node).getOrDefault(value, 0);
+    if (growth != 0) {
+      counts.get(node).put(value, count);
+    }
+    return growth;
   }
 
   @Override
@@ -163,12 +214,18 @@ final class Nodes implements NodeLog {
     List<LoggedException> all =
         LoggedException.in(text.lines().toList(), node, OptionalLong.empty());
     for (LoggedException thrown : all) {
+      // The entry's second line has the exception's class, and its text after a colon.
+      String reason = text.lines().toList().get(1).replaceFirst("^[^:]*:?\\s*", "");
+      String quote =
+          thrown.exception().contains(reason)
+              ? ""
+              : ": " + Printable.text(reason, MAX_REASON_CHARS);
       timeline.add(
           Detail.Kind.EXCEPTION,
-          "throws " + thrown.exception(),
+          "throws " + thrown.exception() + quote,
           thrown.place().orElse(SourceLocation.NONE));
       if (exceptions.size() < MAX_EXCEPTIONS) {
-        exceptions.add(thrown.words() + ".");
+        exceptions.add(thrown.words() + (quote.isEmpty() ? "." : quote));
       }
     }
     if (all.isEmpty()) {
@@ -179,7 +236,7 @@ final class Nodes implements NodeLog {
   @Override
   public void usesDisk(Supplier<String> words) {
     if (timeline.isExamining()) {
-      timeline.add(Detail.Kind.LOG, words.get());
+      timeline.add(Detail.Kind.DISK, words.get());
     }
   }
 

@@ -3,6 +3,7 @@ package glomers.workbench.game;
 import glomers.workbench.finding.SourceLocation;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A game after its last move, with all that led there. Immutable.
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param arrows the messages between the rows
  * @param flight the messages in flight, the oldest first
  * @param possible the moves that can come next, except those that name a message
+ * @param hasTimer whether any node has set a timer that has not fired yet
  * @param exceptions a sentence for each different exception that the program threw
  * @param verdict empty as long as the game goes on
  */
@@ -21,6 +23,7 @@ public record Position(
     List<Value> values,
     List<InFlight> flight,
     List<String> possible,
+    boolean hasTimer,
     List<String> exceptions,
     Optional<Verdict> verdict) {
 
@@ -30,6 +33,7 @@ public record Position(
    * @param move the move, if this is its first row; otherwise empty
    * @param nodes the node on which the event happened, or the two ends of a link, or none
    * @param gains the values that appear in the node's fields after the event, but not before
+   * @param carried the values in the message that arrives, or in the request that it answers
    */
   public record Row(
       Row.Kind kind,
@@ -38,7 +42,9 @@ public record Position(
       String seconds,
       String title,
       List<Detail> details,
-      List<String> gains) {
+      List<String> gains,
+      List<String> carried,
+      List<Mark> marks) {
     /** What a row is about. */
     public enum Kind {
       START,
@@ -57,6 +63,21 @@ public record Position(
     }
   }
 
+  /** A fact about an event, by which a puzzle finds the events that decide its game. */
+  public enum Mark {
+    /** A message is lost. */
+    LOSS,
+    CRASH,
+    /** A timer ends a chain of retries, although the last one has not arrived. */
+    STOP,
+    /** A message adds a value to the fields of a node that has had it before. */
+    ADDS_AGAIN,
+    /** A message takes a value that it carries out of a field. */
+    SETTLES,
+    /** A message takes a value that it does not carry out of a field. */
+    DISCARDS
+  }
+
   /**
    * Something that happened during a row's event.
    *
@@ -70,13 +91,15 @@ public record Position(
       ANSWER,
       SEND,
       LOSS,
+      STOP,
       EXCEPTION,
+      DISK,
       LOG
     }
   }
 
   /**
-   * A message between two nodes.
+   * A message between two nodes. If an event has no row, the row of its gap stands in.
    *
    * @param sent the index of the row in which it was sent
    * @param ended the index of the row in which it arrived or was lost; -1 if it is in flight
@@ -94,9 +117,9 @@ public record Position(
   /**
    * A field of a node's program.
    *
-   * @param before its text before the last move
+   * @param change what the last move has done to it; empty if nothing
    */
-  public record Field(String name, String text, String before) {}
+  public record Field(String name, String text, String change) {}
 
   /** A value that the player gave to the node {@code origin}. */
   public record Value(String value, String origin, boolean isAcknowledged) {}
@@ -136,8 +159,19 @@ public record Position(
   }
 
   Position with(List<Node> read, List<String> thrown, Optional<Verdict> end) {
-    return new Position(
-        rows, arrows, read, values, flight, end.isEmpty() ? possible : List.of(), thrown, end);
+    List<String> next = end.isEmpty() ? possible : List.of();
+    return new Position(rows, arrows, read, values, flight, next, hasTimer, thrown, end);
+  }
+
+  /** Returns the same finished game with a further caveat. */
+  public Position withCaveat(String caveat) {
+    Verdict old = verdict.orElseThrow();
+    List<String> caveats = Stream.concat(old.caveats.stream(), Stream.of(caveat)).toList();
+    return with(nodes, exceptions, Optional.of(new Verdict(old.result, old.sentences, caveats)));
+  }
+
+  public boolean has(Mark mark) {
+    return rows.stream().anyMatch(row -> row.marks.contains(mark));
   }
 
   public boolean hasResult(Result result) {

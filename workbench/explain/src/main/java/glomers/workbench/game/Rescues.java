@@ -9,26 +9,24 @@ import java.util.List;
 
 /** Says how values reached nodes after the move {@code end}, which is why most attacks fail. */
 final class Rescues {
-  private static final int MAX_SENTENCES = 3;
-
   private Rescues() {}
 
-  /** Returns a sentence for each of the last messages that carried a value into a node's fields. */
+  /** Returns a sentence for each message that carried a value into a node's fields. */
   static List<String> in(List<Row> rows, List<Arrow> arrows) {
     int end = rows.stream().map(Row::kind).toList().indexOf(Row.Kind.END);
     List<String> sentences = new ArrayList<>();
     for (Arrow arrow : arrows.stream().sorted(comparing(Arrow::ended)).toList()) {
-      if (arrow.ended() > end) {
+      if (arrow.ended() > end && !arrow.isLost()) {
         Row arrival = rows.get(arrow.ended());
-        List<String> words = List.of(arrival.title().split("\\W+", -1));
-        String values = Judge.names(arrival.gains().stream().filter(words::contains).toList());
+        String values =
+            Judge.names(arrival.gains().stream().filter(arrival.carried()::contains).toList());
         if (!values.isEmpty()) {
           String how = how(rows.get(arrow.sent()), arrow.sent() < end);
           sentences.add("%s got %s from %s, %s.".formatted(arrow.dest(), values, arrow.src(), how));
         }
       }
     }
-    return sentences.subList(Math.max(0, sentences.size() - MAX_SENTENCES), sentences.size());
+    return sentences;
   }
 
   private static String how(Row sent, boolean wasInFlight) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Connects the nodes, links and clients of a game, and keeps its clock. It halts the game if the
@@ -46,6 +47,7 @@ final class Table implements Cluster.Listener {
   final Clients clients;
   final Nodes nodes;
   private Optional<Verdict> halt = Optional.empty();
+  private boolean isOverLimit; // whether a limit has halted the game, and no node was read since
   private boolean isPerfect; // whether every message arrives at once
   private long sent;
   private long bytes;
@@ -68,7 +70,10 @@ final class Table implements Cluster.Listener {
   }
 
   void crash(String node) {
-    timeline.begin(Row.Kind.CRASH, node + " crashes, loses its memory, and restarts", node);
+    timeline
+        .begin(Row.Kind.CRASH, node + " crashes, loses its memory, and restarts", node)
+        .marks
+        .add(Position.Mark.CRASH);
     nodes.restart(node);
     setUp(node);
   }
@@ -100,10 +105,14 @@ final class Table implements Cluster.Listener {
   void sendReads() {
     for (String node : scenario.nodeIds()) {
       if (halt.isEmpty()) {
-        timeline.begin(Row.Kind.READ, "A client reads " + node, node);
-        deliver(clients.askToRead(node));
+        sendRead(node);
       }
     }
+  }
+
+  private void sendRead(String node) {
+    timeline.begin(Row.Kind.READ, "A client reads " + node, node);
+    nodes.deliver(clients.askToRead(node));
   }
 
   /** Lets what is due happen, and turns the events since the previous call into rows. */
@@ -131,7 +140,7 @@ final class Table implements Cluster.Listener {
       if (due.isEmpty()) {
         return;
       } else if (count > 2 * MAX_MESSAGES) {
-        halt(ENDLESS);
+        exceed(ENDLESS);
       }
       deliver(due);
     }
@@ -189,11 +198,10 @@ final class Table implements Cluster.Listener {
   @Override
   public void sent(String node, Packet packet, long time) {
     sent++;
-    if (halt.isPresent()) {
-      return;
-    }
     if (NodeNames.isClient(packet.dest())) {
       clients.receive(packet);
+    } else if (halt.isPresent()) {
+      return;
     } else if (NodeNames.isService(packet.dest())) {
       halt(
           new Verdict(
@@ -215,11 +223,11 @@ final class Table implements Cluster.Listener {
 
   private void checkSize() {
     if (links.size() > MAX_MESSAGES) {
-      halt("More than " + MAX_MESSAGES + " messages are in flight, which is the game's limit.");
+      exceed("More than " + MAX_MESSAGES + " messages are in flight, which is the game's limit.");
     } else if (bytes > MAX_BYTES) {
-      halt("The program's messages have grown too large for the game.");
+      exceed("The program's messages have grown too large for the game.");
     } else if (loop.events() + sent > MAX_EVENTS) {
-      halt("The program has used more messages and timers than the game allows.");
+      exceed("The program has used more messages and timers than the game allows.");
     }
   }
 
@@ -227,6 +235,26 @@ final class Table implements Cluster.Listener {
   public void add(String node, FindingKind kind, String message) {
     if (kind.has(FindingKind.Trait.ENDS)) {
       halt(message + ".");
+    }
+  }
+
+  private void exceed(String limit) {
+    isOverLimit |= halt.isEmpty();
+    halt(limit);
+  }
+
+  /**
+   * If a limit has just halted the game, reads the nodes, which still work. No time passes, so only
+   * immediate answers count.
+   *
+   * @param judge gets the verdict so far, and returns the final one
+   */
+  void readIfOverLimit(UnaryOperator<Verdict> judge) {
+    if (isOverLimit) {
+      isOverLimit = false;
+      endMove();
+      scenario.nodeIds().forEach(this::sendRead);
+      halt = halt.map(judge);
     }
   }
 

@@ -1,19 +1,25 @@
 package glomers.workbench.game;
 
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
+import glomers.workbench.game.Position.Mark;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.history.Operation;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.text.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * Records the events of a game, and chooses those that become rows. One move can cause a million
- * events, so each move shows only its first ones, and the later ones that matter. Not thread-safe.
+ * events, so each move shows only its first ones, and the later ones that matter. Retries that
+ * repeat earlier rows are left out, too. Not thread-safe.
  */
 final class Timeline {
   /** How many of a move's events are examined, which takes a snapshot for each. */
@@ -22,21 +28,27 @@ final class Timeline {
   /** How many of a move's first events are shown, and how many of the later ones. */
   private static final int MAX_SHOWN = 24;
 
+  /** How many equal retries are shown before further ones are left out. */
+  private static final int MAX_ALIKE = 2;
+
   private static final int MAX_DETAILS = 12;
   private static final int MAX_CHARS = 300;
   private static final Set<Detail.Kind> ROUTINE =
-      Set.of(Detail.Kind.CHANGE, Detail.Kind.SEND, Detail.Kind.LOSS, Detail.Kind.LOG);
-
-  private static final Row GAP =
-      new Row(
-          Row.Kind.OMITTED, "", List.of(), "", "Some events are not shown", List.of(), List.of());
+      Set.of(
+          Detail.Kind.CHANGE,
+          Detail.Kind.SEND,
+          Detail.Kind.LOSS,
+          Detail.Kind.DISK,
+          Detail.Kind.LOG);
 
   private final EventLoop loop;
   private final boolean isDescribed;
   private final List<Row> rows = new ArrayList<>();
   private final List<Event> events = new ArrayList<>(); // of the current move
+  private final Map<List<?>, Integer> shown = new LinkedHashMap<>(); // by the events' likeness
   private Event current = new Event(Row.Kind.START, List.of(), 0, "");
   private String name = ""; // of the current move, until it has a row
+  private boolean showsRepeats; // whether the current move is shown in full
   private int count; // of the current move's events
 
   /** Something that happened. It gets a row only when its move is over. */
@@ -46,11 +58,15 @@ final class Timeline {
     private final long time;
     private final List<Detail> details = new ArrayList<>();
     final List<String> gains = new ArrayList<>();
+    final Set<Mark> marks = EnumSet.noneOf(Mark.class);
+    List<String> carried = List.of();
     String title;
     Event cause; // the event that sent the message which arrives here; otherwise null
     boolean matters; // whether it changed more than a counter, answered a client, or threw
-    int row = -1; // the index of its row, if it has one
-    private boolean isShown;
+    boolean isShown;
+    int row = -1; // once its move is over, the index of its row, or of the gap that stands for it
+    int undelivered; // how many of the messages that it sent have not arrived
+    private String lastSent = ""; // what the last detail sends, if it is a send
 
     private Event(Row.Kind kind, List<String> nodes, long time, String title) {
       this.kind = kind;
@@ -63,7 +79,22 @@ final class Timeline {
     private Row toRow(String move) {
       details.sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
       String seconds = kind == Row.Kind.SKIPPED ? "" : Operation.seconds(time);
-      return new Row(kind, move, nodes, seconds, title, List.copyOf(details), List.copyOf(gains));
+      return new Row(
+          kind,
+          move,
+          nodes,
+          seconds,
+          title,
+          List.copyOf(details),
+          List.copyOf(gains),
+          carried,
+          List.copyOf(marks));
+    }
+
+    /** Returns what it has in common with another try of the same. Counters may differ. */
+    private List<?> likeness() {
+      return List.of(
+          title, details.stream().filter(it -> it.kind() != Detail.Kind.CHANGE).toList());
     }
 
     /** Whether nobody caused it, and it did nothing worth a row. */
@@ -85,8 +116,9 @@ final class Timeline {
     if (!isDescribed) {
       return current;
     }
-    current = new Event(kind, List.of(nodes), loop.now(), title);
-    if (++count <= MAX_EXAMINED) {
+    if (++count <= MAX_EXAMINED + 1) { // one event stands for all that are not examined
+      current =
+          new Event(isExamining() ? kind : Row.Kind.OMITTED, List.of(nodes), loop.now(), title);
       events.add(current);
     }
     return current;
@@ -105,6 +137,7 @@ final class Timeline {
     if (!isExamining()) {
       return;
     }
+    current.lastSent = "";
     current.matters |= !ROUTINE.contains(kind);
     if (current.details.size() < MAX_DETAILS
         || kind == Detail.Kind.CHANGE
@@ -119,48 +152,96 @@ final class Timeline {
     add(kind, text, SourceLocation.NONE);
   }
 
-  /** Names the move that causes the next events. */
-  void beginMove(Move move) {
+  /** Adds that a node sends something. Sends that differ only in their receiver share a detail. */
+  void addSend(String what, String dest, SourceLocation line) {
+    List<Detail> details = current.details;
+    Detail last = what.equals(current.lastSent) ? details.get(details.size() - 1) : null;
+    if (last != null && last.line().equals(line) && !last.text().endsWith(dest)) {
+      details.set(details.size() - 1, new Detail(last.kind(), last.text() + " and " + dest, line));
+    } else {
+      add(Detail.Kind.SEND, what + " to " + dest, line);
+      current.lastSent = details.size() < MAX_DETAILS ? what : "";
+    }
+  }
+
+  /**
+   * Names the move that causes the next events.
+   *
+   * @param isLatest whether the player has just made it, and so wants to see even its repeats
+   */
+  void beginMove(Move move, boolean isLatest) {
     name = isDescribed ? move.toString() : "";
+    showsRepeats = isLatest && move.kind() != Move.Kind.END;
   }
 
   /** Turns the events since the previous call into rows. The first row gets the move's name. */
   void endMove() {
     events.removeIf(Event::isIdle);
-    events.stream().limit(MAX_SHOWN).forEach(event -> event.isShown = true);
-    events.stream()
-        .skip(MAX_SHOWN)
-        .filter(it -> it.matters)
-        .limit(MAX_SHOWN)
-        .forEach(Timeline::showWithCause);
+    choose();
+    List<Event> hidden = new ArrayList<>();
     for (Event event : events) {
       if (event.isShown) {
-        event.row = rows.size();
+        addGap(hidden);
         rows.add(event.toRow(name));
         name = "";
       } else {
-        markGap();
+        hidden.add(event);
       }
+      event.row = event.isShown ? rows.size() - 1 : rows.size();
       event.cause = null; // a chain of causes would keep every event in memory
     }
-    if (count > MAX_EXAMINED) {
-      markGap();
-    }
+    addGap(hidden);
     events.clear();
     name = "";
     count = 0;
   }
 
-  private static void showWithCause(Event event) {
-    event.isShown = true;
-    if (event.cause != null) {
-      event.cause.isShown = true;
+  /** Decides which events get a row. */
+  private void choose() {
+    int room = MAX_SHOWN;
+    int roomForLater = MAX_SHOWN;
+    for (Event event : events) {
+      boolean isMove = room == MAX_SHOWN && !name.isEmpty();
+      if (room > 0
+          && event.kind != Row.Kind.OMITTED
+          && (isMove || showsRepeats || !isRepeat(event))) {
+        room--;
+        event.isShown = true;
+        shown.merge(event.likeness(), 1, Integer::sum);
+      } else {
+        event.isShown = !event.gains.isEmpty() || (event.matters && roomForLater-- > 0);
+      }
+      if (event.isShown && event.matters && event.cause != null && event.cause.row < 0) {
+        event.cause.isShown = true;
+      }
     }
   }
 
-  private void markGap() {
-    if (rows.isEmpty() || rows.get(rows.size() - 1).kind() != GAP.kind()) {
-      rows.add(GAP);
+  private boolean isRepeat(Event event) {
+    return (event.kind == Row.Kind.TIMER || event.kind == Row.Kind.ARRIVAL)
+        && !event.matters
+        && shown.getOrDefault(event.likeness(), 0) >= MAX_ALIKE;
+  }
+
+  /** Adds a row that stands for some events, if there are any, and forgets them. */
+  private void addGap(List<Event> hidden) {
+    if (!hidden.isEmpty()) {
+      String title =
+          hidden.stream().allMatch(this::isRepeat)
+              ? Phrases.count(hidden.size(), "more event") + " like those above"
+              : "Some events are not shown";
+      rows.add(
+          new Row(
+              Row.Kind.OMITTED,
+              "",
+              List.of(),
+              "",
+              title,
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of()));
+      hidden.clear();
     }
   }
 

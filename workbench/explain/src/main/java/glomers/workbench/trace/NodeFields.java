@@ -14,10 +14,11 @@ import java.util.Set;
  * instance fields, and the static fields of the program's own class. Not thread-safe.
  */
 public final class NodeFields {
-  private static final int MAX_CHARS = 400;
+  private static final int MAX_CHARS = 10_000;
 
   private final NodeState state = new NodeState();
   private final Set<String> changed = new LinkedHashSet<>(); // the fields that have ever changed
+  private Map<String, Snapshot> marked = Map.of();
 
   /**
    * A change to one field.
@@ -46,9 +47,23 @@ public final class NodeFields {
     return changes;
   }
 
-  /** Whether a number appears anywhere in the latest snapshot. */
-  public boolean contain(long number) {
-    return state.fields().values().stream().anyMatch(field -> field.has(number));
+  /** Counts the places in the latest snapshot at which a number appears. */
+  public int count(long number) {
+    return state.fields().values().stream().mapToInt(field -> field.count(number)).sum();
+  }
+
+  /** Remembers the latest snapshot, for {@link #sinceMark}. */
+  public void mark() {
+    marked = state.fields();
+  }
+
+  /** Describes how a field has changed since the last {@link #mark}; empty if it has not. */
+  public String sinceMark(String name) {
+    Snapshot field = state.fields().get(name);
+    Snapshot before = marked.getOrDefault(name, field);
+    return before.equals(field)
+        ? ""
+        : Printable.text(before.describeChange(name, field), MAX_CHARS);
   }
 
   /** Returns the text of each field in the latest snapshot, without constants and plain locks. */
@@ -63,7 +78,7 @@ public final class NodeFields {
                       && name.matches("[A-Z_\\d]+")
                       && !changed.contains(name);
               if (!isConstant && !field.text().equals("Object")) {
-                texts.put(name, Printable.text(field.text(), MAX_CHARS));
+                texts.put(name, Printable.text(field.text(Integer.MAX_VALUE), MAX_CHARS));
               }
             });
     return texts;

@@ -121,7 +121,7 @@ final class Replay implements NodeLog {
   }
 
   @Override
-  public void setsTimer(long offsetNanos) {
+  public void setsTimer(Runnable task, long offsetNanos) {
     timerOffset = offsetNanos;
   }
 

@@ -56,11 +56,16 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
   }
 
   String text() {
+    return text(MAX_SHOWN_PARTS);
+  }
+
+  /** Returns the text with at most so many parts at each level. */
+  String text(int maxParts) {
     return switch (form) {
       case LEAF, TIMER -> name;
-      case LIST -> "[" + joinTruncated(items(), omitted) + "]";
-      case MAP -> "{" + joinTruncated(items(), omitted) + "}";
-      case OBJECT -> name + "(" + joinTruncated(items(), omitted) + ")";
+      case LIST -> "[" + join(items(maxParts), maxParts, omitted) + "]";
+      case MAP -> "{" + join(items(maxParts), maxParts, omitted) + "}";
+      case OBJECT -> name + "(" + join(items(maxParts), maxParts, omitted) + ")";
     };
   }
 
@@ -163,10 +168,10 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
       String path, List<String> added, List<String> removed) {
     List<String> changes = new ArrayList<>();
     if (!added.isEmpty()) {
-      changes.add(path + " gains " + joinTruncated(added, 0));
+      changes.add(path + " gains " + join(added, MAX_SHOWN_PARTS, 0));
     }
     if (!removed.isEmpty()) {
-      changes.add(path + " loses " + joinTruncated(removed, 0));
+      changes.add(path + " loses " + join(removed, MAX_SHOWN_PARTS, 0));
     }
     return changes;
   }
@@ -178,14 +183,18 @@ record Snapshot(Form form, String name, List<String> labels, List<Snapshot> part
   }
 
   private List<String> items() {
+    return items(MAX_SHOWN_PARTS);
+  }
+
+  private List<String> items(int maxParts) {
     return IntStream.range(0, parts.size())
-        .mapToObj(i -> (form == Form.MAP ? labels.get(i) + "=" : "") + parts.get(i).text())
+        .mapToObj(i -> (form == Form.MAP ? labels.get(i) + "=" : "") + parts.get(i).text(maxParts))
         .toList();
   }
 
-  private static String joinTruncated(List<String> items, int omitted) {
-    int more = Math.max(0, items.size() - MAX_SHOWN_PARTS) + omitted;
-    return items.stream().limit(MAX_SHOWN_PARTS).collect(Collectors.joining(", "))
+  private static String join(List<String> items, int max, int omitted) {
+    int more = Math.max(0, items.size() - max) + omitted;
+    return items.stream().limit(max).collect(Collectors.joining(", "))
         + (more > 0 ? ", … " + more + " more" : "");
   }
 }

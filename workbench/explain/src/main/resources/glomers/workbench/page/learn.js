@@ -14,6 +14,7 @@
 //   run        the failing run, in the format of run.js
 //   trace      in the format of trace.js, for a failure of one node that has no run
 //   costs      what the program costs beside the workbook's: {settings, rows, notes}; the first row is the head
+//   successor  the project that learn has gone on to: {name, address}; missing if it has not
 //   next       commands to go on with, when all steps pass
 // @ts-check
 import { commandLine, h, prose, section } from "glomers/dom";
@@ -26,10 +27,11 @@ import { inside } from "glomers/trace";
  * @typedef {{id: string, sentence: string, status: "passes"|"skipped"|"fails"|"unknown"|"not reached", remarks?: string[], why?: string, due?: string,
  *     came?: string, counterexample?: string[], command?: string, page?: string, hints?: string[]}} Step
  * @typedef {{file: string, lines: {number: number, text: string, isNamed: boolean}[]}} Excerpt
+ * @typedef {{name: string, address: string}} Successor
  * @typedef {{message: string, command: string}} Remark
  * @typedef {{settings: string, rows: string[][], notes: string[]}} Costs
  * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, steps: Step[], broken?: string[], task?: string, edit?: string, optional?: string, got?: string, source?: Excerpt[],
- *     run?: object, trace?: import("glomers/trace").Trace, costs?: Costs, next?: string[], remark?: Remark}} Climb
+ *     run?: object, trace?: import("glomers/trace").Trace, costs?: Costs, next?: string[], remark?: Remark, successor?: Successor}} Climb
  * @typedef {(HTMLElement|null)[]} Elements
  */
 
@@ -40,7 +42,7 @@ import { inside } from "glomers/trace";
  */
 const PIECES = [
   [({ name, challenge, steps, broken }) => [name, challenge, steps.map(({ status }) => status), broken !== undefined], heading],
-  [({ climbs, climbing }) => [climbs, climbing], state],
+  [({ climbs, climbing, successor }) => [climbs, climbing, successor], state],
   [({ steps }) => [steps.map(({ id, sentence, status, remarks }) => ({ id, sentence, status, remarks }))], ladder],
   [({ broken }) => [broken], compiler],
   [(climb) => [stopped(climb)?.sentence, toldOf(climb)], failure],
@@ -106,8 +108,12 @@ function heading(name, challenge, statuses, isBroken) {
 /**
  * @param {number} climbs
  * @param {number} [climbing]
+ * @param {Successor} [successor]
  */
-function state(climbs, climbing) {
+function state(climbs, climbing, successor) {
+  if (successor !== undefined) {
+    return [h("p", { class: "climbs", role: "status" }, "You have gone on to ", h("a", { href: successor.address }, successor.name), ", which has its own page.")];
+  }
   const text = climbing === undefined ? `Attempt ${climbs}. This page updates itself while "glomers learn" is running.` : `Attempt ${climbs + 1} is running: ${count(climbing, "step")} passed so far.`;
   return [h("p", { class: "hint climbs", role: "status" }, text)];
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.game.Position.Detail;
 import glomers.workbench.game.Position.Field;
+import glomers.workbench.game.Position.Mark;
 import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.program.LoadedProgram;
@@ -76,6 +77,8 @@ class GameTest {
                 node.runLater(Duration.ofSeconds(90), () -> node.send("n1", tell()));
               }
               case "never says ok" -> { return; }
+              case "doubles" -> node.every(SOON, () -> { values.addAll(List.copyOf(values)); node.send("n2", tell()); });
+              case "tries twice" -> node.runLater(SOON, () -> { node.send("n1", tell()); node.runLater(SOON, () -> {}); });
               case "backs off" -> retry(1);
               case "syncs" -> { node.disk().append("" + request.body().message()); node.disk().sync(); }
               default -> {}
@@ -109,7 +112,7 @@ class GameTest {
           none            | give n0; drop n0-n1; end           | WON        | n1 lacks it after two minutes on a perfect network. No message and no timer is left, so it is lost.
           none            | give n0; cut n1-n0; heal n0-n1; end | WON       | n1 lacks it
           none            | cut n0-n1; heal n1-n0; give n0; end | NOT_WON   | exactly once
-          none            | give n0; crash n0; end             | WON        | but n0 lacks it after two minutes on a perfect network. No message and no timer is left, so it is lost. Challenge 3c has no crashes
+          none            | give n0; crash n0; end             | WON        | but n0 lacks it after two minutes on a perfect network. No message and no timer is left, so it is lost.
           syncs           | give n0; crash n0; end             | NOT_WON    | exactly once
           repeats         | give n0; give n0; end              | WON        | n1 and n2 list 101 more than once.
           invents         | end                                | WON        | n0 lists 7, which nobody gave.
@@ -130,6 +133,8 @@ class GameTest {
           never answers   | give n0; drop n0-n1; end           | NOT_JUDGED | n0, n1 and n2 did not answer the final read
           forgets on read | give n0; deliver all; wait; end    | NOT_WON    | exactly once
           chatters        | give n0; end                       | NOT_JUDGED | Messages kept causing more messages while the clock stood still.
+          doubles         | give n0; end                       | WON        | n0 lists 101 more than once. The nodes were read early
+          doubles         | give n0; wait long                 | WON        | n0 lists 101 more than once.
           calls a service | give n0                            | REFUSED    | The program calls the service lin-kv
           """)
   void a_game_ends_with_its_reason(String habit, String moves, Result result, String reason) {
@@ -182,6 +187,43 @@ class GameTest {
   }
 
   @Test
+  void each_rescue_is_told() {
+    assertThat(reasons(play("none", "give n0; give n1; end")).split(" got 10", -1)).hasSize(1 + 4);
+  }
+
+  @Test
+  void a_timer_that_ends_a_chain_of_retries_has_a_row_unless_the_last_one_arrived() {
+    assertThat(play("tries twice", "give n0; wait; drop n0-n1.2; wait").has(Mark.STOP)).isTrue();
+    assertThat(play("tries twice", "give n0; wait; deliver all; wait").has(Mark.STOP)).isFalse();
+    assertThat(play("gossips", "give n0; wait; wait; wait").has(Mark.STOP)).isFalse();
+  }
+
+  @Test
+  void each_arrival_that_is_shown_has_its_arrow_even_if_its_send_is_not_shown() {
+    Position position = play("gossips", "give n0;".repeat(5) + "wait;".repeat(6) + "deliver all");
+    List<Row> rows = position.rows();
+    assertThat(position.arrows()).anyMatch(it -> rows.get(it.sent()).kind() == Row.Kind.OMITTED);
+    for (int i = 0; i < rows.size(); i++) {
+      int index = i;
+      boolean sends = rows.get(i).details().stream().anyMatch(it -> it.kind() == Detail.Kind.SEND);
+      if (sends || rows.get(i).kind() == Row.Kind.ARRIVAL) {
+        assertThat(position.arrows()).anyMatch(it -> (sends ? it.sent() : it.ended()) == index);
+      }
+    }
+  }
+
+  @Test
+  void retries_are_left_out_after_the_second_except_in_the_latest_move() {
+    assertThat(titles(play("gossips", "give n0" + "; wait".repeat(4))))
+        .filteredOn(it -> !it.startsWith("You wait"))
+        .endsWith(
+            "A timer fires on n0",
+            "A timer fires on n0",
+            "1 more event like those above",
+            "A timer fires on n0");
+  }
+
+  @Test
   void a_move_after_the_end_has_no_time() {
     assertThat(play("none", "end; wait").rows()).last().extracting(Row::seconds).isEqualTo("");
   }
@@ -218,8 +260,9 @@ class GameTest {
     List<Position.Node> nodes = play("forgets on read", "give n1; give n0; give n0").nodes();
     assertThat(nodes.get(0).fields())
         .containsExactly(
-            new Field("values", "[102, 103]", "[102]"), new Field("requests", "2", "1"));
-    assertThat(nodes.get(1).fields()).contains(new Field("requests", "1", "1"));
+            new Field("values", "[102, 103]", "values: [102] -> [102, 103]"),
+            new Field("requests", "2", "requests: 1 -> 2"));
+    assertThat(nodes.get(1).fields()).contains(new Field("requests", "1", ""));
   }
 
   @Test

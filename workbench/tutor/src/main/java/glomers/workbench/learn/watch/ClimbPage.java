@@ -112,6 +112,13 @@ final class ClimbPage {
     write(shown);
   }
 
+  /** Links to the page of the project that the learner has gone on to. */
+  void showSuccessor(ClimbPage next) throws IOException {
+    String address = next.begin().toAbsolutePath().toUri().toString();
+    shown.put("successor", Map.of("name", next.source.name(), "address", address));
+    write(shown);
+  }
+
   /** Adds a remark about a failed edge case, leaving the rest of the page unchanged. */
   void showRemark(Remark remark) throws IOException {
     shown.put("remark", remark);

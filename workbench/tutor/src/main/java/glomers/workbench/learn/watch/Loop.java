@@ -169,6 +169,7 @@ public final class Loop {
             climb.clear();
             if (saved.isEmpty()) {
               out.println(Lines.wrapped(watched));
+              printAddress();
             }
             last = Optional.empty();
             last = climb.run(saved.orElse(begin), saved.isPresent() ? " after the save" : "");
@@ -236,11 +237,15 @@ public final class Loop {
   }
 
   private void page() {
+    printAddress();
+    failing().flatMap(LadderText::pageOf).map(Lines::wrapped).ifPresent(out::println);
+  }
+
+  private void printAddress() {
     out.println(
         Lines.wrapped(
             "The result of each attempt is on this page: "
                 + climb.page().toAbsolutePath().toUri()));
-    failing().flatMap(LadderText::pageOf).map(Lines::wrapped).ifPresent(out::println);
   }
 
   private void ask() {

@@ -270,6 +270,13 @@ public final class PrintedClimb implements Climb.Listener {
     return page.begin();
   }
 
+  /** Tells a reader of this page where {@code learn} goes on, if that has another page. */
+  public void handOver(PrintedClimb next) throws IOException {
+    if (!page().equals(next.page())) {
+      page.showSuccessor(next.page);
+    }
+  }
+
   Path page() {
     return page.file();
   }
