@@ -35,7 +35,7 @@ class CatalogueTest {
     "3a-unlocked-log-line, concurrent, 0",
     "3b-echo, storm, 0",
     "3b-forgets-to-store, peers, 0",
-    "3c-counts-values, partition, 0",
+    "3c-counts-values, partition, 65",
     "3c-dirty-flag, peers, 65",
     "3c-duplicate-on-retry, partition, 0",
     "3c-reply-in-handler, quiet, 0",

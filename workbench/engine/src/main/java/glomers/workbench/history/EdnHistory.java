@@ -135,10 +135,13 @@ public final class EdnHistory {
       return line;
     }
 
-    /** Skips whitespace and comments. Returns the next character without consuming it. */
+    /**
+     * Skips whitespace, comments and a byte order mark. Returns the next character without
+     * consuming it.
+     */
     int skipBlank() throws IOException {
       int c = read();
-      while (c == ';' || c == ',' || (c >= 0 && Character.isWhitespace(c))) {
+      while (c == ';' || c == ',' || c == '\uFEFF' || (c >= 0 && Character.isWhitespace(c))) {
         boolean comment = c == ';';
         while (comment && c != '\n' && c != END_OF_INPUT) {
           c = read();

@@ -95,20 +95,25 @@ public final class HistoryReader {
 
   private static void readJson(InputStream in, OperationParser parser, Consumer<Operation> each)
       throws IOException, MalformedHistoryException {
+    int line = 0; // where the object begins that is being read; 0 between objects
     try (JsonParser json = JSON.createParser(in)) {
       while (json.nextToken() != null) {
-        int line = json.currentTokenLocation().getLineNr();
+        line = json.currentTokenLocation().getLineNr();
         if (!json.isExpectedStartObjectToken()) {
           throw parser.malformed(line, "not a JSON object");
         }
         each.accept(parser.parse(line, JSON.readValue(json, OBJECT)));
+        line = 0;
       }
     } catch (JacksonIOException e) {
       throw e.getCause();
     } catch (JacksonException e) {
-      long line = e.getLocation() == null ? parser.count() + 1 : e.getLocation().getLineNr();
+      int at = e.getLocation() == null ? line : e.getLocation().getLineNr();
+      if (line > 0 && at > line) {
+        throw parser.malformed(line, "not JSON: the object does not end on this line");
+      }
       String hint = parser.count() == 0 ? ". A history in EDN needs a name that ends in .edn" : "";
-      throw parser.malformed(line, "not JSON" + JsonSyntax.describe(e) + hint);
+      throw parser.malformed(Math.max(1, at), "not JSON" + JsonSyntax.describe(e) + hint);
     }
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.program;
 
+import glomers.workbench.guard.Orders;
 import glomers.workbench.guard.ProgramGuard;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds out whether nodes can share classes, because their static fields never change. */
@@ -39,7 +41,8 @@ final class StaticState {
           Instant.class,
           Pattern.class,
           Class.class,
-          Logger.class); // the JVM has one for each name anyway
+          Logger.class, // the JVM has one for each name anyway
+          Orders.Identity.class); // a lock
 
   private final Set<Object> immutableCollections;
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -78,7 +81,10 @@ final class StaticState {
       return true;
     }
     if (immutableCollections.contains(value)
-        || value.getClass().getName().startsWith("java.util.ImmutableCollections$")) {
+        || value
+            .getClass()
+            .getName()
+            .matches("java\\.util\\.ImmutableCollections\\$(List|Set|Map)(12|1|N)")) {
       Collection<?> elements =
           value instanceof Map<?, ?> map
               ? Stream.concat(map.keySet().stream(), map.values().stream()).toList()
@@ -88,7 +94,10 @@ final class StaticState {
     return isJdkComparator(value) ? hasImmutableParts(value) : hasImmutableFields(value);
   }
 
-  /** Judges a lambda, an enum's constant or any other object by its fields, if they are visible. */
+  /**
+   * Judges a lambda, a record or an enum's constant by its fields. Any other object has a hash code
+   * that must differ from node to node.
+   */
   private boolean hasImmutableFields(Object value) {
     Class<?> type = value.getClass();
     for (; !type.getModule().isNamed() && !type.isArray(); type = type.getSuperclass()) {
@@ -99,7 +108,9 @@ final class StaticState {
         }
       }
     }
-    return type == Object.class || type == Record.class || value instanceof Enum;
+    return (type == Object.class && isLambda(value))
+        || type == Record.class
+        || value instanceof Enum;
   }
 
   private static boolean isJdkComparator(Object value) {
@@ -120,9 +131,11 @@ final class StaticState {
 
           @Override
           protected Object replaceObject(Object part) {
-            if (isJdkComparator(part)
-                || part instanceof SerializedLambda
-                || part instanceof Object[]) {
+            if (part instanceof SerializedLambda it && it.getCapturingClass().startsWith("java/")) {
+              return IntStream.range(0, it.getCapturedArgCount())
+                  .mapToObj(it::getCapturedArg)
+                  .toArray();
+            } else if (isJdkComparator(part)) {
               return part;
             }
             parts.add(part);
@@ -133,7 +146,11 @@ final class StaticState {
     } catch (IOException e) {
       return false;
     }
-    return parts.stream().allMatch(this::isImmutable);
+    return parts.stream().allMatch(part -> isLambda(part) && isImmutable(part));
+  }
+
+  private static boolean isLambda(Object value) {
+    return value.getClass().isHidden();
   }
 
   private static boolean isFinal(Field field) {

@@ -66,6 +66,10 @@ class LoadedProgramTest {
         "static class Base { int count; } static final Base ONE = new Base() {};",
         "static class Mine2 extends ArrayList<Long> {} static final Mine2 ALL = new Mine2();",
         "record Box(int[] count) {} static final Box BOX = new Box(new int[1]);",
+        "static final class Key {} static final Key KEY = new Key();",
+        "static final Iterator<String> NEXT = List.of(\"a\").iterator();",
+        "static Comparator<Long> of(Long[] seen) { return (Comparator<Long> & java.io.Serializable) (a, b) -> (seen[0] = a).intValue(); } static final Comparator<Long> ORDER = of(new Long[1]).reversed();",
+        "static class By implements Comparator<Long>, java.io.Serializable { int count; public int compare(Long a, Long b) { return count++; } Object writeReplace() { return \"\"; } } static final Comparator<Long> ORDER = new By().reversed();",
         "static final Runnable CLEAR = new ArrayList<>()::clear;",
         "static final Comparator<Long> ORDER = Comparator.<Long, Boolean>comparing(new HashSet<>()::add).reversed();"
       })

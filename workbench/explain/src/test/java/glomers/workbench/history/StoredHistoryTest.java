@@ -311,6 +311,7 @@ class StoredHistoryTest {
         List.of("{\"index\":1,\"ti", "not JSON at column 15"),
         List.of("hello", "Unrecognized token 'hello'"),
         List.of("null", "not a JSON object"),
+        List.of("{\"index\":1\n{}", "the object does not end on this line"),
         List.of("{}", "\"type\" is missing; expected one of [invoke, ok, fail, info]"),
         List.of(
             "{\"time\":1,\"process\":1,\"type\":\"ok\",\"f\":\"broadcast\",\"value\":1e3}",
@@ -329,6 +330,11 @@ class StoredHistoryTest {
   void an_unterminated_vector_is_reported_at_its_beginning() {
     assertMalformed(
         write("history.edn", "\n[" + READ + "\n" + READ), 2, "on this line is never closed");
+  }
+
+  @Test
+  void a_byte_order_mark_is_skipped() throws Exception {
+    assertThat(read(write("history.edn", "\uFEFF" + READ))).hasSize(1);
   }
 
   @Test

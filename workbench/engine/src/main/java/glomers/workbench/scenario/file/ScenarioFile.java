@@ -81,7 +81,8 @@ public record ScenarioFile(Optional<String> program, List<String> args, Scenario
 
   private static MalformedScenarioException notJson(
       String name, TokenStreamLocation location, String reason) {
-    String place = location == null ? "the text" : "line " + location.getLineNr();
+    String place =
+        location == null || location.getLineNr() < 1 ? "the text" : "line " + location.getLineNr();
     return new MalformedScenarioException(name + ": " + place + " is not valid JSON" + reason);
   }
 
