@@ -41,7 +41,7 @@ public final class GameText {
 
   private static Position print(Opponent opponent, Rules rules, List<Move> moves)
       throws UserException {
-    Position position = opponent.play(opponent.latest(), rules, moves);
+    Position position = opponent.latest().play(rules, moves);
     opponent.requireNotRefused(position);
     printRows(position);
     position.exceptions().forEach(exception -> say(exception + "\n"));

@@ -42,7 +42,11 @@ public final class Opponent {
    * @param sources its files, without a part's launcher
    * @param problem why the saved version can't be loaded, so that this older one is played
    */
-  record Version(SystemUnderTest system, List<SourceFile> sources, Optional<String> problem) {}
+  record Version(SystemUnderTest system, List<SourceFile> sources, Optional<String> problem) {
+    Position play(Rules rules, List<Move> moves) {
+      return Game.play(Programs.inProcess(system), system.args(), rules, moves);
+    }
+  }
 
   private Opponent(String name, String idea, NamedProgram program, List<String> args, Rules rules) {
     this.name = name;
@@ -85,7 +89,7 @@ public final class Opponent {
             : new JavaProject(program.path()).name();
     Opponent opponent = new Opponent(name, "", program, args, rules);
     try {
-      opponent.requireNotRefused(opponent.play(opponent.latest(), rules, TRIAL));
+      opponent.requireNotRefused(opponent.latest().play(rules, TRIAL));
     } catch (NotSimulatedException e) {
       throw refusal(e.getMessage());
     }
@@ -103,21 +107,6 @@ public final class Opponent {
     String command = RepeatCommand.of(List.of("play"), List.of());
     return UserException.badArgument(
         reason + "\nThe puzzles need no program of your own: " + command);
-  }
-
-  /** Plays a game. Other games don't wait for it. */
-  Position play(Version played, Rules rules, List<Move> moves) {
-    Position position =
-        Game.play(Programs.inProcess(played.system), played.system.args(), rules, moves);
-    boolean usesDisk =
-        position.rows().stream()
-            .flatMap(row -> row.details().stream())
-            .anyMatch(detail -> detail.kind() == Position.Detail.Kind.DISK);
-    boolean isFor3c = challenge().solved() == Challenge.C3C && !usesDisk;
-    return isFor3c && position.hasResult(Position.Result.WON) && position.has(Position.Mark.CRASH)
-        ? position.withCaveat(
-            "Challenge 3c has no crashes, so a program for 3c need not survive one.")
-        : position;
   }
 
   private Challenge challenge() {
@@ -181,13 +170,18 @@ public final class Opponent {
     return RepeatCommand.of(List.of(name, program.name()), args);
   }
 
-  /** Says how to find the mistake that a won game has shown in the player's own program. */
+  /** Says what a win means for the program's author; empty if there is nothing to say. */
   Optional<String> advice(Position position) {
-    boolean isHelpful =
-        !isSolution()
-            && position.hasResult(Position.Result.WON)
-            && (challenge().isOwn() || !position.has(Position.Mark.CRASH));
+    boolean isWon = position.hasResult(Position.Result.WON);
+    boolean usesDisk =
+        position.rows().stream()
+            .flatMap(row -> row.details().stream())
+            .anyMatch(detail -> detail.kind() == Position.Detail.Kind.DISK);
+    if (position.has(Position.Mark.CRASH) && !challenge().isOwn()) {
+      return Optional.of("Challenge 3c has no crashes, so a program for 3c need not survive one.")
+          .filter(any -> isWon && challenge().solved() == Challenge.C3C && !usesDisk);
+    }
     return Optional.of("To look for the line with the mistake, run `" + command("learn") + "`.")
-        .filter(any -> isHelpful);
+        .filter(any -> isWon && !isSolution());
   }
 }

@@ -46,14 +46,14 @@ final class PageData {
     Opponent first = puzzle.map(it -> ours.get(it.program())).or(() -> own).orElseThrow();
     Rules rules = puzzle.map(Puzzle::rules).orElse(first.rules);
     Opponent.Version version = first.latest();
-    Position position = first.play(version, rules, moves);
+    Position position = version.play(rules, moves);
     boolean isFinished = puzzle.filter(it -> it.isFinishedBy(position)).isPresent();
     List<Object> games = new ArrayList<>(List.of(game(first, version, position)));
     String against = query.getOrDefault("against", isFinished ? puzzle.get().cure() : "");
     if (ours.containsKey(against) && position.verdict().isPresent()) {
       Opponent second = ours.get(against);
       Opponent.Version latest = second.latest();
-      games.add(game(second, latest, second.play(latest, rules, moves)));
+      games.add(game(second, latest, latest.play(rules, moves)));
     } else if (!against.isEmpty() && !ours.containsKey(against)) {
       errors.add("'" + against + "' is not one of the programs that this page offers.");
     }

@@ -53,6 +53,9 @@ final class Ending {
       table.pass((minutes - USUAL_MINUTES) * MINUTE, () -> false);
       judge = read(minutes + " minutes");
     }
+    if (table.halted().isPresent()) {
+      return table.halted().get();
+    }
     Judge.Outlook outlook =
         table.nodes.drainTimers()
             ? Judge.Outlook.TIMER_LEFT

@@ -3,7 +3,6 @@ package glomers.workbench.game;
 import glomers.workbench.finding.SourceLocation;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A game after its last move, with all that led there. Immutable.
@@ -161,13 +160,6 @@ public record Position(
   Position with(List<Node> read, List<String> thrown, Optional<Verdict> end) {
     List<String> next = end.isEmpty() ? possible : List.of();
     return new Position(rows, arrows, read, values, flight, next, hasTimer, thrown, end);
-  }
-
-  /** Returns the same finished game with a further caveat. */
-  public Position withCaveat(String caveat) {
-    Verdict old = verdict.orElseThrow();
-    List<String> caveats = Stream.concat(old.caveats.stream(), Stream.of(caveat)).toList();
-    return with(nodes, exceptions, Optional.of(new Verdict(old.result, old.sentences, caveats)));
   }
 
   public boolean has(Mark mark) {

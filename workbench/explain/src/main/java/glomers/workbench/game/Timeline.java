@@ -78,7 +78,8 @@ final class Timeline {
     /** Returns its row, in which the changes come first. */
     private Row toRow(String move) {
       details.sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
-      String seconds = kind == Row.Kind.SKIPPED ? "" : Operation.seconds(time);
+      String seconds =
+          kind == Row.Kind.SKIPPED || kind == Row.Kind.OMITTED ? "" : Operation.seconds(time);
       return new Row(
           kind,
           move,
@@ -171,7 +172,7 @@ final class Timeline {
    */
   void beginMove(Move move, boolean isLatest) {
     name = isDescribed ? move.toString() : "";
-    showsRepeats = isLatest && move.kind() != Move.Kind.END;
+    showsRepeats = isLatest;
   }
 
   /** Turns the events since the previous call into rows. The first row gets the move's name. */
@@ -196,15 +197,13 @@ final class Timeline {
     count = 0;
   }
 
-  /** Decides which events get a row. */
+  /** Decides which events get a row. The first always does, because it names the move. */
   private void choose() {
     int room = MAX_SHOWN;
     int roomForLater = MAX_SHOWN;
     for (Event event : events) {
-      boolean isMove = room == MAX_SHOWN && !name.isEmpty();
-      if (room > 0
-          && event.kind != Row.Kind.OMITTED
-          && (isMove || showsRepeats || !isRepeat(event))) {
+      boolean isWanted = showsRepeats || room == MAX_SHOWN || !isRepeat(event);
+      if (room > 0 && isWanted && event.kind != Row.Kind.OMITTED) {
         room--;
         event.isShown = true;
         shown.merge(event.likeness(), 1, Integer::sum);
@@ -230,17 +229,7 @@ final class Timeline {
           hidden.stream().allMatch(this::isRepeat)
               ? Phrases.count(hidden.size(), "more event") + " like those above"
               : "Some events are not shown";
-      rows.add(
-          new Row(
-              Row.Kind.OMITTED,
-              "",
-              List.of(),
-              "",
-              title,
-              List.of(),
-              List.of(),
-              List.of(),
-              List.of()));
+      rows.add(new Event(Row.Kind.OMITTED, List.of(), 0, title).toRow(""));
       hidden.clear();
     }
   }

@@ -187,6 +187,13 @@ class GameTest {
   }
 
   @Test
+  void a_read_after_a_limit_has_the_time_at_which_the_game_stopped() {
+    assertThat(play("doubles", "give n0; end").rows())
+        .last()
+        .matches(row -> row.kind() == Row.Kind.READ && Double.parseDouble(row.seconds()) < 5);
+  }
+
+  @Test
   void each_rescue_is_told() {
     assertThat(reasons(play("none", "give n0; give n1; end")).split(" got 10", -1)).hasSize(1 + 4);
   }
