@@ -1,9 +1,11 @@
 package glomers.page;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
 import glomers.acceptance.Executables;
+import glomers.workbench.runner.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,6 +69,24 @@ class LearnPageTest {
           .allMatch(command -> command.contains("glomers "));
       assertThat(page.run("return window.isTheSame")).as("loaded once").isEqualTo(true);
       assertThat(page.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void after_the_key_n_an_open_page_links_to_the_page_of_the_next_project() throws Exception {
+    CommandRun.of(directory, "new", "3a", "my-3a", "--from", "3a");
+    CommandRun.of(directory, "learn", "my-3a", "--once");
+    List<String> command = CommandRun.command(System.getProperty("java.class.path"), Programs.HOME);
+    command.addAll(List.of("learn", "my-3a"));
+    Process learn = new ProcessBuilder(command).directory(directory.toFile()).start();
+    try (Browser page = Browser.open(directory.resolve("my-3a/target/learn/index.html"))) {
+      assertThat(learn.inputReader(UTF_8).lines().anyMatch(it -> it.contains("n next"))).isTrue();
+      learn.outputWriter(UTF_8).append("n\n").flush();
+
+      until(page, "You have gone on to my-3b");
+      assertThat(page.one(".climbs a").getAttribute("href")).contains("my-3b/target/learn/");
+    } finally {
+      learn.destroyForcibly().waitFor();
     }
   }
 

@@ -155,7 +155,7 @@ class PlayComfortTest {
     try (PlayServer free = freeGame("mine", directory);
         Browser page = Browser.open(free.address() + "?moves=give n0;end")) {
       assertThat(page.one(".ending .problem").getText())
-          .matches("n0's handler threw NullPointerException at .*: no room");
+          .matches("n0's handler threw NullPointerException \\(no room\\) at .*");
       assertThat(page.one("#remark code").getText()).matches(".*glomers learn .*mine");
     }
   }

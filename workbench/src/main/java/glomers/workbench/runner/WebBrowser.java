@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Opens a file in the user's browser, with the command that the system has for it. */
@@ -54,8 +57,7 @@ public final class WebBrowser {
   private static int run(String command, String page) {
     // The shell splits a command into arguments, which would break a path with spaces.
     String line = new File(command).isFile() ? "\"$0\"" : command;
-    String script =
-        line.contains("%s") ? line.replaceAll("'%s'|\"%s\"|%s", "\"\\$1\"") : line + " \"$1\"";
+    String script = line.contains("%s") ? withPage(line) : line + " \"$1\"";
     try {
       Process browser =
           new ProcessBuilder("/bin/sh", "-c", DETACHED, "sh", script, command, page)
@@ -69,6 +71,17 @@ public final class WebBrowser {
       Thread.currentThread().interrupt();
       return 0;
     }
+  }
+
+  /** Replaces each %s with the shell's first argument, in a way that suits the quotes around it. */
+  private static String withPage(String line) {
+    return Pattern.compile("(['\"]).*?\\1|%s")
+        .matcher(line)
+        .replaceAll(
+            part -> {
+              String quote = Objects.toString(part.group(1), "");
+              return Matcher.quoteReplacement(part.group().replace("%s", quote + "\"$1\"" + quote));
+            });
   }
 
   private static List<String> commands() {

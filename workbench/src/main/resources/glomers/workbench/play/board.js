@@ -73,7 +73,7 @@ function prompt(/** @type {Position} */ { values, nodes: all, flight: messages, 
   } else if (all.some(({ read }) => read !== null && new Set(read).size < read.length)) {
     return "A node has a duplicate. End the game to see the verdict.";
   } else if (messages.length === 0 && hasTimer) {
-    return "Nothing is in flight, but a timer is set. Wait to see whether it sends anything.";
+    return "Nothing is in flight, but a timer is set. Wait to see whether it sends anything, or end the game.";
   }
   return `${messages.length > 0 ? "The messages below wait for you." : "Nothing is in flight."} When your trap is set, end the game.`;
 }

@@ -98,6 +98,17 @@ class ReportFlagsTest {
 
   @Tag("slow")
   @Test
+  void the_page_replaces_a_placeholder_inside_any_quotes() throws Exception {
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    Path browser =
+        CommandLineRun.script(directory.resolve("b"), "printf '%s\\n' \"$@\" > '" + pipe + "'\n");
+    assertThat(open("'" + browser + "' -=%s '-=%s' \"-=%s\"").err()).isEmpty();
+    assertThat(Files.readAllLines(pipe)).hasSize(3).allMatch(it -> it.matches("-=/.*\\.html"));
+  }
+
+  @Tag("slow")
+  @Test
   void the_browser_is_not_stopped_by_ctrl_c() throws Exception {
     Path pipe = directory.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();

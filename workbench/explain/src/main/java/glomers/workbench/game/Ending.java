@@ -49,7 +49,7 @@ final class Ending {
     if (minutes > USUAL_MINUTES && !isShortened && table.hasTimer() && judge.mayBeLate()) {
       table.timeline.begin(
           Row.Kind.WAIT,
-          "The program may only be late, so it gets %s minutes in all".formatted(minutes));
+          "The program might just be late, so it gets %s minutes in all".formatted(minutes));
       table.pass((minutes - USUAL_MINUTES) * MINUTE, () -> false);
       judge = read(minutes + " minutes");
     }

@@ -216,16 +216,15 @@ final class Nodes implements NodeLog {
     for (LoggedException thrown : all) {
       // The entry's second line has the exception's class, and its text after a colon.
       String reason = text.lines().toList().get(1).replaceFirst("^[^:]*:?\\s*", "");
-      String quote =
-          thrown.exception().contains(reason)
-              ? ""
-              : ": " + Printable.text(reason, MAX_REASON_CHARS);
+      String name = thrown.exception();
+      String quoted =
+          name.contains(reason)
+              ? name
+              : name + " (" + Printable.text(reason, MAX_REASON_CHARS) + ")";
       timeline.add(
-          Detail.Kind.EXCEPTION,
-          "throws " + thrown.exception() + quote,
-          thrown.place().orElse(SourceLocation.NONE));
+          Detail.Kind.EXCEPTION, "throws " + quoted, thrown.place().orElse(SourceLocation.NONE));
       if (exceptions.size() < MAX_EXCEPTIONS) {
-        exceptions.add(thrown.words() + (quote.isEmpty() ? "." : quote));
+        exceptions.add(thrown.words().replace("threw " + name, "threw " + quoted) + ".");
       }
     }
     if (all.isEmpty()) {

@@ -75,9 +75,11 @@ final class Timeline {
       this.title = title;
     }
 
-    /** Returns its row, in which the changes come first. */
+    /** Returns its row. The changes come first, unless they could seem to precede a sync. */
     private Row toRow(String move) {
-      details.sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
+      if (details.stream().noneMatch(detail -> detail.kind() == Detail.Kind.DISK)) {
+        details.sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
+      }
       String seconds =
           kind == Row.Kind.SKIPPED || kind == Row.Kind.OMITTED ? "" : Operation.seconds(time);
       return new Row(
@@ -157,11 +159,13 @@ final class Timeline {
   void addSend(String what, String dest, SourceLocation line) {
     List<Detail> details = current.details;
     Detail last = what.equals(current.lastSent) ? details.get(details.size() - 1) : null;
-    if (last != null && last.line().equals(line) && !last.text().endsWith(dest)) {
+    if (last != null
+        && last.line().equals(line)
+        && !last.text().substring(what.length()).contains(dest)) {
       details.set(details.size() - 1, new Detail(last.kind(), last.text() + " and " + dest, line));
     } else {
       add(Detail.Kind.SEND, what + " to " + dest, line);
-      current.lastSent = details.size() < MAX_DETAILS ? what : "";
+      current.lastSent = details.size() < MAX_DETAILS && !what.contains("…") ? what : "";
     }
   }
 

@@ -65,6 +65,8 @@ class GameTest {
             switch (habit) {
               case "answers late, throws sooner" -> node.runLater(SOON.dividedBy(2), () -> values.get(9));
               case "throws" -> throw new IllegalStateException();
+              case "wraps" -> throw new IllegalStateException("no room", new ArithmeticException("inner"));
+              case "alternates" -> List.of("n1", "n2", "n1").forEach(peer -> node.send(peer, new Ask()));
               case "loops" -> { while (true) requests++; }
               case "chatters" -> node.send("n1", new Ask());
               case "calls a service" -> node.send("lin-kv", new Ask());
@@ -191,6 +193,23 @@ class GameTest {
     assertThat(play("doubles", "give n0; end").rows())
         .last()
         .matches(row -> row.kind() == Row.Kind.READ && Double.parseDouble(row.seconds()) < 5);
+  }
+
+  @Test
+  void the_text_of_an_exception_stands_beside_its_own_name() {
+    assertThat(play("wraps", "give n0").exceptions().get(0))
+        .matches(".* threw IllegalStateException \\(no room\\) at .* by ArithmeticException.");
+  }
+
+  @Test
+  void a_row_names_each_receiver_once_per_send_and_no_change_before_a_sync() {
+    assertThat(play("alternates", "give n0").rows().get(0).details())
+        .extracting(Detail::text)
+        .containsSubsequence("sends ask to n1 and n2", "sends ask to n1");
+    assertThat(play("syncs", "give n0").rows())
+        .flatExtracting(Row::details)
+        .extracting(Detail::text)
+        .containsSubsequence("syncs its disk", "values: [] -> [101]");
   }
 
   @Test

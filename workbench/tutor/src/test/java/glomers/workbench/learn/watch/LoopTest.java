@@ -63,6 +63,7 @@ class LoopTest {
     CompletableFuture<Loop.End> end = run(loop);
     assertThat(screen.until(KEYS))
         .startsWith("watching program in " + directory + "\n")
+        .containsPattern("on this page:\\s+file:.*index.html\n")
         .contains(
             "  passes  acknowledges topology ", "  fails   stores values and reads them back ")
         .contains(
