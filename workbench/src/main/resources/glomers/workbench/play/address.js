@@ -7,7 +7,8 @@
 let shown;
 let latest = 0; // the number of the latest request
 let isBusy = false;
-let listeners = { show: (/** @type {Data} */ _data) => {}, fail: (/** @type {string} */ _error) => {} };
+/** @type {{ show: (data: Data) => void, fail: (error: string) => void }} */
+let listeners;
 
 /** Shows the game of the page's address, and from then on, that of each address that the player goes to. */
 export function follow(/** @type {typeof listeners} */ page) {

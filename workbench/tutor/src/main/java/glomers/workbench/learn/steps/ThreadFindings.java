@@ -9,13 +9,13 @@ import glomers.workbench.program.ProgramException;
 import glomers.workbench.races.Race;
 import glomers.workbench.races.Races;
 import glomers.workbench.races.Sharing;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Finds a program's data races, and thread interleavings that make it fail. The searches run ahead
@@ -26,7 +26,7 @@ public final class ThreadFindings {
   private final RewrittenProgram original; // not rewritten
   private final CompletableFuture<Races.Report> races;
   private final Map<Sharing, CompletableFuture<Interleavings.Report>> searches =
-      new EnumMap<>(Sharing.class); // guarded by this
+      new ConcurrentHashMap<>();
   private volatile Optional<String> problem = Optional.empty();
 
   public ThreadFindings(LoadedProgram loaded, List<String> args) throws ProgramException {
@@ -56,8 +56,7 @@ public final class ThreadFindings {
   }
 
   private boolean findsHang(Sharing sharing) {
-    return startSearch(sharing)
-        .join()
+    return awaitSearch(sharing)
         .found()
         .filter(it -> it.failure().kind() == FindingKind.HANDLER_TIMEOUT)
         .isPresent();
@@ -75,7 +74,7 @@ public final class ThreadFindings {
    * interleaving. If there is none, starts searching the next category for a later step.
    */
   public Optional<Interleaving> interleaving(Sharing sharing) {
-    Interleavings.Report report = startSearch(sharing).join();
+    Interleavings.Report report = awaitSearch(sharing);
     problem = problem.or(report::problem);
     if (report.found().isEmpty() && !hangs()) {
       EnumSet.range(sharing, Sharing.TIMERS).stream()
@@ -104,8 +103,7 @@ public final class ThreadFindings {
    * must throw it, too, because rewriting may have caused it.
    */
   Optional<String> thrown(Sharing sharing) {
-    return startSearch(sharing)
-        .join()
+    return awaitSearch(sharing)
         .thrown()
         .flatMap(any -> Interleavings.find(original, sharing).thrown());
   }
@@ -130,8 +128,13 @@ public final class ThreadFindings {
     return problem.map("the concurrency checks are incomplete because "::concat);
   }
 
-  private synchronized CompletableFuture<Interleavings.Report> startSearch(Sharing sharing) {
-    return searches.computeIfAbsent(
+  private Interleavings.Report awaitSearch(Sharing sharing) {
+    startSearch(sharing);
+    return searches.get(sharing).join();
+  }
+
+  private void startSearch(Sharing sharing) {
+    searches.computeIfAbsent(
         sharing, any -> CompletableFuture.supplyAsync(() -> Interleavings.find(program, sharing)));
   }
 }
