@@ -211,11 +211,11 @@ final class Nodes implements NodeLog {
 
   @Override
   public void add(String node, long now, String text) {
-    List<LoggedException> all =
-        LoggedException.in(text.lines().toList(), node, OptionalLong.empty());
+    List<String> lines = text.lines().toList();
+    List<LoggedException> all = LoggedException.in(lines, node, OptionalLong.empty());
     for (LoggedException thrown : all) {
       // The entry's second line has the exception's class, and its text after a colon.
-      String reason = text.lines().toList().get(1).replaceFirst("^[^:]*:?\\s*", "");
+      String reason = lines.get(1).replaceFirst("^[^:]*:?\\s*", "");
       String name = thrown.exception();
       String quoted =
           name.contains(reason)
