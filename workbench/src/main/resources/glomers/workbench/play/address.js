@@ -29,8 +29,8 @@ function queryOf({ puzzle = shown?.number, moves = shown?.moves ?? [], against }
 }
 
 /**
- * Goes to another address. Each entry of the history knows the one before it, so that an undo can return there. If it added an entry, Back would
- * redo the move.
+ * Goes to another address. Each entry of the history knows the one before it, so that an undo can return there. If an undo added an entry,
+ * Back would redo the move.
  *
  * @param {Change} change
  */
