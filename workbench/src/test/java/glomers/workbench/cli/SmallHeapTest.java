@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -112,12 +113,17 @@ class SmallHeapTest {
 
   @Test
   void bytes_that_are_no_text_are_named() throws Exception {
+    // The bytes have a seed, because noise that begins with a line break is named in other words.
+    byte[] noise = new byte[50_000_000];
+    new Random(1).nextBytes(noise);
+    Path file = Files.write(directory.resolve("noise"), noise);
     CommandLineRun run =
         test(
             """
             answer_read() { :; }
-            after_topology() { head -c 50000000 /dev/urandom; }
-            """);
+            after_topology() { cat '%s'; }
+            """
+                .formatted(file));
     assertThat(run.out()).contains("malformed-line ").contains("of n0's STDOUT is not a message");
     assertThat(run.out().chars().filter(c -> c != '\n' && Character.isISOControl(c))).isEmpty();
     assertThat(run.status()).isEqualTo(1);
