@@ -58,6 +58,25 @@ class PlayCommandTest {
     assertThat(output.contains("need not survive one")).as(output).isEqualTo(isExcused);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "3c, give n0; cut n0-n1; wait long; end, To look for the line with the mistake",
+    "3c, give n0; crash n2; cut n0-n1; wait long; end, try to win without a crash",
+    "3b, give n0; cut n0-n1; wait long; end, so it is lost"
+  })
+  void a_win_points_to_a_mistake_only_if_the_challenge_has_its_faults(
+      String challenge, String moves, String lastLine) throws Exception {
+    Files.copy(
+        Programs.HOME.resolve("docs/mistakes/3c-three-tries/BroadcastNode.java"),
+        directory.resolve("BroadcastNode.java"));
+    Files.writeString(
+        directory.resolve("pom.xml"),
+        "<project><properties><challenge>%s</challenge></properties></project>"
+            .formatted(challenge));
+    CommandRun run = CommandRun.of(directory, "play", ".", "--moves", moves);
+    assertThat(run.output().lines()).last().asString().contains(lastLine);
+  }
+
   @Test
   void a_program_with_a_thread_is_refused_with_the_reason() throws Exception {
     String source =

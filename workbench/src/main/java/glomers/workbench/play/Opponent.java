@@ -172,16 +172,22 @@ public final class Opponent {
 
   /** Says what a win means for the program's author; empty if there is nothing to say. */
   Optional<String> advice(Position position) {
-    boolean isWon = position.hasResult(Position.Result.WON);
+    // A program for 3a or 3b may rely on the network, so a win says nothing against it.
+    if (!position.hasResult(Position.Result.WON)
+        || !(challenge().isOwn() || challenge().solved() == Challenge.C3C)) {
+      return Optional.empty();
+    }
     boolean usesDisk =
         position.rows().stream()
             .flatMap(row -> row.details().stream())
             .anyMatch(detail -> detail.kind() == Position.Detail.Kind.DISK);
     if (position.has(Position.Mark.CRASH) && !challenge().isOwn()) {
-      return Optional.of("Challenge 3c has no crashes, so a program for 3c need not survive one.")
-          .filter(any -> isWon && challenge().solved() == Challenge.C3C && !usesDisk);
+      return Optional.of(
+              "Challenge 3c has no crashes, so a program for 3c need not survive one."
+                  + " To look for a mistake, try to win without a crash.")
+          .filter(any -> !usesDisk);
     }
     return Optional.of("To look for the line with the mistake, run `" + command("learn") + "`.")
-        .filter(any -> isWon && !isSolution());
+        .filter(any -> !isSolution());
   }
 }
