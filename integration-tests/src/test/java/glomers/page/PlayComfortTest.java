@@ -100,7 +100,7 @@ class PlayComfortTest {
     try (Browser page = open("?moves=" + FIVE_VALUES + ";wait".repeat(35))) {
       assertThat(page.count(".events li")).isLessThan(130);
       assertThat(page.texts(".is-omitted"))
-          .anyMatch(it -> it.contains("10 more events like those above"));
+          .anyMatch(it -> it.contains("10 events repeat earlier ones"));
       assertThat(page.texts("#flight h3")).containsExactly("Messages in flight: 360");
       assertThat(page.count("#move-drop-n1-n2\\.72")).isEqualTo(1);
       while (page.count("#more") > 0) {

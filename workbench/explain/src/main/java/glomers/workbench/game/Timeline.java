@@ -75,11 +75,12 @@ final class Timeline {
       this.title = title;
     }
 
-    /** Returns its row. The changes come first, unless they could seem to precede a sync. */
+    /** Returns its row. The changes come first, but never seem to precede a sync. */
     private Row toRow(String move) {
-      if (details.stream().noneMatch(detail -> detail.kind() == Detail.Kind.DISK)) {
-        details.sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
-      }
+      int lastOfDisk = details.stream().map(Detail::kind).toList().lastIndexOf(Detail.Kind.DISK);
+      details
+          .subList(lastOfDisk + 1, details.size())
+          .sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
       String seconds =
           kind == Row.Kind.SKIPPED || kind == Row.Kind.OMITTED ? "" : Operation.seconds(time);
       return new Row(
@@ -229,10 +230,12 @@ final class Timeline {
   /** Adds a row that stands for some events, if there are any, and forgets them. */
   private void addGap(List<Event> hidden) {
     if (!hidden.isEmpty()) {
+      String repeats =
+          hidden.size() == 1
+              ? "One event repeats an earlier one"
+              : Phrases.count(hidden.size(), "event") + " repeat earlier ones";
       String title =
-          hidden.stream().allMatch(this::isRepeat)
-              ? Phrases.count(hidden.size(), "more event") + " like those above"
-              : "Some events are not shown";
+          hidden.stream().allMatch(this::isRepeat) ? repeats : "Some events are not shown";
       rows.add(new Event(Row.Kind.OMITTED, List.of(), 0, title).toRow(""));
       hidden.clear();
     }

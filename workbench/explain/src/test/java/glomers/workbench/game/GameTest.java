@@ -209,7 +209,7 @@ class GameTest {
     assertThat(play("syncs", "give n0").rows())
         .flatExtracting(Row::details)
         .extracting(Detail::text)
-        .containsSubsequence("syncs its disk", "values: [] -> [101]");
+        .containsSequence("syncs its disk", "values: [] -> [101]");
   }
 
   @Test
@@ -245,7 +245,7 @@ class GameTest {
         .endsWith(
             "A timer fires on n0",
             "A timer fires on n0",
-            "1 more event like those above",
+            "One event repeats an earlier one",
             "A timer fires on n0");
   }
 
