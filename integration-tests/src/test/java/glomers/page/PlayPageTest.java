@@ -76,6 +76,15 @@ class PlayPageTest {
   }
 
   @Test
+  void a_loss_is_no_cause_of_the_win_if_its_receiver_gets_the_card() {
+    String moves = "give n1;wait;drop n1-n0;crash n1;drop n1-n0;drop n1-n2;end";
+    try (Browser page = Browser.open(server.address() + "?puzzle=6&moves=" + moves)) {
+      assertThat(page.texts("#own li.cause > p > code"))
+          .containsExactly("drop n1-n0", "crash n1", "drop n1-n0");
+    }
+  }
+
+  @Test
   void one_click_plays_the_same_moves_against_another_program() {
     try (Browser page = Browser.open(server.address() + "?puzzle=4&moves=give n0;drop n0-n1;end")) {
       page.one("#against-3b").click();

@@ -14,13 +14,17 @@ const PART_WAY = 0.72;
  * @param {number} game which of the page's games it is
  * @param {string[]} [cause] the marks of the events to highlight; without it, those in which a node gets a value after the end, or at its restart
  */
-export function diagram({ rows, arrows, nodes }, game, cause) {
+export function diagram({ rows, arrows, nodes, values }, game, cause) {
   const all = nodes.map(({ name }) => name);
   const end = rows.findIndex((row) => row.kind === "END");
+  // A lost message is a cause only if its receiver still lacks a value in the end.
+  const lacking = nodes.filter(({ read }) => (read?.length ?? 0) < values.length).map(({ name }) => name);
+  const harmful = new Set(arrows.filter(({ isLost, dest }) => isLost && lacking.includes(dest)).map(({ ended }) => ended));
   let clock = "";
   const items = rows.map((row, i) => {
     const isRescue = end >= 0 && row.gains.length > 0 && (i > end || row.kind === "CRASH");
-    const mark = cause === undefined ? isRescue && "rescue" : row.marks.some((each) => cause.includes(each)) && "cause";
+    const isCause = row.marks.some((each) => cause?.includes(each) && (each !== "LOSS" || harmful.has(i)));
+    const mark = cause === undefined ? isRescue && "rescue" : isCause && "cause";
     const time = row.seconds === clock || row.seconds === "" ? null : h("span", { class: "clock" }, `${(clock = row.seconds)} s`);
     return h(
       "li",
