@@ -59,7 +59,7 @@ class PuzzlesTest {
     for (String idle : List.of("end", "give n0; end", "cut n0-n1; wait; end")) {
       JsonNode early = game.play(idle, "&puzzle=4");
       assertThat(early.get("isFinished").asBoolean()).isFalse();
-      assertThat(early.get("remark").asString()).startsWith("You have not attacked yet");
+      assertThat(early.get("remark").asString()).startsWith("No attack has hit a message yet");
     }
     assertEndingFits(4, game.play("give n0; wait; end", "&puzzle=4"));
     JsonNode tried = game.play("give n0; drop n0-n1; cut n0-n2; wait; end", "&puzzle=4");

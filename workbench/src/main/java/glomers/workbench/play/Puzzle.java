@@ -85,7 +85,7 @@ public record Puzzle(
   Optional<String> remark(Position position) {
     if (cure.isEmpty()) {
       return Optional.of(
-              "You have not attacked yet: drop a message, or hold one back while you wait.")
+              "No attack has hit a message yet. Drop one, or hold one back while you wait.")
           .filter(any -> position.hasResult(Position.Result.NOT_WON) && !isAttack(position));
     }
     return Optional.of("The shortest win has " + shortest + " moves before the end.")

@@ -91,7 +91,7 @@ function lesson({ launcher, number, titles, puzzle, games: [game] }, told, go) {
       "div",
       {},
       h("h3", {}, hasCure ? "The cure" : "What this proves"),
-      h("p", {}, prose(told.remedy), hasCure ? " Below, it faces your moves." : ""),
+      h("p", {}, prose(told.remedy), hasCure ? " Below, the cure faces your moves." : ""),
       h("p", { class: "note" }, prose(`Read on in chapter ${told.chapter}, "${told.section}": \`${launcher} manual ${told.chapter}\``)),
     ),
     h("div", {}, h("h3", {}, "What comes next"), h("p", {}, prose(told.next)), next),
