@@ -76,6 +76,16 @@ class PlayPageTest {
   }
 
   @Test
+  void the_ending_announces_the_cure_only_while_the_cure_is_shown() {
+    String moves = "cut n0-n1;give n0;wait long;end";
+    try (Browser page = Browser.open(server.address() + "?puzzle=2&moves=" + moves)) {
+      assertThat(page.one(".lesson").getText()).contains("the cure faces your moves");
+      page.one("#against-3b").click();
+      assertThat(page.one(".lesson").getText()).doesNotContain("the cure faces your moves");
+    }
+  }
+
+  @Test
   void a_loss_is_no_cause_of_the_win_if_its_receiver_gets_the_card() {
     String moves = "give n1;wait;drop n1-n0;crash n1;drop n1-n0;drop n1-n2;end";
     try (Browser page = Browser.open(server.address() + "?puzzle=6&moves=" + moves)) {

@@ -74,7 +74,7 @@ function advice(/** @type {Data} */ { puzzle, games: [{ position }] }, /** @type
 }
 
 /** @type {(data: Data, told: Ending, go: Go) => HTMLElement} */
-function lesson({ launcher, number, titles, puzzle, games: [game] }, told, go) {
+function lesson({ launcher, number, titles, puzzle, games: [game, other] }, told, go) {
   const quotes = game.sources.flatMap(({ text }) =>
     linesOf(text).filter(({ code }) => code.includes(told.code)).map(({ code, line }) => h("p", { class: "quote cause" }, `Line ${line}: `, h("code", {}, code.trim()))),
   );
@@ -91,7 +91,7 @@ function lesson({ launcher, number, titles, puzzle, games: [game] }, told, go) {
       "div",
       {},
       h("h3", {}, hasCure ? "The cure" : "What this proves"),
-      h("p", {}, prose(told.remedy), hasCure ? " Below, the cure faces your moves." : ""),
+      h("p", {}, prose(told.remedy), other?.name === puzzle?.cure ? " Below, the cure faces your moves." : ""),
       h("p", { class: "note" }, prose(`Read on in chapter ${told.chapter}, "${told.section}": \`${launcher} manual ${told.chapter}\``)),
     ),
     h("div", {}, h("h3", {}, "What comes next"), h("p", {}, prose(told.next)), next),
