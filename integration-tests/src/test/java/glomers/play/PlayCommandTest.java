@@ -56,18 +56,21 @@ class PlayCommandTest {
       String program, String moves, boolean isExcused) throws Exception {
     String output = CommandRun.of(Programs.HOME, "play", program, "--moves", moves).output();
     assertThat(output.contains("need not survive one")).as(output).isEqualTo(isExcused);
+    assertThat(output).doesNotContain("To look for a mistake");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "3c, give n0; cut n0-n1; wait long; end, To look for the line with the mistake",
-    "3c, give n0; crash n2; cut n0-n1; wait long; end, try to win without a crash",
-    "3b, give n0; cut n0-n1; wait long; end, so it is lost"
+    "3c-three-tries, 3c, give n0; cut n0-n1; wait long; end, the line with the mistake",
+    "3c-three-tries, 3c, give n0; crash n2; cut n0-n1; wait long; end, win without a crash",
+    "3c-three-tries, 3b, give n0; cut n0-n1; wait long; end, so it is lost",
+    "3b-forgets-to-store, 3b, give n0; end, the line with the mistake",
+    "3b-forgets-to-store, 3a, give n0; end, so it is lost"
   })
-  void a_win_points_to_a_mistake_only_if_the_challenge_has_its_faults(
-      String challenge, String moves, String lastLine) throws Exception {
+  void a_win_points_to_a_mistake_only_if_the_game_stays_within_the_challenge(
+      String program, String challenge, String moves, String lastLine) throws Exception {
     Files.copy(
-        Programs.HOME.resolve("docs/mistakes/3c-three-tries/BroadcastNode.java"),
+        Programs.HOME.resolve("docs/mistakes/" + program + "/BroadcastNode.java"),
         directory.resolve("BroadcastNode.java"));
     Files.writeString(
         directory.resolve("pom.xml"),

@@ -172,9 +172,7 @@ public final class Opponent {
 
   /** Says what a win means for the program's author; empty if there is nothing to say. */
   Optional<String> advice(Position position) {
-    // A program for 3a or 3b may rely on the network, so a win says nothing against it.
-    if (!position.hasResult(Position.Result.WON)
-        || !(challenge().isOwn() || challenge().solved() == Challenge.C3C)) {
+    if (!position.hasResult(Position.Result.WON) || asksTooMuch(position)) {
       return Optional.empty();
     }
     boolean usesDisk =
@@ -182,12 +180,21 @@ public final class Opponent {
             .flatMap(row -> row.details().stream())
             .anyMatch(detail -> detail.kind() == Position.Detail.Kind.DISK);
     if (position.has(Position.Mark.CRASH) && !challenge().isOwn()) {
-      return Optional.of(
-              "Challenge 3c has no crashes, so a program for 3c need not survive one."
-                  + " To look for a mistake, try to win without a crash.")
-          .filter(any -> !usesDisk);
+      String excuse = "Challenge 3c has no crashes, so a program for 3c need not survive one.";
+      String next = isSolution() ? "" : " To look for a mistake, try to win without a crash.";
+      return Optional.of(excuse + next).filter(any -> !usesDisk);
     }
     return Optional.of("To look for the line with the mistake, run `" + command("learn") + "`.")
         .filter(any -> !isSolution());
+  }
+
+  /** Whether a game goes beyond 3a or 3b, so that even a correct program may lose it. */
+  private boolean asksTooMuch(Position position) {
+    boolean hasFault = position.has(Position.Mark.LOSS) || position.has(Position.Mark.CRASH);
+    return switch (challenge()) {
+      case C3A -> hasFault || rules.nodes() > 1;
+      case C3B -> hasFault;
+      default -> false;
+    };
   }
 }
