@@ -47,7 +47,7 @@ export function go(change) {
   }
 }
 
-/** Shows the game of an address, unless a later request overtakes it. If that fails, the game before stays. */
+/** Shows the game of an address, unless a later request overtakes it. If that fails, the previous game stays. */
 async function load(/** @type {string} */ query, remember = () => {}) {
   const number = ++latest;
   isBusy = true;

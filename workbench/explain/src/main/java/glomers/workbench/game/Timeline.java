@@ -95,7 +95,7 @@ final class Timeline {
           List.copyOf(marks));
     }
 
-    /** Returns what it has in common with another try of the same. Counters may differ. */
+    /** Returns what all repeats of this event have in common. Their counters may differ. */
     private List<?> likeness() {
       return List.of(
           title, details.stream().filter(it -> it.kind() != Detail.Kind.CHANGE).toList());
