@@ -38,21 +38,18 @@ class PlayComfortTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1, move-end, end",
-    "1, move-drop-n0-n1, drop n0-n1",
-    "2, move-cut-n0-n1, cut n0-n1",
-    "2, move-wait, wait;wait"
+    "1, move-end, undo, end",
+    "1, move-drop-n0-n1, move-drop-n0-n2, drop n0-n1",
+    "2, move-cut-n0-n1, move-cut-n0-n1, cut n0-n1",
+    "2, move-wait, move-wait, wait;wait"
   })
-  void a_double_click_is_one_move_except_on_wait(int puzzle, String button, String moves) {
+  void a_double_click_is_one_move_except_on_wait(
+      int puzzle, String button, String next, String moves) {
     try (Browser page = open("?puzzle=" + puzzle + "&moves=give n0")) {
       page.one("#" + button).click();
-      String next =
-          moves.equals("end")
-              ? "#undo"
-              : moves.startsWith("drop") ? "#move-drop-n0-n2" : "#" + button;
       page.run(
           "arguments[0].dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }))",
-          page.one(next));
+          page.one("#" + next));
       assertThat(movesIn(page)).isEqualTo("give n0;" + moves);
     }
   }

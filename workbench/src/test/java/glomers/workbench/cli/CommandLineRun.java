@@ -1,5 +1,7 @@
 package glomers.workbench.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import glomers.workbench.analyze.Maelstrom;
 import glomers.workbench.correct.Scripts;
 import java.io.ByteArrayOutputStream;
@@ -88,5 +90,12 @@ record CommandLineRun(int status, String out, String err) {
   static Path script(Path file, String text) throws IOException {
     Files.createDirectories(file.getParent());
     return Scripts.executable(file, "#!/bin/sh\n" + text);
+  }
+
+  /** Makes a named pipe, so that a test can wait for what another process writes. */
+  static Path pipeIn(Path directory) throws Exception {
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    return pipe;
   }
 }

@@ -58,7 +58,7 @@ class ReportFlagsTest {
   @Tag("slow")
   @Test
   void the_page_is_opened_in_the_browser() throws Exception {
-    Path pipe = makePipe();
+    Path pipe = CommandLineRun.pipeIn(directory);
     Path browser =
         CommandLineRun.script(directory.resolve("browser"), "echo \"$1\" > '" + pipe + "'\n");
     open(browser.toString());
@@ -83,7 +83,7 @@ class ReportFlagsTest {
   @Tag("slow")
   @Test
   void the_browser_may_have_arguments_and_its_path_may_have_spaces() throws Exception {
-    Path pipe = makePipe();
+    Path pipe = CommandLineRun.pipeIn(directory);
     Path browser =
         CommandLineRun.script(directory.resolve("my browser"), "echo $# > '" + pipe + "'\n");
     assertThat(open(browser.toString()).err()).isEmpty();
@@ -97,7 +97,7 @@ class ReportFlagsTest {
   @Tag("slow")
   @Test
   void the_page_replaces_a_placeholder_inside_any_quotes() throws Exception {
-    Path pipe = makePipe();
+    Path pipe = CommandLineRun.pipeIn(directory);
     Path browser =
         CommandLineRun.script(directory.resolve("b"), "printf '%s\\n' \"$@\" > '" + pipe + "'\n");
     assertThat(open("'" + browser + "' -=%s '-=%s' \"-=%s\"").err()).isEmpty();
@@ -107,7 +107,7 @@ class ReportFlagsTest {
   @Tag("slow")
   @Test
   void the_browser_is_not_stopped_by_ctrl_c() throws Exception {
-    Path pipe = makePipe();
+    Path pipe = CommandLineRun.pipeIn(directory);
     // A browser may handle the signal itself, so it must be outside the terminal's process group.
     String script =
         "echo $(ps -o pgid= -p $$ -p " + ProcessHandle.current().pid() + ") > '" + pipe + "'\n";
@@ -117,12 +117,6 @@ class ReportFlagsTest {
     assertThat(open(CommandLineRun.script(directory.resolve("browser"), script).toString()).err())
         .isEmpty();
     assertThat(Files.readString(pipe).strip().split(" ", -1)).hasSize(2).doesNotHaveDuplicates();
-  }
-
-  private Path makePipe() throws Exception {
-    Path pipe = directory.resolve("pipe");
-    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
-    return pipe;
   }
 
   private CommandLineRun simulate(String... more) throws Exception {

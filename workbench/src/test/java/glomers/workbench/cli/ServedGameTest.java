@@ -28,8 +28,7 @@ class ServedGameTest {
     Path mine = Files.createDirectory(directory.resolve("mine"));
     Files.writeString(mine.resolve("Mine.java"), Source.program("", ""));
     String[] words = (command + ",mine,--node-count,2,--open").split(",", -1);
-    Path pipe = directory.resolve("pipe");
-    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    Path pipe = CommandLineRun.pipeIn(directory);
     String browser = "echo %s > '" + pipe + "'";
     Process process =
         CommandLineRun.process(directory, Map.of("BROWSER", browser), List.of(), words).start();
