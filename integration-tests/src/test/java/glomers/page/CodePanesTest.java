@@ -106,8 +106,11 @@ class CodePanesTest {
   void two_equal_projects_get_no_marks() throws Exception {
     project("anna", Files.readString(MULTI));
     project("ben", Files.readString(MULTI));
-    try (Browser page = compare("anna", "ben", "3b", "3a", "--challenge", "3c")) {
+    try (Browser page = compare("anna", "ben", "3b", "3a", "3c-origin", "--challenge", "3c")) {
       assertSections(page, "journeys", "code", "costs");
+      assertThat(page.texts("#pick-value option:checked").get(0))
+          .as("the diagram begins with a loss, whatever the order of the columns")
+          .contains("lost in anna, ben, 3b, 3a");
       assertThat(page.texts("#code .difference"))
           .contains("The source shown here matches that of anna.");
       page.select("pick-right", "3a");
