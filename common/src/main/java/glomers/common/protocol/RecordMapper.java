@@ -31,7 +31,17 @@ import tools.jackson.databind.type.LogicalType;
  * number, and null is not a list. Only for runtimes. Thread-safe.
  */
 public final class RecordMapper {
-  private static final JsonMapper JSON = mapper();
+  /**
+   * Gives each type a mapper of its own. A mapper keeps alive all classes that it has seen, and a
+   * simulation may load a program's classes anew for every node.
+   */
+  private static final ClassValue<JsonMapper> JSON =
+      new ClassValue<>() {
+        @Override
+        protected JsonMapper computeValue(Class<?> type) {
+          return mapper();
+        }
+      };
 
   private static final String KEYS = ": a map's keys must be strings, numbers or enums";
   private static final String OPAQUE = " is not supported. Use a list, a map or a record";
@@ -90,11 +100,6 @@ public final class RecordMapper {
     PREPARED.get(type);
   }
 
-  /** Clears Jackson's caches, which keep a finished program's classes and static fields alive. */
-  public static void forgetTypes() {
-    JSON.clearCaches();
-  }
-
   /**
    * Returns the fields of a program's own message as a JSON object in UTF-8.
    *
@@ -104,7 +109,7 @@ public final class RecordMapper {
     try {
       return body instanceof Unbound unbound
           ? unbound.fields().getBytes(StandardCharsets.UTF_8)
-          : JSON.writeValueAsBytes(body);
+          : JSON.get(body.getClass()).writeValueAsBytes(body);
     } catch (JacksonException e) {
       throw new IllegalArgumentException(
           body.getClass().getSimpleName() + " can't be written as JSON", e);
@@ -119,10 +124,10 @@ public final class RecordMapper {
    */
   public static Body read(Unbound body, Class<? extends Body> type) {
     try {
-      return JSON.readValue(write(body), type);
+      return JSON.get(type).readValue(write(body), type);
     } catch (JacksonException e) {
       if (!isFaultOfType(e)) {
-        String text = BindingProblem.of(e, body, JSON.constructType(type));
+        String text = BindingProblem.of(e, body, JSON.get(type).constructType(type));
         return new Unreadable(body.type(), new Body.Error(ErrorCode.MALFORMED_REQUEST, text));
       }
       String text = type.getSimpleName() + " can't be read from JSON" + reason(e);

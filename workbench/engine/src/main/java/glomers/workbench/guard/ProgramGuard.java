@@ -1,6 +1,5 @@
 package glomers.workbench.guard;
 
-import glomers.common.protocol.RecordMapper;
 import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.text.Printable;
 import java.io.UncheckedIOException;
@@ -110,7 +109,6 @@ public final class ProgramGuard {
       return simulation.call();
     } catch (Error e) {
       HeapWatch.releaseReserve();
-      RecordMapper.forgetTypes();
       throw e;
     } finally {
       CURRENT.remove();

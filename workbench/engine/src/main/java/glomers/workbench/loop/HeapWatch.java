@@ -1,6 +1,5 @@
 package glomers.workbench.loop;
 
-import glomers.common.protocol.RecordMapper;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
@@ -98,9 +97,6 @@ public final class HeapWatch {
       return false;
     }
     lastCollection = collection;
-    if (surviving > 0.5) {
-      RecordMapper.forgetTypes(); // earlier runs must not count against this one
-    }
     fullInARow = surviving < FULL ? 0 : fullInARow + 1;
     return fullInARow > 0 && fullInARow % COLLECTIONS_PER_ALARM == 0;
   }

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.common.node.NodeProgram;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +98,30 @@ class LoadedProgramTest {
   void constants_are_shared_so_that_the_code_is_compiled_to_machine_code_once(String field)
       throws Exception {
     assertThat(shareTheirClass(field)).isTrue();
+  }
+
+  /** A search makes so many nodes that their classes would not fit into the JVM. */
+  @Test
+  void the_classes_of_a_node_are_freed_although_it_has_copied_a_message() throws Exception {
+    String members =
+        """
+        static int count;
+        record Gossip(List<Long> values) implements glomers.common.protocol.Body {}
+        public Mine() {
+          glomers.common.protocol.RecordMapper.copy(
+              glomers.common.protocol.Message.send("n0", "n1", new Gossip(List.of(7L))));
+        }
+        """;
+    LoadedProgram program = Source.load(directory, Source.program("", members));
+    List<WeakReference<Class<?>>> classes =
+        Stream.generate(() -> new WeakReference<Class<?>>(program.get().getClass()))
+            .limit(20)
+            .toList();
+    for (int i = 0; i < 20 && classes.get(0).get() != null; i++) {
+      System.gc(); // the JVM may skip a collection
+    }
+    // The JVM's own caches may keep a few of them.
+    assertThat(classes).filteredOn(type -> type.get() == null).hasSizeGreaterThan(10);
   }
 
   private boolean shareTheirClass(String members) throws Exception {
