@@ -8,6 +8,7 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -117,11 +118,12 @@ class LoadedProgramTest {
         Stream.generate(() -> new WeakReference<Class<?>>(program.get().getClass()))
             .limit(20)
             .toList();
-    for (int i = 0; i < 20 && classes.get(0).get() != null; i++) {
+    LongSupplier freed = () -> classes.stream().filter(type -> type.get() == null).count();
+    for (int i = 0; i < 20 && freed.getAsLong() <= 10; i++) {
       System.gc(); // the JVM may skip a collection
     }
     // The JVM's own caches may keep a few of them.
-    assertThat(classes).filteredOn(type -> type.get() == null).hasSizeGreaterThan(10);
+    assertThat(freed.getAsLong()).isGreaterThan(10);
   }
 
   private boolean shareTheirClass(String members) throws Exception {
