@@ -196,6 +196,7 @@ class NewProjectTest {
       throws Exception {
     String pom =
         """
+        <project>
         <!-- <artifactId>größer</artifactId> <challenge>3a</challenge> -->
         <parent><artifactId>course</artifactId></parent>
         <dependencies>
@@ -208,6 +209,7 @@ class NewProjectTest {
         <challenge>%2$s</challenge>
         <maven.compiler.release>21</maven.compiler.release>
         <build><glomers.name>%4$s</glomers.name></build>
+        </project>
         """;
     assertThat(nextPom(pom.formatted("first", "3a", "0.9", "old")))
         .isEqualTo(pom.formatted("next", "3b", "1.0.0", directory + "/$1 &amp; 2/bin/glomers"));

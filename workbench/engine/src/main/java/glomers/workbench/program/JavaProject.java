@@ -4,15 +4,24 @@ import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
 
 import glomers.workbench.text.FileError;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+import org.xml.sax.SAXParseException;
+import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * A directory with the source of a Java program: in {@code src/main/java}, as Maven and IDEs have
@@ -29,7 +38,8 @@ public record JavaProject(Path directory) {
   /**
    * The project in a directory.
    *
-   * @throws ProgramException if the directory does not exist or contains no Java source
+   * @throws ProgramException if the directory does not exist, contains no Java source, or has a
+   *     malformed POM
    */
   public static JavaProject of(Path directory) throws ProgramException {
     if (Files.notExists(directory)) {
@@ -41,6 +51,7 @@ public record JavaProject(Path directory) {
     }
     JavaProject project = new JavaProject(directory);
     project.files();
+    project.pom();
     return project;
   }
 
@@ -68,25 +79,44 @@ public record JavaProject(Path directory) {
    * its {@code pom.xml}. Empty if there is none.
    */
   public Optional<String> challenge() {
-    return inPom("<challenge>\\s*(\\w+)\\s*</challenge>");
+    return inPom("challenge").findFirst();
   }
 
   /** The Java release that Maven compiles it for, if its {@code pom.xml} names one. */
   Optional<Integer> release() {
-    return inPom("<(?:maven\\.compiler\\.)?release>\\s*(\\d{1,4})\\s*</").map(Integer::valueOf);
+    return inPom("release", "maven.compiler.release")
+        .filter(it -> it.matches("\\d{1,4}"))
+        .findFirst()
+        .map(Integer::valueOf);
   }
 
-  private Optional<String> inPom(String pattern) {
+  /** Returns the text of each element with one of these names. */
+  private Stream<String> inPom(String... names) {
     try {
-      // The patterns are ASCII, and ISO 8859-1 accepts any other byte.
-      String pom = Files.readString(directory.resolve("pom.xml"), StandardCharsets.ISO_8859_1);
-      return Pattern.compile(pattern)
-          .matcher(pom.replaceAll("(?s)<!--.*?-->", ""))
-          .results()
-          .map(found -> found.group(1))
-          .findFirst();
-    } catch (IOException e) {
-      return Optional.empty();
+      return pom()
+          .filter(it -> List.of(names).contains(it.getNodeName()))
+          .map(it -> it.getTextContent().strip());
+    } catch (ProgramException e) {
+      return Stream.empty(); // such a project can't be loaded, and that error says why
+    }
+  }
+
+  /** Returns all elements of the POM; none if there is no POM. */
+  private Stream<Node> pom() throws ProgramException {
+    Path file = directory.resolve("pom.xml");
+    try (InputStream in = Files.newInputStream(file)) {
+      DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
+      factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+      DocumentBuilder parser = factory.newDocumentBuilder();
+      parser.setErrorHandler(new DefaultHandler()); // prints nothing
+      NodeList all = parser.parse(in).getElementsByTagName("*");
+      return IntStream.range(0, all.getLength()).mapToObj(all::item);
+    } catch (SAXParseException e) {
+      throw new ProgramException(
+          "%s:%s is not valid XML. Correct it, and save it in the encoding that its first line names"
+              .formatted(file, e.getLineNumber()));
+    } catch (IOException | SAXException | ParserConfigurationException e) {
+      return Stream.empty();
     }
   }
 

@@ -3,10 +3,13 @@ package glomers.workbench.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JavaProjectTest {
   @TempDir private Path directory;
@@ -73,8 +76,29 @@ class JavaProjectTest {
   void a_challenge_in_a_comment_does_not_count() throws Exception {
     Files.writeString(
         directory.resolve("pom.xml"),
-        "<!--\n<challenge>3a</challenge> --><challenge>3c</challenge><!-- end -->");
+        "<project><!--\n<challenge>3a</challenge> --><challenge>3c</challenge></project>");
     assertThat(new JavaProject(directory).challenge()).contains("3c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "UTF-8", "ISO-8859-1"})
+  void a_pom_is_read_in_the_encoding_that_it_names(String encoding) throws Exception {
+    String pom =
+        "<?xml version='1.0' encoding='%s'?><project><name>Übung</name><challenge>3c</challenge></project>";
+    Files.writeString(
+        directory.resolve("pom.xml"), pom.formatted(encoding), Charset.forName(encoding));
+
+    assertThat(new JavaProject(directory).challenge()).contains("3c");
+  }
+
+  @Test
+  void a_malformed_pom_is_an_error_instead_of_a_project_without_a_challenge() throws Exception {
+    Files.writeString(directory.resolve("Mine.java"), "class Mine {}");
+    Path pom =
+        Files.writeString(directory.resolve("pom.xml"), "<project>\n<challenge>3c</project>");
+
+    assertThatThrownBy(() -> JavaProject.of(directory))
+        .hasMessageStartingWith(pom + ":2 is not valid XML");
   }
 
   private static void assertError(Path path, String message) {
