@@ -51,6 +51,28 @@ class OwnBuildSourceTest {
   }
 
   @Test
+  void a_go_binary_shows_all_files_of_its_own_module_and_no_others() throws IOException {
+    files("app/go.mod app/config.go app/set/set.go app/set/set_test.go app/_old/a.go");
+    files("app/nested/go.mod app/nested/n.go private/go.mod private/p.go");
+    file("app/main.go", "package main\nfunc main() { broadcast() }");
+    file("app/cmd/other/main.go", "package main\nfunc main() {}");
+
+    assertThat(shown(goBinary("app/node", "app/main.go private/p.go")).split(" ", -1))
+        .containsExactlyInAnyOrder("app/main.go", "app/config.go", "app/set/set.go");
+  }
+
+  @Test
+  void a_cargo_binary_shows_no_file_outside_its_workspace() throws IOException {
+    files("app/Cargo.toml app/src/main.rs private/src/lib.rs");
+    file(
+        "app/target/debug/tiny.d",
+        "%1$s/app/target/debug/tiny: %1$s/app/src/main.rs %1$s/private/src/lib.rs"
+            .formatted(directory.toString().replace(" ", "\\ ")));
+
+    assertThat(shown(file("app/target/debug/tiny", BINARY))).isEqualTo("app/src/main.rs");
+  }
+
+  @Test
   void a_cargo_binary_shows_the_rust_files_of_its_rule() throws IOException {
     files("Cargo.toml src/other.rs key.txt build/a/out/key.rs build/a/0f3c/out/key.rs");
     file("my src/main.rs", "");

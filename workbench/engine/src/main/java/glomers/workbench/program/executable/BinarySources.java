@@ -7,6 +7,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Scanner;
 import java.util.stream.Stream;
 
@@ -24,24 +26,44 @@ final class BinarySources {
   private BinarySources() {}
 
   /**
-   * Returns the binary's source files that still exist, excluding downloaded libraries. The list is
-   * empty if the build recorded no paths, as with C or {@code go build -trimpath}.
+   * Returns the binary's source files that still exist, excluding those of other modules or
+   * workspaces. The list is empty if the build recorded no paths, as with C or {@code go build
+   * -trimpath}.
    */
   static List<Path> of(Path binary) {
     try {
-      return (ProgramFile.contains(binary, GO_RUNTIME) ? ofGo(binary) : ofCargo(binary))
-          .filter(name -> name.startsWith("/") && !name.matches(".*(/vendor|@v\\d+\\.[^/]*)/.*"))
-          .map(name -> Path.of(name).normalize())
-          // A symbolic link could point to a private file.
-          .filter(
-              file ->
-                  Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(file))
+      boolean isGo = ProgramFile.contains(binary, GO_RUNTIME);
+      List<Path> recorded =
+          (isGo ? ofGo(binary) : ofCargo(binary))
+              .filter(
+                  name -> name.startsWith("/") && !name.matches(".*(/vendor|@v\\d+\\.[^/]*)/.*"))
+              .map(name -> Path.of(name).normalize())
+              .filter(BinarySources::isPlainFile)
+              .toList();
+      Path workspace = above(binary, "Cargo.toml").orElse(Path.of("/"));
+      return (isGo
+              ? GoModule.sources(recorded)
+              : recorded.stream().filter(it -> it.startsWith(workspace)))
           .distinct()
           .sorted()
           .toList();
     } catch (IOException | InvalidPathException e) {
       return List.of(); // the recorded paths can't be read, so the sources are unknown
     }
+  }
+
+  /**
+   * Whether it is a readable file, and not a symbolic link, which could point to a private file.
+   */
+  static boolean isPlainFile(Path file) {
+    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(file);
+  }
+
+  /** Returns the nearest directory above a file that has a manifest with this name. */
+  static Optional<Path> above(Path file, String manifest) {
+    return Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
+        .filter(it -> Files.exists(it.resolve(manifest)))
+        .findFirst();
   }
 
   /** Extracts the NUL-delimited source paths from a Go binary, excluding the standard library. */
