@@ -2,8 +2,12 @@ package glomers.workbench.guard;
 
 import glomers.workbench.loop.HeapWatch;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,6 +37,8 @@ public final class CallWatchdog {
   private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(CallWatchdog::newThread);
 
+  private static final Queue<CallWatchdog> RUNNING = new ConcurrentLinkedQueue<>();
+
   private final Function<String, Overrun> describeCall;
   private final AtomicLong progress = new AtomicLong(); // the number of reports
   private boolean isInCall; // published by progress
@@ -54,6 +60,7 @@ public final class CallWatchdog {
   /** Implements {@link ProgramGuard#run}. */
   <T> T run(Callable<T> simulation, Function<Overrun, T> onOverrun) {
     Future<T> end = THREADS.submit(simulation);
+    RUNNING.add(this);
     try {
       Optional<T> result = await(end);
       return result.isPresent() ? result.get() : onOverrun.apply(overrun);
@@ -64,6 +71,7 @@ public final class CallWatchdog {
       abandonAndWait(end);
       throw e;
     } finally {
+      RUNNING.remove(this);
       if (!end.isDone()) {
         abandon();
         end.cancel(true);
@@ -122,7 +130,7 @@ public final class CallWatchdog {
       } catch (TimeoutException e) {
         HeapWatch.throwIfFullSince(alarms);
         long reports = progress.getAcquire(); // must be read before isInCall
-        detector.look(reports, isInCall, thread);
+        detector.look(reports, isInCall && !waitsForAnotherRun(), thread);
       } catch (ExecutionException e) {
         if (overrun != null) {
           return Optional.empty();
@@ -132,6 +140,18 @@ public final class CallWatchdog {
     }
     abandonCall("within " + LIMIT_MILLIS / 1000 + " s");
     return Optional.empty();
+  }
+
+  /**
+   * Whether the thread waits for a monitor, such as a static lock, that another simulation holds.
+   * That simulation's own watchdog ends it if it hangs, unless the two are deadlocked.
+   */
+  private boolean waitsForAnotherRun() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    ThreadInfo info = thread == null ? null : threads.getThreadInfo(thread.getId());
+    long owner = info == null ? -1 : info.getLockOwnerId();
+    return RUNNING.stream().anyMatch(it -> it.thread != null && it.thread.getId() == owner)
+        && threads.findMonitorDeadlockedThreads() == null;
   }
 
   /**

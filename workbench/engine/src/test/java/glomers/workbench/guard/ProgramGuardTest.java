@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,36 @@ class ProgramGuardTest {
                 guard.run(() -> guard.call(node, () -> "handling", endsOnceAwaited), findsHeapFull))
         .isInstanceOf(OutOfMemoryError.class);
     assertThat(log).containsExactly("ended");
+  }
+
+  /** The other run holds the lock for longer than a call may wait, but never hangs itself. */
+  @Test
+  @Tag("slow")
+  void a_run_that_waits_for_a_lock_of_another_run_is_not_blamed() throws Exception {
+    Object lock = new Object();
+    CompletableFuture<Void> isHeld = new CompletableFuture<>();
+    ProgramGuard other = new ProgramGuard();
+    Callable<Boolean> holds =
+        () -> {
+          synchronized (lock) {
+            isHeld.complete(null);
+            for (long end = System.nanoTime() + 4_000_000_000L; System.nanoTime() < end; ) {
+              other.call(node, () -> "handling", () -> LockSupport.parkNanos(10_000_000));
+            }
+          }
+          return true;
+        };
+    new Thread(() -> other.run(holds, overrun -> false)).start();
+    isHeld.get();
+
+    assertThat(
+            simulate(
+                () -> {
+                  synchronized (lock) {
+                    log.add("got the lock");
+                  }
+                }))
+        .isEmpty();
   }
 
   private Optional<String> simulate(Runnable code) {
