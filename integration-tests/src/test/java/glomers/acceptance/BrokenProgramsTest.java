@@ -65,6 +65,22 @@ class BrokenProgramsTest {
   }
 
   @Test
+  void a_program_that_ignores_half_of_the_broadcasts_is_invalid() throws Exception {
+    write(SET, RETRIES);
+    Path source = directory.resolve("mine/Mine.java");
+    String stores = "values.add(r.body().message());";
+    Files.writeString(
+        source,
+        Files.readString(source)
+            .replace(stores, "if (r.body().message() % 2 == 1) return; " + stores));
+
+    CommandRun run = run("simulate mine --challenge 3b --seed 1 --no-report");
+
+    assertThat(run.output()).contains("no-answer", "does not require a reply to every request");
+    assertThat(run.status()).isOne();
+  }
+
+  @Test
   void a_value_that_the_nodes_repeat_is_invalid_but_the_workload_keeps_its_verdict()
       throws Exception {
     write(LIST, TO_EACH_PEER + "{ tell(i, r.body()); tell(i, r.body()); }");

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -155,36 +155,43 @@ public final class Reasons {
                 stats.all().ok(),
                 stats.invoked(),
                 share,
-                new Reasons(history, failures).failures(operation -> true)));
+                new Reasons(history, failures).failures((invocation, end) -> true)));
   }
 
   private void neverOk(String function, Stats.Count count) {
     if (count.verdict() == Verdict.INVALID) {
-      String outcome =
-          count.total() == 0
-              ? "none finished"
-              : failures(operation -> operation.function().equals(function));
+      BiPredicate<Operation, Operation> own = (invocation, end) -> end.function().equals(function);
+      String outcome = count.total() == 0 ? "none finished" : failures(own);
+      boolean hadChance =
+          count.total() == 0 || !failures(own.and(failures::isNotDueToCrash)).isEmpty();
+      FindingKind kind =
+          function.equals(Operation.READ)
+              ? FindingKind.NEVER_OK_READ
+              : FindingKind.NEVER_OK_BROADCAST;
       reasons.add(
           new Finding(
-              function.equals(Operation.READ)
-                  ? FindingKind.NEVER_OK_READ
-                  : FindingKind.NEVER_OK_BROADCAST,
+              hadChance ? kind : FindingKind.NO_CHANCE,
               "no %s succeeded (%s tried): %s".formatted(function, count.total(), outcome)));
     }
   }
 
   /**
    * Describes how operations failed: for each node, the kinds of failure and the number of each.
+   *
+   * @param which tests an operation's invocation and its end
    */
-  private String failures(Predicate<Operation> which) {
+  private String failures(BiPredicate<Operation, Operation> which) {
     Map<String, Map<String, Integer>> byNode = new TreeMap<>(BY_NUMBER);
     Map<Integer, Operation> pending = new TreeMap<>(); // by process
     String quoted = ""; // only one text, because each may differ from the others
     for (Operation operation : history) {
+      Operation invocation = pending.getOrDefault(operation.process(), operation);
       if (operation.type() == Type.INVOKE) {
         pending.put(operation.process(), operation);
-      } else if (operation.byClient() && operation.type() != Type.OK && which.test(operation)) {
-        Operation invocation = pending.getOrDefault(operation.process(), operation);
+      } else if (operation.byClient()
+          && operation.type() != Type.OK
+          && which.test(invocation, operation)) {
+
         byNode
             .computeIfAbsent(nodeOf(operation), node -> new TreeMap<>())
             .merge(failures.of(invocation, operation), 1, Integer::sum);

@@ -39,11 +39,13 @@ record Cause(Kind kind, String sentence, Form form, long delayNanos) {
     Cause cause = infer(observation);
     boolean wasRunning = cause.kind == Kind.SPINNING || cause.kind == Kind.SLOW;
     String busy = "This machine is busy: the node spent most of its time waiting for a processor.";
-    String sentence =
-        wasRunning && observation.wasStarved()
-            ? Phrases.sentences(busy, describeLocation(observation))
-            : cause.sentence;
-    return new Cause(cause.kind, sentence, cause.form, cause.delayNanos);
+    return wasRunning && observation.wasStarved()
+        ? new Cause(
+            cause.kind,
+            Phrases.sentences(busy, describeLocation(observation)),
+            cause.form,
+            Excuse.STARVED)
+        : cause;
   }
 
   private static Cause infer(Observation observation) {

@@ -24,6 +24,11 @@ public record Excuse(long nanos, long from, long to) {
    */
   public static final long UNSEEN = 0;
 
+  /**
+   * A special delay length, meaning that other programs were seen to keep the node from running.
+   */
+  public static final long STARVED = -1;
+
   /** Returns an excuse whose time window covers the whole run. */
   public static Excuse anyTime(long nanos) {
     return new Excuse(nanos, 0, Long.MAX_VALUE);

@@ -208,6 +208,8 @@ public enum FindingKind {
 
   // The test itself.
   VACUOUS("vacuous", UNKNOWN),
+  /** Like {@link #NEVER_OK_BROADCAST} or {@link #NEVER_OK_READ}, but crashes hit every request. */
+  NO_CHANCE("no-chance", UNKNOWN),
   NOTHING_STABLE("nothing-stable", UNKNOWN),
   /** Like {@link #NO_FINAL_READ}, but the network or the machine may be the cause. */
   SLOW_FINAL_READ("slow-final-read", UNKNOWN),

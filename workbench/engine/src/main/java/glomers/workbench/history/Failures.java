@@ -17,6 +17,11 @@ public record Failures(IntFunction<String> nodeOf, Crashes crashes) {
     return new Failures(nodeOf, new Crashes(List.of()));
   }
 
+  /** Whether an operation failed although its node was up all the time. */
+  public boolean isNotDueToCrash(Operation invocation, Operation end) {
+    return of(invocation, end).equals(end.failure());
+  }
+
   /**
    * Describes why an operation did not succeed, as a phrase to follow the node's name, such as "was
    * down".

@@ -128,7 +128,9 @@ final class FinalReadCheck implements Watcher {
         others.stream()
             .filter(it -> it.is(FindingKind.NO_ANSWER) && it.node().equals(Optional.of(node)))
             .mapToLong(it -> it.excuse().nanos())
-            .reduce(Excuse.NOTICEABLE, Math::max);
+            .map(nanos -> nanos == Excuse.UNSEEN ? Excuse.NOTICEABLE : nanos)
+            .max()
+            .orElse(Excuse.NOTICEABLE);
     return network.lateness().deliveries().explain(new Excuse(needed, began, Long.MAX_VALUE));
   }
 }

@@ -134,7 +134,9 @@ final class Initialization implements Watcher {
             silence.guess(),
             mayStart ? "The program may simply need longer to start." : "",
             silence.lastWords());
-    Excuse excuse = Excuse.anyTime(silence.isCertain() ? Excuse.NEVER : Excuse.UNSEEN);
+    Excuse excuse =
+        Excuse.anyTime(
+            silence.isCertain() ? Excuse.NEVER : Math.min(silence.delayNanos(), Excuse.UNSEEN));
     return new Finding(kind(), Optional.of(silent.get(0)), text, excuse);
   }
 

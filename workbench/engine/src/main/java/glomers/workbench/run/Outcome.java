@@ -4,6 +4,7 @@ import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.Stats;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.LoggedException;
+import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
@@ -212,20 +213,24 @@ public record Outcome(
     if (stopped()) {
       return Verdict.UNKNOWN;
     }
-    if (!completed || findings.stream().anyMatch(this::makesInvalid)) {
+    if (findings.stream().anyMatch(this::makesInvalid)) {
       return Verdict.INVALID;
+    } else if (!completed) {
+      return reason().filter(this::isExcused).isPresent() ? Verdict.UNKNOWN : Verdict.INVALID;
     }
     // One fault may hide another: a node that is paused sends no messages that a cut could stop.
     boolean vacuous =
         has(FindingKind.VACUOUS)
             && injectedFaults.stream().allMatch(injected -> injected.affected() == 0);
-    boolean isUnknown = vacuous || has(FindingKind.SLOW_FINAL_READ);
+    boolean isUnknown =
+        vacuous || has(FindingKind.SLOW_FINAL_READ) || findings.stream().anyMatch(this::isExcused);
     return checkersVerdict().and(isUnknown ? Verdict.UNKNOWN : Verdict.VALID);
   }
 
   /** The verdict of Maelstrom's checkers, which see only the history. */
   private Verdict checkersVerdict() {
-    return workload.verdict().and(stats.verdict()).and(availability);
+    Verdict ofOperations = has(FindingKind.NO_CHANCE) ? Verdict.UNKNOWN : stats.verdict();
+    return workload.verdict().and(ofOperations).and(availability);
   }
 
   /** Whether Maelstrom's checkers pass the test, although it is invalid even if not strict. */
@@ -270,18 +275,35 @@ public record Outcome(
     return switch (verdict()) {
       case VALID -> Optional.empty();
       case INVALID -> findings.stream().filter(this::makesInvalid).findFirst();
-      case UNKNOWN -> findings.stream().filter(f -> f.has(Trait.UNKNOWN)).findFirst();
+      case UNKNOWN ->
+          findings.stream().filter(f -> f.has(Trait.UNKNOWN) || isExcused(f)).findFirst();
     };
   }
 
   /**
    * Whether a finding makes the test invalid. If values are lost, differing final reads are usually
-   * only a symptom, so they don't count as a second failure that shrinking must preserve.
+   * only a symptom, so they don't count as a second failure that shrinking must preserve. Nor does
+   * a missing reply if a node was silenced, or failed its final read.
    */
   public boolean makesInvalid(Finding finding) {
     boolean isSymptom = finding.is(FindingKind.NOT_EVERYWHERE) && !workload.lost().isEmpty();
-    return (finding.has(Trait.INVALID) && !isSymptom)
-        || (scenario.strict() && finding.isAgainstProgram())
-        || (scenario.hasCrashes() && (isSymptom || finding.is(FindingKind.NO_ANSWER)));
+    boolean counts =
+        (finding.has(Trait.INVALID) && (!isSymptom || scenario.hasCrashes()))
+            || (scenario.strict() && finding.isAgainstProgram())
+            || (finding.is(FindingKind.NO_ANSWER)
+                && !has(FindingKind.SILENCED)
+                && !has(FindingKind.NO_FINAL_READ));
+    return counts && !isExcused(finding);
+  }
+
+  /**
+   * Whether a reply is missing, but the machine or the network was seen to be slow enough for that.
+   */
+  private boolean isExcused(Finding finding) {
+    Excuse excuse = finding.excuse();
+    boolean wasLate =
+        lateness.deliveries().longestDuring(excuse) >= Math.max(excuse.nanos(), Excuse.NOTICEABLE);
+    return excuse.nanos() == Excuse.STARVED
+        || (finding.is(FindingKind.NO_ANSWER) && (wasLate || has(FindingKind.SLOW_FINAL_READ)));
   }
 }

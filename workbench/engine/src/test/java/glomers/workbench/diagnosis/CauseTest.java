@@ -99,14 +99,13 @@ class CauseTest {
     "100, 400, STARTED, false", // the nodes themselves use the processors
     "490, 10, LITTLE_CPU, false" // one node spins, and the other processors are idle
   })
-  void a_busy_machine_is_named_but_changes_no_verdict(
+  void a_busy_machine_is_named_and_excuses_the_node(
       long used, long waited, String fact, boolean isNamed) {
     Cause cause = Cause.of(seen(used, waited, "RUNNING", fact + " where"));
     assertThat(cause.sentence().contains("main.go:4")).isEqualTo(used > 50 || isNamed);
     assertThat(cause.sentence().contains("machine is busy")).isEqualTo(isNamed);
     assertThat(cause.sentence().contains("a loop")).isEqualTo(!isNamed);
-    assertThat(cause.delayNanos())
-        .isEqualTo(Cause.of(seen(used, waited, "RUNNING", "")).delayNanos());
+    assertThat(cause.delayNanos() == Excuse.STARVED).isEqualTo(isNamed);
   }
 
   @ParameterizedTest

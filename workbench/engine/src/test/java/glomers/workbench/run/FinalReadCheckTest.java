@@ -76,10 +76,10 @@ class FinalReadCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ignores once, 4, VALID", "ignores, 4, INVALID", "ignores, 1, VALID"})
+  @CsvSource({"ignores once, 4, false", "ignores, 4, true", "ignores, 1, false"})
   void a_node_needs_one_successful_read_if_it_has_any_client(
-      String habit, int clients, Verdict verdict) {
-    assertThat(run(habit, 0, clients).verdict()).isEqualTo(verdict);
+      String habit, int clients, boolean lacksRead) {
+    assertThat(run(habit, 0, clients).has(FindingKind.NO_FINAL_READ)).isEqualTo(lacksRead);
   }
 
   @ParameterizedTest

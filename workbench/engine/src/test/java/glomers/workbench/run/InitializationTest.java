@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.ErrorCode;
 import glomers.common.protocol.Message;
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.cluster.Silence;
 import glomers.workbench.finding.Excuse;
@@ -22,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InitializationTest {
   private static final Silence SLOW =
@@ -54,6 +57,15 @@ class InitializationTest {
                 + " slow. It may wait. The program may simply need longer to"
                 + " start. Its log.");
     assertThat(outcome.isInDoubt(reason)).as("nobody sees what delays a start").isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, UNKNOWN", "false, INVALID"})
+  void a_late_init_is_unknown_only_if_the_node_was_seen_to_wait_for_a_processor(
+      boolean wasStarved, Verdict verdict) throws Exception {
+    Silence silence = new Silence("", "", wasStarved ? Excuse.STARVED : Excuse.UNSEEN);
+
+    assertThat(run(1, silence, request -> Optional.empty()).verdict()).isEqualTo(verdict);
   }
 
   @Test

@@ -3,11 +3,13 @@ package glomers.workbench.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,6 +33,17 @@ class OutcomeTest {
     assertThat(outcome.verdict()).isEqualTo(verdict);
     assertThat(outcome.reason().map(Finding::message).orElse("none"))
         .isEqualTo(verdict == Verdict.VALID ? "none" : "second");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NO_ANSWER, false, INVALID", "NO_ANSWER, true, UNKNOWN", "LATE_ANSWER, false, VALID"})
+  void a_missing_reply_makes_a_run_invalid_unless_the_machine_was_busy(
+      FindingKind kind, boolean wasStarved, Verdict verdict) {
+    Excuse excuse = Excuse.anyTime(wasStarved ? Excuse.STARVED : Excuse.UNSEEN);
+    Outcome outcome = with(new Finding(kind, Optional.of("n0"), "silent", excuse)).lenient();
+
+    assertThat(outcome.verdict()).isEqualTo(verdict);
+    assertThat(outcome.reason().isPresent()).isEqualTo(verdict != Verdict.VALID);
   }
 
   private static Outcome with(Finding... findings) {

@@ -3,6 +3,7 @@ package glomers.workbench.report;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +26,7 @@ public final class VerdictText {
   /** What the last line of a valid test leaves out. */
   private static final String ACCEPTED = "With %s, the test would be invalid.";
 
-  private static final String LUCK =
-      "Maelstrom's checker would have passed %s, because it only asks whether the last read lacks"
-          + " a value.";
+  private static final String LUCK = "Maelstrom's checker would have passed %s, because it %s.";
 
   private VerdictText() {}
 
@@ -42,7 +41,11 @@ public final class VerdictText {
    * @param run what to call the run, such as "this run"
    */
   public static Optional<String> checkersLuck(Outcome outcome, String run) {
-    return outcome.passesOnlyMaelstrom() ? Optional.of(LUCK.formatted(run)) : Optional.empty();
+    String why =
+        outcome.reason().filter(it -> it.is(FindingKind.NO_ANSWER)).isPresent()
+            ? "does not require a reply to every request"
+            : "only asks whether the last read lacks a value";
+    return Optional.of(LUCK.formatted(run, why)).filter(any -> outcome.passesOnlyMaelstrom());
   }
 
   /**

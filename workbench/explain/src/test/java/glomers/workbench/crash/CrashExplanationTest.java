@@ -136,8 +136,10 @@ class CrashExplanationTest {
           self.on(Broadcast.class, request -> {});
         };
     Outcome outcome = Simulation.run(scenario, () -> silent);
+    FindingKind kind =
+        words.endsWith("in time") ? FindingKind.NEVER_OK_BROADCAST : FindingKind.NO_CHANCE;
     assertThat(outcome.findings())
-        .filteredOn(finding -> finding.is(FindingKind.NEVER_OK_BROADCAST))
+        .filteredOn(finding -> finding.is(kind))
         .extracting(Finding::message)
         .containsExactly("no broadcast succeeded (1 tried): n0 " + words + " (once)");
   }
