@@ -50,7 +50,7 @@ class WinsTest {
     boolean isMistake = puzzle.cure().equals("3c-three-tries");
     Setup cure = setup((isMistake ? "docs/mistakes/" : "") + puzzle.cure(), puzzle.rules());
 
-    ExplorationResult search = new Search(setup, bound(puzzle, 0), text -> {}).run();
+    ExplorationResult search = new Search(setup, bound(puzzle, 0), text -> {}, text -> {}).run();
     assertThat(search.counterexample().orElseThrow().moves()).hasSize(puzzle.shortest() + 1);
 
     List<List<Move>> wins = wins(setup, puzzle);

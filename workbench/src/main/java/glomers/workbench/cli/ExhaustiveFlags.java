@@ -7,6 +7,8 @@ import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
+import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +47,8 @@ final class ExhaustiveFlags {
       names = EXHAUSTIVE,
       description =
           "Play all short games of the command play, and show a shortest win. Nodes crash only in"
-              + " the challenge crash. The other flags in this section tune the search.")
+              + " the challenge crash. --challenge 3a means one node, and 3a and 3b mean no cuts or drops."
+              + " The other flags in this section tune the search.")
   private boolean exhaustive;
 
   @Option(
@@ -64,7 +67,7 @@ final class ExhaustiveFlags {
       names = "--cuts",
       paramLabel = "N",
       description = "The most cuts and drops in a game (default: no limit).")
-  private int cuts = Bound.DEFAULT.cuts();
+  private Optional<Integer> cuts = Optional.empty();
 
   @Option(
       names = "--timers",
@@ -98,20 +101,25 @@ final class ExhaustiveFlags {
   /**
    * Returns the exploration of a program within the flags' bound.
    *
-   * @param own the program's own challenge, which {@code --challenge} overrides
+   * @param own the program's own challenge, which {@code --challenge} overrides. Only that flag
+   *     limits the nodes and the cuts
    */
   Exploration exploration(SystemUnderTest system, Optional<String> own, ScenarioFlags flags) {
     Optional<Long> nodes = flags.value(Settings.NODE_COUNT);
-    Optional<Challenge> challenge =
-        flags.value(Settings.CHALLENGE).or(() -> own.flatMap(Challenge::of));
+    Optional<Challenge> given = flags.value(Settings.CHALLENGE);
+    Optional<Challenge> challenge = given.or(() -> own.flatMap(Challenge::of));
+    Scenario limits = ScenarioBuilder.of(given.orElse(Challenge.DEFAULT).solved()).build();
     return Exploration.of(Programs.inProcess(system))
         .args(system.args())
-        .nodes(nodes.map(ExhaustiveFlags::clamped).orElse(Rules.FREE.nodes()))
+        .nodes(
+            nodes
+                .map(ExhaustiveFlags::clamped)
+                .orElse(Math.min(limits.nodeCount(), Rules.FREE.nodes())))
         .topology(flags.value(Settings.TOPOLOGY).orElse(Rules.FREE.topology()))
         .crashes(challenge.equals(Optional.of(Challenge.CRASH)))
         .maxMoves(maxMoves)
         .values(values)
-        .cuts(cuts)
+        .cuts(cuts.orElse(limits.faults().isEmpty() ? 0 : Bound.DEFAULT.cuts()))
         .timers(timers)
         .maxStates(maxStates);
   }
@@ -123,7 +131,12 @@ final class ExhaustiveFlags {
     command.commandLine().getParseResult().matchedOptions().stream()
         .distinct()
         .filter(option -> OWN.contains(option.longestName()))
-        .forEach(it -> words.addAll(List.of(it.longestName(), it.getValue().toString())));
+        .forEach(
+            it ->
+                words.addAll(
+                    List.of(
+                        it.longestName(),
+                        it.originalStringValues().get(it.originalStringValues().size() - 1))));
     return words;
   }
 

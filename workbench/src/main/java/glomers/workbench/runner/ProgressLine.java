@@ -83,7 +83,7 @@ public final class ProgressLine implements AutoCloseable {
   }
 
   /** Erases the current line, to make room for other output. */
-  static void erase() {
+  public static void erase() {
     print(StatusLine.ERASE);
   }
 

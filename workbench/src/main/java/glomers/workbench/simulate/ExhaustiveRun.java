@@ -38,7 +38,14 @@ public record ExhaustiveRun(
     }
     long begin = System.nanoTime();
     ExplorationResult explored;
+    List<String> named = new ArrayList<>();
     try (ProgressLine line = new ProgressLine(system.title() + " exhaustively:")) {
+      exploration.onException(
+          text -> {
+            ProgressLine.erase();
+            output.say(new Row("exception", text));
+            named.add(text);
+          });
       explored = exploration.onProgress(line::show).run();
     }
     Optional<String> play = explored.counterexample().map(this::playCommand);
@@ -46,10 +53,11 @@ public record ExhaustiveRun(
     if (output.json()) {
       Map<String, Object> results = ExplorationText.json(exploration, explored);
       play.ifPresent(command -> results.put("play-command", command));
+      named.forEach(text -> results.put("exception", text));
       results.put("command", repeat);
       System.out.println(Results.json(results));
     } else {
-      print(explored, (System.nanoTime() - begin) / 1e9);
+      print(explored, named, (System.nanoTime() - begin) / 1e9);
       play.ifPresent(command -> System.out.println(Row.exact("to play it", command)));
       System.out.println(Row.repeating(repeat));
       System.out.println(Paint.stdout().lastLine(explored.verdict()));
@@ -57,13 +65,16 @@ public record ExhaustiveRun(
     return explored;
   }
 
-  private static void print(ExplorationResult explored, double seconds) {
+  /** Prints the result, without the exceptions that were named during the search. */
+  private static void print(ExplorationResult explored, List<String> named, double seconds) {
     List<Row> rows = new ArrayList<>();
     if (explored.counterexample().isPresent()) {
       Counterexample game = explored.counterexample().get();
       GameText.printRows(game.position());
       rows.add(new Row("game", Move.join(game.moves())));
-      game.position().exceptions().forEach(text -> rows.add(new Row("exception", text)));
+      game.position().exceptions().stream()
+          .filter(text -> !named.contains(text))
+          .forEach(text -> rows.add(new Row("exception", text)));
       rows.add(new Row(game.isWon() ? "fails" : "unclear", game.problem()));
     }
     rows.addAll(ExplorationText.coverage(explored));

@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code simulate --exhaustive} as a user sees it. The program is the relay node. */
 @Tag("golden")
@@ -49,6 +51,16 @@ class ExhaustiveFlagsTest {
   void nodes_crash_only_in_the_challenge_crash() throws Exception {
     assertThat(simulate("--exhaustive", "--cuts", "0", "--challenge", "crash").out())
         .contains("with crashes", "give n0; crash n0; end");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3a, 'on 1 node, ', 0", "3b, 'no cuts or drops', 0", "3c, 'on 3 nodes', 1"})
+  void an_explicit_challenge_limits_the_nodes_and_the_cuts(
+      String challenge, String title, int status) throws Exception {
+    CommandLineRun run = simulate("--exhaustive", "--max-moves", "4", "--challenge", challenge);
+
+    assertThat(run.out()).contains(title);
+    assertThat(run.status()).isEqualTo(status);
   }
 
   private CommandLineRun simulate(String... flags) throws Exception {

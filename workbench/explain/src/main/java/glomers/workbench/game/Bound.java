@@ -69,7 +69,7 @@ public record Bound(
     }
     return last.kind() == Kind.DROP
         && switch (next.kind()) {
-          case DELIVER_ALL -> false;
+          case DELIVER_ALL, WAIT_LONG -> false;
           case DELIVER -> byLink != 0;
           case DROP -> byLink < 0;
           default -> true;

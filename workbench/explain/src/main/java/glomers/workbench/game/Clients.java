@@ -23,17 +23,18 @@ final class Clients {
 
   private final Timeline timeline;
   private final List<Value> values = new ArrayList<>();
-  private final Map<Long, Message> waiting = new LinkedHashMap<>(); // by id
+  private final Map<String, Message> waiting = new LinkedHashMap<>(); // by client
   private final Map<String, List<String>> reads = new LinkedHashMap<>(); // by node
-  private long lastId;
+  private long clients;
 
   Clients(Timeline timeline) {
     this.timeline = timeline;
   }
 
+  /** Returns the request of a new client. As under Maelstrom, each client counts its ids from 1. */
   Packet request(String node, Body body) {
-    Message request = Message.request("c1", node, ++lastId, body);
-    waiting.put(lastId, request);
+    Message request = Message.request("c" + ++clients, node, 1, body);
+    waiting.put(request.src(), request);
     return Packet.of(request);
   }
 
@@ -57,7 +58,7 @@ final class Clients {
 
   /** Takes a message that a node sends to a client. Only the first reply to a request counts. */
   void receive(Packet reply) {
-    Message request = waiting.remove(reply.inReplyTo().orElse(0));
+    Message request = reply.inReplyTo().orElse(0) == 1 ? waiting.remove(reply.dest()) : null;
     Body asked = request == null ? null : request.body();
     if (asked instanceof Body.Broadcast given && reply.type().equals("broadcast_ok")) {
       Value value = new Value(Long.toString(given.message()), request.dest(), true);

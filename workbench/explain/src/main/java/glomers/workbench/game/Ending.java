@@ -42,7 +42,8 @@ final class Ending {
     long lastTimer = table.nodes.firedTimers() + maxTimers;
     table.timeline.begin(
         Row.Kind.END, "From here on, the network is perfect. The program has two minutes");
-    table.makePerfect();
+    table.links.healAll();
+    table.setDelivering(true);
     table.pass(Table.TWO_MINUTES, () -> table.nodes.firedTimers() > lastTimer);
     isShortened = table.nodes.firedTimers() > lastTimer;
     Judge judge = read("two minutes");

@@ -27,6 +27,7 @@ public final class Exploration {
   private boolean hasCrashes = Bound.DEFAULT.hasCrashes();
   private long maxStates = Bound.DEFAULT.maxStates();
   private Consumer<String> progress = text -> {};
+  private Consumer<String> onException = text -> {};
 
   private Exploration(Supplier<NodeProgram> program) {
     this.program = program;
@@ -102,6 +103,12 @@ public final class Exploration {
     return this;
   }
 
+  /** Is told at once of the first exception in a game without any fault or wait. */
+  public Exploration onException(Consumer<String> listener) {
+    onException = listener;
+    return this;
+  }
+
   /**
    * Returns the rules of its games.
    *
@@ -128,7 +135,7 @@ public final class Exploration {
    */
   public ExplorationResult run() {
     try {
-      return new Search(new Setup(program, args, rules()), bound(), progress).run();
+      return new Search(new Setup(program, args, rules()), bound(), progress, onException).run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);

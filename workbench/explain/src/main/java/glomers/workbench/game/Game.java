@@ -184,8 +184,10 @@ public final class Game {
       case HEAL -> links.heal(node, move.peer());
       case WAIT -> waitForTimer();
       case WAIT_LONG -> {
-        timeline.begin(Row.Kind.WAIT, "You wait for two minutes");
+        timeline.begin(Row.Kind.WAIT, "You wait for two minutes, in which the uncut links work");
+        table.setDelivering(true);
         table.pass(Table.TWO_MINUTES, () -> false);
+        table.setDelivering(false);
       }
       case CRASH -> {
         crashes.add(node);

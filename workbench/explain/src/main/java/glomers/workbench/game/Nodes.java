@@ -48,6 +48,7 @@ final class Nodes implements NodeLog {
   private final Map<Runnable, Timeline.Event> setters = new WeakHashMap<>();
   private final Set<String> stale = new LinkedHashSet<>(); // they have run since their snapshot
   private final Set<String> exceptions = new LinkedHashSet<>();
+  private boolean hasError; // whether the program has thrown an Error
   private String starting = "";
   private Runnable firing; // the task of the timer that runs, if its event is examined
   private boolean hasSetTimer; // whether that task has set one
@@ -111,6 +112,10 @@ final class Nodes implements NodeLog {
 
   List<String> exceptions() {
     return List.copyOf(exceptions);
+  }
+
+  boolean hasError() {
+    return hasError;
   }
 
   @Override
@@ -217,6 +222,7 @@ final class Nodes implements NodeLog {
       // The entry's second line has the exception's class, and its text after a colon.
       String reason = lines.get(1).replaceFirst("^[^:]*:?\\s*", "");
       String name = thrown.exception();
+      hasError |= name.endsWith("Error");
       String quoted =
           name.contains(reason)
               ? name

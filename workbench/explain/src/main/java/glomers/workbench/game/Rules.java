@@ -64,6 +64,8 @@ public record Rules(
   }
 
   boolean allows(Kind kind) {
-    return !ATTACKS.contains(kind) || attacks.contains(kind);
+    // Without a cut, a long wait would only do what the end does.
+    Kind needed = kind == Kind.WAIT_LONG ? Kind.CUT : kind;
+    return !ATTACKS.contains(needed) || attacks.contains(needed);
   }
 }

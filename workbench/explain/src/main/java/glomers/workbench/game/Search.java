@@ -30,6 +30,7 @@ final class Search {
   private final Setup setup;
   private final Bound bound;
   private final Consumer<String> progress;
+  private final Consumer<String> onException;
   private final Trial trial;
   private final Set<Long> states = new LinkedHashSet<>();
   private List<Played> frontier = new ArrayList<>(); // the games that get another move
@@ -38,12 +39,14 @@ final class Search {
   private int covered = -1; // the length up to which all games were played
   private long shortened;
   private int unjudged;
-  private Optional<Played> refused = Optional.empty(); // the first with a needless error
+  private Optional<Played> suspect = Optional.empty(); // the first with a needless error
+  private boolean hasNamedException;
 
-  Search(Setup setup, Bound bound, Consumer<String> progress) {
+  Search(Setup setup, Bound bound, Consumer<String> progress, Consumer<String> onException) {
     this.setup = setup;
     this.bound = bound;
     this.progress = progress;
+    this.onException = onException;
     trial = new Trial(setup, bound);
   }
 
@@ -64,10 +67,13 @@ final class Search {
           });
     }
     covered = goesOn() ? bound.maxMoves() : covered;
-    if (goesOn() && shown.isEmpty() && refused.isPresent()) {
-      unfinished =
-          "The program does not say \"ok\" to a broadcast, even without any fault or wait.";
-      shown = Optional.of(replay(refused.get().moves()));
+    if (goesOn() && shown.isEmpty() && suspect.isPresent()) {
+      String what =
+          suspect.get().outcome().exception().isPresent()
+              ? "throws an exception"
+              : "does not say \"ok\" to a broadcast";
+      unfinished = "The program " + what + ", even without any fault or wait.";
+      shown = Optional.of(replay(suspect.get().moves()));
     }
     return new ExplorationResult(covered, states.size(), shortened, unjudged, shown, unfinished);
   }
@@ -77,7 +83,7 @@ final class Search {
     for (Move move : game.next()) {
       Played played = trial.play(join(game.moves(), List.of(move)));
       games.add(played);
-      if (played.outcome().isStuck()) {
+      if (played.outcome().isHopeless()) {
         break; // the search ends there
       }
     }
@@ -88,12 +94,12 @@ final class Search {
   private boolean take(List<Played> games) {
     for (Played game : games) {
       if (goesOn() && states.add(game.state())) {
-        refused = refused.or(() -> Optional.of(game).filter(Search::hasNeedlessError));
+        noteNeedlessError(game);
         shortened += game.outcome().isShortened() ? 1 : 0;
         if (!game.next().isEmpty()) {
           frontier.add(game);
         }
-        if (game.outcome().result() != Result.NOT_WON) {
+        if (game.outcome().result() != Result.NOT_WON || game.outcome().isHopeless()) {
           confirm(game);
         }
         if (goesOn() && states.size() > bound.maxStates()) {
@@ -105,18 +111,26 @@ final class Search {
   }
 
   /**
-   * Whether a broadcast got no "ok" in a game without any fault or wait. An error wins nothing, so
-   * a program could otherwise pass by refusing all work.
+   * Notes an exception, or a broadcast without an "ok", in a game without any fault or wait.
+   * Neither wins, so a program could otherwise pass by refusing all work.
    */
-  private static boolean hasNeedlessError(Played game) {
-    return !game.outcome().isAllOk()
-        && game.moves().stream().map(Move::kind).allMatch(HARMLESS::contains);
+  private void noteNeedlessError(Played game) {
+    Optional<String> exception = game.outcome().exception();
+    if (game.moves().stream().map(Move::kind).allMatch(HARMLESS::contains)) {
+      if (exception.isPresent() && !hasNamedException) {
+        hasNamedException = true;
+        onException.accept(exception.get());
+        suspect = Optional.of(game);
+      } else if (suspect.isEmpty() && !game.outcome().isAllOk()) {
+        suspect = Optional.of(game);
+      }
+    }
   }
 
   /** Lets the real game decide on a win, and on the first game that can't be judged. */
   private void confirm(Played played) {
     Result result = played.outcome().result();
-    if (result == Result.WON || shown.isEmpty()) {
+    if (result == Result.WON || shown.isEmpty() || played.outcome().isHopeless()) {
       Counterexample game = replay(played.moves());
       if (!game.position().hasResult(result)) {
         unfinished =
@@ -126,8 +140,10 @@ final class Search {
       }
       shown = Optional.of(game);
     }
-    boolean isHopeless = result == Result.REFUSED || played.outcome().isStuck();
-    if (result != Result.WON && (++unjudged == MAX_UNJUDGED || isHopeless)) {
+    boolean isHopeless = result == Result.REFUSED || played.outcome().isHopeless();
+    if (result == Result.NOT_WON) {
+      unfinished = "The search gave up, because the program threw an Error.";
+    } else if (result != Result.WON && (++unjudged == MAX_UNJUDGED || isHopeless)) {
       unfinished = "The search gave up at a game that can't be judged.";
     }
   }

@@ -48,7 +48,7 @@ final class Table implements Cluster.Listener {
   final Nodes nodes;
   private Optional<Verdict> halt = Optional.empty();
   private boolean isOverLimit; // whether a limit has halted the game, and no node was read since
-  private boolean isPerfect; // whether every message arrives at once
+  private boolean isDelivering; // whether messages arrive without the player's help
   private long sent;
   private long bytes;
   private long history; // a hash of what the nodes have received, in its order
@@ -122,10 +122,9 @@ final class Table implements Cluster.Listener {
     links.endMove();
   }
 
-  /** Heals all links, and lets every message arrive at once for the rest of the game. */
-  void makePerfect() {
-    links.healAll();
-    isPerfect = true;
+  /** Sets whether messages on uncut links arrive at once, instead of waiting for the player. */
+  void setDelivering(boolean isOn) {
+    isDelivering = isOn;
   }
 
   /**
@@ -135,7 +134,7 @@ final class Table implements Cluster.Listener {
   void settle() {
     for (int count = 0; halt.isEmpty(); ) {
       loop.runUntil(loop.now());
-      List<Links.Message> due = isPerfect ? links.inFlight() : links.looped();
+      List<Links.Message> due = isDelivering ? links.inFlight() : links.looped();
       count += due.size();
       if (due.isEmpty()) {
         return;

@@ -6,6 +6,7 @@ import glomers.workbench.game.Position.Value;
 import glomers.workbench.guard.ProgramGuard;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -36,10 +37,18 @@ final class Trial {
    * How a game ends.
    *
    * @param isAllOk whether the program has acknowledged each value
-   * @param isStuck whether a handler did not end, which takes seconds to find out
+   * @param isHopeless whether a handler did not end or threw an {@link Error}. Both take so long
+   *     that the search must end
+   * @param exception a sentence about the first exception that the program threw
    */
-  record Outcome(Result result, boolean isShortened, boolean isAllOk, boolean isStuck) {
-    private static final Outcome STUCK = new Outcome(Result.NOT_JUDGED, false, false, true);
+  record Outcome(
+      Result result,
+      boolean isShortened,
+      boolean isAllOk,
+      boolean isHopeless,
+      Optional<String> exception) {
+    private static final Outcome STUCK =
+        new Outcome(Result.NOT_JUDGED, false, false, true, Optional.empty());
   }
 
   Trial(Setup setup, Bound bound) {
@@ -74,7 +83,14 @@ final class Trial {
     if (outcome == null) {
       boolean isShortened = game.end(maxTimers);
       boolean isAllOk = game.table.clients.values().stream().allMatch(Value::isAcknowledged);
-      outcome = new Outcome(game.verdict().orElseThrow().result(), isShortened, isAllOk, false);
+      Nodes nodes = game.table.nodes;
+      outcome =
+          new Outcome(
+              game.verdict().orElseThrow().result(),
+              isShortened,
+              isAllOk,
+              nodes.hasError(),
+              nodes.exceptions().stream().findFirst());
       if (isFinal(outcome)) {
         outcomes.put(onTable, outcome);
       }

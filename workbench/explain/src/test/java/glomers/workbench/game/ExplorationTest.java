@@ -7,6 +7,7 @@ import glomers.common.protocol.Body;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.game.Gossip.Habit;
 import glomers.workbench.run.SampleProgram;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -115,6 +116,60 @@ class ExplorationTest {
 
     assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(explored.unfinished()).contains("give n0; end. Is the program deterministic?");
+  }
+
+  @Test
+  void the_first_exception_without_a_fault_is_named_and_leaves_the_verdict_unknown() {
+    List<String> named = new ArrayList<>();
+    ExplorationResult explored =
+        Exploration.of(() -> new Loner(ExplorationTest::throwSoon))
+            .nodes(1)
+            .onException(named::add)
+            .run();
+
+    assertThat(named)
+        .singleElement()
+        .asString()
+        .contains("n0's timer task threw IllegalStateException");
+    assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(explored.covered()).isEqualTo(5);
+  }
+
+  @Test
+  void an_exception_does_not_hide_a_win() {
+    ExplorationResult explored =
+        Exploration.of(() -> new Loner(ExplorationTest::throwSoon)).nodes(2).run();
+
+    assertThat(explored.verdict()).isEqualTo(Verdict.INVALID);
+  }
+
+  @Test
+  void an_error_such_as_a_stack_overflow_ends_the_search() {
+    Consumer<Node> overflows =
+        node -> {
+          throw new StackOverflowError();
+        };
+    ExplorationResult explored = Exploration.of(() -> new Loner(overflows)).nodes(1).run();
+
+    assertThat(explored.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(explored.unfinished()).contains("threw an Error");
+    assertThat(explored.states()).isLessThan(4);
+  }
+
+  @Test
+  void two_broadcasts_can_have_the_same_id_because_each_client_counts_from_1() {
+    ExplorationResult explored = of(Habit.TRUSTS_REQUEST_IDS).run();
+
+    assertThat(explored.counterexample().orElseThrow().steps())
+        .containsExactly("give n0", "give n0", "end");
+  }
+
+  private static void throwSoon(Node node) {
+    node.runLater(
+        Duration.ofSeconds(1),
+        () -> {
+          throw new IllegalStateException();
+        });
   }
 
   private static Exploration of(Habit habit) {

@@ -301,10 +301,31 @@ class GameTest {
   }
 
   @Test
-  void a_long_wait_lasts_two_minutes_and_delivers_nothing() {
-    Position position = play("gossips to n2", "give n0; wait long");
-    assertThat(position.flight()).hasSize(2 + 12);
-    assertThat(position.nodes().get(2).read()).hasValue(List.of());
+  void during_a_long_wait_only_the_uncut_links_deliver() {
+    Position position = play("gossips", "cut n0-n1; give n0; wait long");
+
+    assertThat(position.flight()).isEmpty();
+    assertThat(position.nodes().get(1).read()).hasValue(List.of());
+    assertThat(position.nodes().get(2).read()).hasValue(List.of("101"));
+  }
+
+  @Test
+  void a_game_without_cuts_has_no_long_wait() {
+    Rules free = Rules.FREE;
+    Rules drops =
+        new Rules(
+            free.nodes(),
+            free.topology(),
+            List.of(Move.Kind.DROP),
+            free.values(),
+            free.crashes(),
+            free.protectsOrigins(),
+            free.goal());
+
+    assertThat(play("gossips", "give n0").possible()).contains("wait long");
+    assertThat(Game.play(program, List.of("gossips"), drops, Move.parseAll("give n0")).possible())
+        .contains("wait")
+        .doesNotContain("wait long");
   }
 
   @Test

@@ -27,6 +27,8 @@ final class Gossip implements SampleProgram {
     TRUSTS_TWO_REPLIES,
     /** Forgets its values after 100 seconds. */
     EXPIRES,
+    /** Takes a request for a repetition if an earlier one had the same id. */
+    TRUSTS_REQUEST_IDS,
     REFUSES,
     THROWS_ON_N1,
     /** Answers with an error while its peer seems to be gone. */
@@ -40,6 +42,7 @@ final class Gossip implements SampleProgram {
   private final Habit habit;
   private final Set<Long> values = new TreeSet<>();
   private final Set<Long> outbox = new TreeSet<>();
+  private final Set<Long> requestIds = new TreeSet<>();
   private int ticks;
   private int tries; // since the last reply
   private int replies;
@@ -70,7 +73,10 @@ final class Gossip implements SampleProgram {
               return;
             }
             values.add(request.body().message());
-            outbox.add(request.body().message());
+            if (requestIds.add(request.msgId().orElseThrow())
+                || habit != Habit.TRUSTS_REQUEST_IDS) {
+              outbox.add(request.body().message());
+            }
             node.reply(request, new BroadcastOk());
           });
     }
