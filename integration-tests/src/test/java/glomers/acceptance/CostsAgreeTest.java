@@ -45,6 +45,30 @@ class CostsAgreeTest {
     }
   }
 
+  @Test
+  void a_program_that_sends_much_gets_fewer_seeds_in_every_row_and_in_the_command()
+      throws Exception {
+    write("RETRY_INTERVAL, ", "Duration.ofMillis(50), ");
+
+    String learn = run("learn mine --once --skip quiet").output();
+    Matcher title = Pattern.compile("median over (\\d+) seeds").matcher(learn);
+
+    assertThat(title.find()).as(learn).isTrue();
+    String seeds = title.group(1);
+    assertThat(Integer.parseInt(seeds)).isLessThan(30);
+    assertThat(learn)
+        .contains("--challenge 3c --seeds " + seeds + "\n")
+        .containsPattern("3c origin +%1$s of %1$s ".formatted(seeds));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3a", "3b", "3c", "3c-batch --challenge 3e", "crash-disk"})
+  void our_solutions_keep_all_their_seeds(String program) throws Exception {
+    assertThat(run("learn " + program + " --once").output())
+        .contains("All steps pass")
+        .doesNotContain("ran only");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", " --challenge 3c"})
   void a_failed_seed_makes_the_comparison_invalid_unless_the_user_chose_the_run(String flag)

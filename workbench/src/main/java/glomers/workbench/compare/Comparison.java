@@ -254,7 +254,11 @@ public record Comparison(
       sweeps.put(
           it,
           CostTable.measure(
-              it.system(), Programs.inProcess(it.system()), scenarios.get(id), stop::isRequested));
+              it.system(),
+              Programs.inProcess(it.system()),
+              scenarios.get(id),
+              CostTable.SEEDS,
+              stop::isRequested));
     }
     return stop.isRequested() ? Map.of() : sweeps;
   }
@@ -264,7 +268,7 @@ public record Comparison(
     return sweeps.isEmpty()
         ? CostTable.ofOneSeed(
             id, scenarios.get(id), lessons.stream().map(it -> it.runsIn(id)).toList())
-        : CostTable.of(id, scenarios.get(id), List.copyOf(sweeps.values()));
+        : CostTable.of(id, scenarios.get(id), CostTable.SEEDS, List.copyOf(sweeps.values()));
   }
 
   private void printVerdict(Lineup lineup, Ran ran, ExitStatus status, Optional<Path> page) {

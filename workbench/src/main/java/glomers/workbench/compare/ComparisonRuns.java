@@ -12,6 +12,7 @@ import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Speed;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Overtime;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.runner.LiveLogs;
 import glomers.workbench.runner.Output;
@@ -123,7 +124,7 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
         entry.settings.equals(Challenge.C3D.id())
             && outcome.failsOnlyByFinalReads()
             && (!outcome.isSimulated()
-                || LateValues.mayAllArrive(entry.system(), outcome.scenario()));
+                || LateValues.mayAllArrive(entry.system(), outcome.scenario(), Overtime.AMPLE));
     Row row =
         new Row(
             entry.settings, entry.system().label(), outcome, messages.counts(), mayLackOnlyTime);

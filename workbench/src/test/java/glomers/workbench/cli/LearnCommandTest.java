@@ -323,7 +323,7 @@ class LearnCommandTest {
     CommandLine glomers = Glomers.commandLine(directory, List.of("--fast"), new StopSignal());
     glomers.parseArgs("learn", "--bin", "node", "--build", "make node", "--challenge", "3a");
     LearnCommand learn = glomers.getSubcommands().get("learn").getCommand();
-    assertThat(learn.afterwards().next().commands())
+    assertThat(learn.afterwards().next().commands().apply(30))
         .contains(
             "./glomers learn %s/node --build 'make node' --challenge 3b -- --fast"
                 .formatted(directory));
@@ -334,7 +334,7 @@ class LearnCommandTest {
     CommandLine glomers = Glomers.commandLine(directory, List.of("--fast"), new StopSignal());
     glomers.parseArgs("learn", "--bin", "node", "--challenge", "3c");
     LearnCommand learn = glomers.getSubcommands().get("learn").getCommand();
-    assertThat(learn.afterwards().next().commands())
+    assertThat(learn.afterwards().next().commands().apply(30))
         .startsWith(
             "./glomers manual part-3c  # explains flooding and our solution",
             "./glomers compare %s/node --challenge 3c -- --fast".formatted(directory),
@@ -349,7 +349,7 @@ class LearnCommandTest {
         .isEqualTo(
             "next: copy this program to %s/my-crash and start challenge crash"
                 .formatted(directory));
-    assertThat(project.next().commands())
+    assertThat(project.next().commands().apply(30))
         .startsWith(
             "./glomers manual part-3c  # explains flooding and our solution",
             "./glomers compare my-3c --challenge 3c --seeds 30",
@@ -371,7 +371,7 @@ class LearnCommandTest {
 
     Files.createFile(Files.createDirectories(directory.resolve("my-3c")).resolve("pom.xml"));
 
-    assertThat(crash.next().commands().get(0))
+    assertThat(crash.next().commands().apply(30).get(0))
         .startsWith("./glomers new 3d %1$s/my-3d --from %1$s/my-3c ".formatted(directory));
 
     Files.createFile(Files.createDirectories(directory.resolve("my-3e")).resolve("pom.xml"));
@@ -502,7 +502,7 @@ class LearnCommandTest {
     CommandLine glomers = Glomers.commandLine(directory, List.of(), new StopSignal());
     glomers.parseArgs(words);
     LearnCommand learn = glomers.getSubcommands().get("learn").getCommand();
-    return learn.afterwards().next().commands().stream()
+    return learn.afterwards().next().commands().apply(30).stream()
         .filter(line -> !line.contains(" manual "))
         .toList();
   }

@@ -16,6 +16,11 @@ public record Overtime(int seconds, long maxEvents, long maxEventsBefore) {
   /** For a verdict. */
   public static final Overtime AMPLE = new Overtime(60, 2_000_000, Long.MAX_VALUE);
 
+  /** Returns this overtime, prolonged if it is shorter than so many seconds. */
+  public Overtime atLeast(long minSeconds) {
+    return new Overtime((int) Math.max(seconds, minSeconds), maxEvents, maxEventsBefore);
+  }
+
   /** Returns the first half of this overtime. */
   public Overtime halved() {
     return new Overtime(seconds / 2, maxEvents / 2, maxEventsBefore);

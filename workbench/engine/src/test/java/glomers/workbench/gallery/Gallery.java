@@ -81,7 +81,7 @@ public final class Gallery {
                 "not-everywhere"),
         Exhibit.of(PassesOnLater::new, "peers", "is missing")
             .fails(healthy(17), "2 nodes: 0 s n0 100", "lost", "not-everywhere"),
-        Exhibit.of(WaitsForPeers::new, "partition", "n0 did not reply in time")
+        Exhibit.of(WaitsForPeers::new, "partition", "Answer each request right away")
             .fails(
                 lenient(18).faults(FaultKind.PARTITION),
                 "2 nodes: 0 s n0 100, 0 s n0 101; partition n0 -> n1 0 s to 6.0 s",

@@ -60,12 +60,12 @@ public final class LateValues {
    * Whether more time may bring every missing value to every node. False only if a prolonged run
    * still lacks values, and delivered none of them in the second half of its overtime.
    */
-  public static boolean mayAllArrive(SystemUnderTest system, Scenario scenario) {
-    OptionalLong halfway = countGaps(system, scenario, Overtime.AMPLE.halved());
+  public static boolean mayAllArrive(SystemUnderTest system, Scenario scenario, Overtime overtime) {
+    OptionalLong halfway = countGaps(system, scenario, overtime.halved());
     if (halfway.orElse(0) == 0) {
       return true;
     }
-    return countGaps(system, scenario, Overtime.AMPLE).orElse(0) < halfway.getAsLong();
+    return countGaps(system, scenario, overtime).orElse(0) < halfway.getAsLong();
   }
 
   /** Counts the values that each node lacks after an overtime; empty if the run was aborted. */

@@ -15,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -34,40 +32,25 @@ public record CostTable(String title, List<ProgramSweep> programs) {
     }
   }
 
-  /**
-   * Simulates a program with each of the {@link #SEEDS}, until a run is aborted or fills the heap.
-   */
+  /** Simulates a program with each seed, until a run is aborted or fills the heap. */
   public static ProgramSweep measure(
       SystemUnderTest program,
       Supplier<NodeProgram> nodes,
       Scenario scenario,
+      SeedRange seeds,
       BooleanSupplier isStopped)
       throws InterruptedException {
-    return collect(
-        program.label(),
-        seed -> Run.of(program, Simulation.run(scenario.withSeed(seed), nodes, program.args())),
-        run -> isStopped.getAsBoolean());
-  }
-
-  /**
-   * Collects a run for each of the {@link #SEEDS}, until one is aborted, fills the heap, or is the
-   * last that the caller wants.
-   *
-   * @param runs several threads call it at the same time
-   */
-  public static ProgramSweep collect(String label, LongFunction<Run> runs, Predicate<Run> isLast)
-      throws InterruptedException {
-    ProgramSweep sweep = new ProgramSweep(label);
+    ProgramSweep sweep = new ProgramSweep(program.label());
     try {
       Sweep.runWhile(
-          SEEDS,
-          runs,
+          seeds,
+          seed -> Run.of(program, Simulation.run(scenario.withSeed(seed), nodes, program.args())),
           run -> {
             sweep.add(run.result, run.figures);
             if (!run.figures.completed()) {
               sweep.cutShort("the run with seed " + run.result.seed() + " was aborted");
             }
-            return run.figures.completed() && !isLast.test(run);
+            return run.figures.completed() && !isStopped.getAsBoolean();
           });
     } catch (IllegalStateException | OutOfMemoryError e) {
       if (!HeapWatch.isCauseOf(e)) {
@@ -94,9 +77,12 @@ public record CostTable(String title, List<ProgramSweep> programs) {
   }
 
   /** Returns the table of programs that were {@linkplain #measure measured} in a challenge. */
-  public static CostTable of(String challenge, Scenario scenario, List<ProgramSweep> programs) {
-    return new CostTable(
-        title(challenge, scenario) + ", median over " + SEEDS.size() + " seeds", programs);
+  public static CostTable of(
+      String challenge, Scenario scenario, SeedRange seeds, List<ProgramSweep> programs) {
+    return seeds.size() == 1
+        ? ofOneSeed(challenge, scenario, programs)
+        : new CostTable(
+            title(challenge, scenario) + ", median over " + seeds.size() + " seeds", programs);
   }
 
   /** Returns the table of programs that ran only with the scenario's own seed. */

@@ -25,7 +25,7 @@ public final class WorkBudget implements Journal {
     return loop.events() > maxEvents || bytes > maxBytes;
   }
 
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 

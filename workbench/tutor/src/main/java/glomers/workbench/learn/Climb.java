@@ -112,7 +112,7 @@ public final class Climb {
 
   private StepReport simulate(Step step, Subject subject) throws IOException, InterruptedException {
     long begin = System.nanoTime();
-    StepResult result = step.check().run(subject, ladder.judge(step), files);
+    StepResult result = step.check().run(subject, ladder.judge(step), files, ladder.share(step));
     Optional<String> text = subject.threads().flatMap(ThreadFindings::remark);
     if (result instanceof StepResult.Passed passed && text.isPresent()) {
       Finding remark = new Finding(FindingKind.RACE, text.get());

@@ -141,7 +141,9 @@ final class EdgeNode implements NodeProgram {
     if (attempts > 0 && unacknowledged.contains(peer + " " + value)) {
       node.rpc(peer, new Gossip(value), GossipOk.class, Duration.ofSeconds(5))
           .thenRun(() -> unacknowledged.remove(peer + " " + value));
-      node.runLater(Duration.ofMillis(500), () -> send(peer, value, attempts - 1));
+      int made = Integer.MAX_VALUE - attempts;
+      long millis = is("backs off gently") ? (long) (300 * Math.pow(1.2, made)) : 500;
+      node.runLater(Duration.ofMillis(millis), () -> send(peer, value, attempts - 1));
     }
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.learn.steps.Check;
-import glomers.workbench.learn.steps.CostSeeds;
 import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
@@ -32,7 +31,7 @@ class EdgesTest {
   @CsvSource({
     "C3B, challenge-3b, '[20.0, 1.5, 19.46]'",
     "C3C, challenge-3b, [5.0]",
-    "C3C, partition, '[2.0, 4.75, 2.0, 1.0]'",
+    "C3C, partition, '[2.0, 2.0, 4.75, 2.0, 1.0]'",
     "C3C, challenge-3c, '[20.0, 8.0]'"
   })
   void processes_get_long_runs_only_in_the_step_of_their_goal(
@@ -167,11 +166,17 @@ class EdgesTest {
     Ladder ladder = Ladder.to(Challenge.of(id.replace("targets-", "")).orElse(Challenge.CRASH));
     Step step =
         ladder.steps().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
-    Check edges =
-        step.check() instanceof CostSeeds last
-            ? last.edges()
-            : ((Check.All) step.check()).checks().get(1);
-    return edges.run(subject(mistake), ladder.judge(step), new CounterexampleFiles(directory));
+    List<Check> edges =
+        ((Check.All) step.check())
+            .checks().stream()
+                .filter(check -> check.getClass().getName().contains("EdgeCase"))
+                .toList();
+    return new Check.All(edges)
+        .run(
+            subject(mistake),
+            ladder.judge(step),
+            new CounterexampleFiles(directory),
+            ladder.share(step));
   }
 
   private Optional<Remark> beyond(Challenge challenge, String mistake) throws Exception {

@@ -122,7 +122,9 @@ class EndlessValuesTest {
   /** Leaves out the step's seeds, which take longer. */
   private List<Finding> remarks(Subject subject) throws Exception {
     Check first = QUIET.check() instanceof Check.All all ? all.checks().get(0) : QUIET.check();
-    StepResult result = first.run(subject, LADDER.judge(QUIET), new CounterexampleFiles(directory));
+    StepResult result =
+        first.run(
+            subject, LADDER.judge(QUIET), new CounterexampleFiles(directory), LADDER.share(QUIET));
     return ((StepResult.Passed) result).remarks();
   }
 

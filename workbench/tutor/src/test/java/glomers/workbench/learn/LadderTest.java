@@ -79,7 +79,8 @@ class LadderTest {
     Scenario lossy = ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.LOSS).build();
     Scenario cut = ScenarioBuilder.of(Challenge.C3C).build();
     assertThat(whyOptional("faults", FindingKind.LOST, lossy))
-        .contains("This step goes beyond challenge 3c, in which partitions are the only faults.");
+        .contains(
+            "This step goes beyond challenge 3c, in which the only faults are short partitions.");
     assertThat(whyOptional("faults", FindingKind.LOST, cut)).isPresent();
     assertThat(whyOptional("faults", FindingKind.NO_TOPOLOGY_OK, lossy)).isEmpty();
     assertThat(whyOptional("partition", FindingKind.LOST, cut)).isEmpty();
@@ -147,7 +148,12 @@ class LadderTest {
     Subject subject =
         Subjects.simulated("mine", () -> new MistakenNode("sends on for ever, but not back"));
     StepResult result =
-        step.check().run(subject, ladder.judge(step), new CounterexampleFiles(directory));
+        step.check()
+            .run(
+                subject,
+                ladder.judge(step),
+                new CounterexampleFiles(directory),
+                ladder.share(step));
     assertThat(((StepResult.Failed) result).failure().kind()).isEqualTo(FindingKind.MESSAGE_STORM);
     assertThat(new StepReport(step, result, 0).stepToSkip()).isEmpty();
   }

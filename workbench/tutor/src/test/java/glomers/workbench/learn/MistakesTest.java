@@ -93,7 +93,7 @@ class MistakesTest {
           waits a second for an acknowledgement   | quiet        | after 1.20 s. Check whether your code ignores replies that arrive this late
           counts acknowledgements                 | faults       | is missing from the final read of n0
           takes a sign of life for an acknowledgement | faults       | is missing
-          gives up after ten attempts             | partition    | a partition of 15 s
+          gives up after ten attempts             | partition    | Nobody sent it to
           waits longer each time                  | challenge-3c | is missing
           """)
   void a_mistake_stops_the_ladder_at_its_step(String mistake, String step, String words)
@@ -139,7 +139,7 @@ class MistakesTest {
           loses its thread            | stores    | RuntimeError: dictionary changed
           joins no parts              | lines     | JSONDecodeError
           skips broken parts          | lines     | keep reading until a newline arrives
-          notes another peer's answer | partition | n4
+          notes another peer's answer | partition | n2
           """)
   void a_mistake_of_a_process_stops_the_ladder_at_its_step(
       String mistake, String step, String words) throws Exception {

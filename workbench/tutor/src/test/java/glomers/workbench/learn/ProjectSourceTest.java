@@ -35,7 +35,7 @@ class ProjectSourceTest {
             ladder,
             directory,
             new LadderText(ladder, Ansi.OFF),
-            new NextAction("", List.of()),
+            new NextAction("", seeds -> List.of()),
             Optional.empty(),
             new PrintStream(out, true, StandardCharsets.UTF_8));
     climb.run(0, "");

@@ -56,7 +56,13 @@ class StepsAgreeTest {
     Subject subject = Subjects.simulated("mine", StepsAgreeTest::dropsKnownIds);
     Ladder ladder = Ladder.to(Challenge.C3A);
     Step step = step(ladder, "concurrent");
-    assertThat(step.check().run(subject, ladder.judge(step), new CounterexampleFiles(directory)))
+    assertThat(
+            step.check()
+                .run(
+                    subject,
+                    ladder.judge(step),
+                    new CounterexampleFiles(directory),
+                    ladder.share(step)))
         .isInstanceOf(StepResult.Failed.class);
   }
 

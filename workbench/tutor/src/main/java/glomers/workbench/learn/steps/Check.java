@@ -6,15 +6,18 @@ import java.util.List;
 /** How a step judges a program. Thread-safe. */
 public interface Check {
   /** The runs that judge a program whose nodes are processes. */
-  List<RealRun> real();
+  default List<RealRun> real() {
+    return List.of();
+  }
 
   /**
    * Judges a program that runs in this process.
    *
    * @param judge says which findings count
    * @param files where a counterexample is written
+   * @param share the work that the step has left; each check makes at least one run
    */
-  StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+  StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share)
       throws IOException, InterruptedException;
 
   /** Whether only a program whose nodes are processes can fail. */
@@ -39,11 +42,12 @@ public interface Check {
     }
 
     @Override
-    public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+    public StepResult run(
+        Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share)
         throws IOException, InterruptedException {
       StepResult all = new StepResult.Passed();
       for (Check check : checks) {
-        all = all.then(() -> check.run(subject, judge, files));
+        all = all.then(() -> check.run(subject, judge, files, share));
       }
       return all;
     }

@@ -32,7 +32,8 @@ record ConversationCheck(String next) implements Check {
   }
 
   @Override
-  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+  public StepResult run(
+      Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share)
       throws IOException, InterruptedException {
     EventLoop loop = subject.loop();
     Transcript transcript = Transcript.until(next, loop);

@@ -22,12 +22,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Turns a failed run into a {@link StepFailure}: shrinks or explains the run, and writes the
  * counterexample's files.
+ *
+ * @param counts whether a smaller run that fails in the same way may stand for the failure
  */
-public record Counterexamples(Subject subject, CounterexampleFiles files) {
+public record Counterexamples(
+    Subject subject, CounterexampleFiles files, Predicate<Outcome> counts) {
 
   private static final String LONG_LINES =
       "this test pads input lines with spaces to a length of 40,000 bytes. One read of STDIN may"
@@ -35,6 +39,10 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
 
   private static final String SILENCE =
       "as in Maelstrom, clients send no requests for ten seconds before the final reads";
+
+  public Counterexamples(Subject subject, CounterexampleFiles files) {
+    this(subject, files, any -> true);
+  }
 
   /** Describes a failed simulation, after shrinking it and writing its files where possible. */
   StepFailure ofSimulation(Outcome outcome, Finding failure, StepJudge judge)
@@ -73,12 +81,17 @@ public record Counterexamples(Subject subject, CounterexampleFiles files) {
   /** Shrinks a failure, unless it is a missed target. Targets apply only to the full run. */
   private Optional<SmallestFailure> shrink(Outcome outcome, Finding failure)
       throws IOException, InterruptedException {
+    Budget.Runner runner =
+        (scenario, journal, loop) -> {
+          Outcome run = subject.run(scenario, journal, loop);
+          return counts.test(run) ? run : run.asStopped("it does not count");
+        };
     return failure.is(FindingKind.TARGETS_MISSED)
         ? Optional.empty()
         : SmallestFailure.of(
             subject.program(),
             outcome,
-            Budget.afterSave(subject::run),
+            Budget.afterSave(runner),
             Shrinker.Progress.NONE,
             files.messages());
   }

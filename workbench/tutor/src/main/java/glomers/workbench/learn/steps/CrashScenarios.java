@@ -12,7 +12,6 @@ import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
 /**
@@ -23,9 +22,6 @@ import java.util.stream.LongStream;
 final class CrashScenarios {
   /** The pause that separates a crash from the previous broadcast or crash. */
   private static final long GAP = 20;
-
-  /** The bounds from which {@link #small} draws one for each pause between two broadcasts. */
-  private static final List<Integer> MAX_GAP_MILLIS = List.of(1, 600, 4000);
 
   private CrashScenarios() {}
 
@@ -131,33 +127,6 @@ final class CrashScenarios {
             .nemesis(CrashKind.BLACKOUT)
             .interval(1)
             .build();
-  }
-
-  /**
-   * Returns a small run without a crash. Its few broadcasts are close together or far apart, so
-   * that a timer of any usual interval has both batches and single values to send.
-   */
-  static Scenario small(RandomGenerator random) {
-    List<String> nodes = names(random.nextInt(4) == 0 ? 3 : 2);
-    List<ScheduledOperation> operations = new ArrayList<>();
-    long at = 0;
-    String node = "n0";
-    for (int value = 0, count = random.nextInt(2, 5); value < count; value++) {
-      boolean isRepeat = value > 0 && random.nextInt(4) == 0;
-      operations.add(ScheduledOperation.broadcast(at, node, isRepeat ? value - 1 : value));
-      if (random.nextInt(3) == 0) {
-        operations.add(ScheduledOperation.read(at + 1, node));
-      }
-      at +=
-          2
-              + Scenario.millis(
-                  random.nextInt(MAX_GAP_MILLIS.get(random.nextInt(MAX_GAP_MILLIS.size()))));
-      node = random.nextInt(3) == 0 ? nodes.get(random.nextInt(nodes.size())) : node;
-    }
-    return Scenarios.written(nodes.size(), operations, List.of())
-        .concurrency(6 * nodes.size()) // so that no operation waits for a client
-        .latency(100)
-        .build();
   }
 
   /**

@@ -1,6 +1,8 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.learn.steps.RealRun.Trait;
+import glomers.workbench.loop.EventLoop;
+import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.CrashKind;
 import glomers.workbench.scenario.Fault;
@@ -9,9 +11,11 @@ import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
+import glomers.workbench.shrink.WorkBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -22,6 +26,10 @@ import java.util.stream.Stream;
  * @param description what is unusual about the scenario, worded to follow "a run with"
  */
 record EdgeCase(String description, Scenario scenario) {
+  // Each limit is about ten times what the most expensive of our solutions needs.
+  private static final long MAX_EVENTS = 500_000;
+  private static final long MAX_BYTES = 5_000_000;
+
   private static final Pattern FAULT = Pattern.compile("(\\w+) (\\d+)");
 
   /**
@@ -58,6 +66,20 @@ record EdgeCase(String description, Scenario scenario) {
     return new EdgeCase(cells[6], Scenarios.written(nodes, operations, faults).build());
   }
 
+  /** Simulates the scenario. Returns empty if the run is too large, or the nodes are processes. */
+  Optional<Outcome> simulate(Subject subject) throws InterruptedException {
+    if (subject.inProcess().isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      EventLoop loop = subject.loop();
+      WorkBudget budget = new WorkBudget(loop, MAX_EVENTS, MAX_BYTES);
+      return Optional.of(subject.run(scenario, budget, loop)).filter(any -> !budget.isExceeded());
+    } catch (OutOfMemoryError e) {
+      return Optional.empty();
+    }
+  }
+
   /** Returns a copy in which all nodes crash two seconds after the original scenario ends. */
   EdgeCase withBlackout() {
     int nodes = scenario.nodeCount();
@@ -79,7 +101,8 @@ record EdgeCase(String description, Scenario scenario) {
     long restart = time + Scenario.millis(100);
     return switch (name) {
       case "partition" -> new ScheduledFault(0, time, Scenarios.cutOff(nodeCount / 2, nodeCount));
-      case "parity" -> new ScheduledFault(0, time, Scenarios.cutByParity(nodeCount));
+      case "parity" ->
+          new ScheduledFault(0, time, Scenarios.split(nodeCount, node -> node % 2 == 0));
       case "reorder" -> new ScheduledFault(0, time, Fault.sampled(FaultKind.REORDER, 100, 0));
       case "blackout" ->
           new ScheduledFault(time, restart, Fault.stop(CrashKind.BLACKOUT, nodes, 0));
@@ -102,10 +125,11 @@ record EdgeCase(String description, Scenario scenario) {
 
   private record Required(EdgeCase edge, List<RealRun> real) implements Check {
     @Override
-    public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+    public StepResult run(
+        Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share)
         throws IOException, InterruptedException {
       StepResult result =
-          new ScenarioCheck(1, seed -> edge.scenario, real).run(subject, judge, files);
+          new ScenarioCheck(1, seed -> edge.scenario, real).run(subject, judge, files, share);
       return result instanceof StepResult.Failed failed
           ? new StepResult.Failed(failed.failure().foundIn(edge.description))
           : result;

@@ -54,10 +54,9 @@ final class Edges {
 
   private Edges() {}
 
-  /** Returns the check of a step's edge cases. */
-  static Check.All of(Step step) {
-    return new Check.All(
-        rows(step.id(), step.challenge()).map(edge -> edge.asCheckAfter(step.check())).toList());
+  /** Returns a check for each of a step's edge cases. */
+  static List<Check> of(Step step) {
+    return rows(step.id(), step.challenge()).map(edge -> edge.asCheckAfter(step.check())).toList();
   }
 
   /**
@@ -73,6 +72,11 @@ final class Edges {
     return challenge == Challenge.CRASH
         ? Stream.concat(edges.stream(), edges.stream().map(EdgeCase::withBlackout)).toList()
         : edges;
+  }
+
+  /** Returns the edge cases beyond 3c that have only two nodes. Their partitions are long. */
+  static List<EdgeCase> longPartitions() {
+    return rows("beyond 3c", Challenge.C3C).filter(it -> it.scenario().nodeCount() == 2).toList();
   }
 
   private static Stream<EdgeCase> rows(String name, Challenge challenge) {

@@ -214,7 +214,13 @@ final class GlomersSteps {
                           + " node.runLater runs a task after a delay, and node.every repeats one."),
               Check.All.of(
                   MistakeCheck.race(Sharing.TIMERS),
-                  check(40, Scenarios::partition, Scenarios.partition(0), Scenarios.partition(30)),
+                  check(
+                      1,
+                      seed -> Scenarios.oneCutOff(2),
+                      Scenarios.oneCutOff(2),
+                      Scenarios.oneCutOff(3)),
+                  SparseRuns.PARTITIONS,
+                  check(40, Scenarios::partition, Scenarios.partition(30)),
                   MistakeCheck.interleaving(Sharing.TIMERS))),
           new Step(
                   "quiet",
@@ -238,26 +244,29 @@ final class GlomersSteps {
           new Step(
                   "faults",
                   Challenge.C3C,
-                  "survives loss, duplication, one-way cuts and pauses",
+                  "survives loss, long partitions and other faults",
                   new Guide(
                       "The network loses, duplicates and reorders messages. A link may work in only"
-                          + " one direction, and nodes may pause. Every value must still reach"
-                          + " every node.",
+                          + " one direction, and nodes may pause. A partition may last for minutes."
+                          + " Every value must still reach every node.",
                       List.of(
                           "A reply can get lost, too. Replies can also arrive twice or out of"
                               + " order.",
                           "A node may receive messages from a peer that it can't reach.",
                           "A paused node does not notice the pause. When the node resumes, which of"
-                              + " its assumptions are out of date?")),
+                              + " its assumptions are out of date?",
+                          "Does your node ever give up on a value, or limit how many values can wait for a peer?")),
                   Check.All.of(
+                      SparseRuns.FAULTS,
                       check(
                           40,
                           Scenarios::faults,
                           Scenarios.faultsShortly(),
                           Scenarios.slowPeer(),
                           Scenarios.lateReplies()),
-                      MistakeCheck.exceptionUnderFaults()))
-              .beyond("in which partitions are the only faults", StepFailure::isLoss),
+                      MistakeCheck.exceptionUnderFaults(),
+                      new LongPartitions()))
+              .beyond("in which the only faults are short partitions", StepFailure::isLoss),
           Step.solving(
               Challenge.C3C,
               new Guide(

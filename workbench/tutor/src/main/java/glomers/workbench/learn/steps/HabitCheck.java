@@ -30,7 +30,8 @@ record HabitCheck(RealRun watched) implements Check {
   }
 
   @Override
-  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files) {
+  public StepResult run(
+      Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share) {
     Detector detector = watched.detector();
     Supplier<NodeProgram> nodes = subject.inProcess().orElseThrow();
     List<String> args = subject.program().args();

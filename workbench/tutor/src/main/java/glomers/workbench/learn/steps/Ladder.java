@@ -23,6 +23,10 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
   /** The number of seeds of a ladder, all steps together. */
   public static final int SEEDS = 200;
 
+  // The work of a step, in short messages. The goal's own step also measures the costs.
+  private static final long STEP_SHARE = 130_000;
+  private static final long GOAL_SHARE = 350_000;
+
   private static final List<Step> ALL =
       Stream.concat(GlomersSteps.ALL.stream(), CrashSteps.ALL.stream()).toList();
 
@@ -57,13 +61,21 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
         challenge, atTop(steps).stream().map(step -> extended(step, challenge)).toList());
   }
 
-  /** Adds a step's edge cases. The goal's own step also gets the seeds of the table of costs. */
+  /**
+   * Adds a step's edge cases, and its sparse runs if it solves {@code crash}. The goal's own step
+   * runs the whole challenge with the seeds of the table of costs, instead of its own.
+   */
   private static Step extended(Step step, Challenge goal) {
-    Check.All edges = Edges.of(step);
+    List<Check> checks = new ArrayList<>(List.of(step.check()));
+    checks.addAll(Edges.of(step));
     if (step.solves(goal) && CostSeeds.appliesTo(goal)) {
-      return step.with(new CostSeeds(goal, (ScenarioCheck) step.check(), edges));
+      checks.set(0, ((ScenarioCheck) step.check()).withRuns(Scenarios.SHORT_CHALLENGES));
+      checks.add(new CostSeeds(goal));
     }
-    return edges.checks().isEmpty() ? step : step.with(Check.All.of(step.check(), edges));
+    if (step.solves(Challenge.CRASH)) {
+      checks.add(0, SparseRuns.CRASHES);
+    }
+    return checks.size() == 1 ? step : step.with(new Check.All(checks));
   }
 
   /**
@@ -132,6 +144,11 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
     boolean isChallenge = step.solves(step.challenge()) || step.challenge().targets().isPresent();
     return new StepJudge(
         others, later, step.extra().isEmpty() ? fatal : Set.of(), excused, isChallenge);
+  }
+
+  /** Returns a new share of work for a step. It is enough for all seeds of our solutions. */
+  public WorkShare share(Step step) {
+    return new WorkShare(step.solves(challenge) ? GOAL_SHARE : STEP_SHARE);
   }
 
   private static List<String> ids() {

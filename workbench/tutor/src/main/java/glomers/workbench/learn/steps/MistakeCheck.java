@@ -156,12 +156,8 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
   }
 
   @Override
-  public List<RealRun> real() {
-    return List.of();
-  }
-
-  @Override
-  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files) {
+  public StepResult run(
+      Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share) {
     if (isAboutThreads && (judge.ignoresThreads() || subject.threads().isEmpty())) {
       return new StepResult.Passed();
     }

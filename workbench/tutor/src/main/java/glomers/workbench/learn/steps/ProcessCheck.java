@@ -17,7 +17,8 @@ record ProcessCheck(List<RealRun> real) implements Check {
   }
 
   @Override
-  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files) {
+  public StepResult run(
+      Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share) {
     return new StepResult.Passed();
   }
 }

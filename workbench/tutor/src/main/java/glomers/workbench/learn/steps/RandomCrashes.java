@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Crashes a node at random moments of small runs. Each run is first observed without the crash, and
- * the moments are drawn from its messages, so they fit the program's timers. Only the replays with
- * a crash are judged. Immutable.
+ * Crashes a node at random moments of {@linkplain SparseRuns sparse runs}. Each run is first
+ * observed without the crash, and the moments are drawn from its messages, so they fit the
+ * program's timers. A process does not repeat its timing, so it gets no such run. Immutable.
  *
  * @param kind whether only one node crashes, or all nodes do
  * @param hitsReceiver whether a message's receiver restarts just before the message is sent;
@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 record RandomCrashes(CrashKind kind, boolean hitsReceiver) implements Check {
   private static final int OBSERVED_RUNS = 48;
 
-  /** This many of the observed runs are {@linkplain CrashScenarios#busy busy} instead of small. */
+  /** This many of the observed runs are {@linkplain CrashScenarios#busy busy} instead of sparse. */
   private static final int BUSY_RUNS = 8;
 
   private static final int CRASHES_PER_RUN = 5;
@@ -68,39 +68,53 @@ record RandomCrashes(CrashKind kind, boolean hitsReceiver) implements Check {
   private record Crash(Moment moment, long delay, int output, long downNanos) {}
 
   @Override
-  public List<RealRun> real() {
-    return List.of(); // a process does not repeat its timing
+  public int seeds() {
+    return OBSERVED_RUNS;
   }
 
   @Override
-  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+  public StepResult run(
+      Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share)
       throws IOException, InterruptedException {
-    List<Scenario> scenarios = new ArrayList<>();
-    for (long seed = 0; seed < OBSERVED_RUNS && subject.inProcess().isPresent(); seed++) {
-      RandomGenerator random = RandomStreams.stream(seed, toString());
+    StepResult all = new StepResult.Passed();
+    int omitted = 0;
+    for (long seed = 0; seed < OBSERVED_RUNS && all instanceof StepResult.Passed; seed++) {
       long busy = seed - (OBSERVED_RUNS - BUSY_RUNS);
-      MessageMoments moments = new MessageMoments();
-      Outcome observed =
-          Simulation.run(
-              busy < 0 ? CrashScenarios.small(random).withSeed(seed) : CrashScenarios.busy(busy),
-              subject.inProcess().orElseThrow(),
-              subject.program().args(),
-              operation -> {},
-              moments,
-              moments,
-              EventLoop.virtual());
-      if (observed.isHandlerTimeout()) { // The program hangs, so more runs would only waste time.
-        scenarios.add(observed.scenario());
-        break;
+      if (subject.inProcess().isEmpty() || (share.isSpent() && seed != 0 && busy != 0)) {
+        omitted++;
+        continue;
       }
-      crashes(moments, busy < 0, random)
-          .forEach(crash -> scenarios.add(replay(observed, crash, random)));
+      List<Scenario> replays = replays(subject, seed, busy);
+      ScenarioCheck check =
+          new ScenarioCheck(replays.size(), index -> replays.get((int) index), List.of());
+      all =
+          replays.isEmpty()
+              ? all
+              : all.then(() -> check.run(subject, judge.ofFewRequests(), files, share));
     }
-    StepResult result =
-        new ScenarioCheck(scenarios.size(), index -> scenarios.get((int) index), List.of())
-            .run(subject, judge, files);
-    // The step's count of seeds does not include these runs.
-    return result instanceof StepResult.Passed passed ? passed.withOmittedSeeds(0) : result;
+    return all instanceof StepResult.Passed passed ? passed.withOmittedSeeds(omitted) : all;
+  }
+
+  /** Observes a run, and returns its replays with a crash; or the run itself if it hangs. */
+  private List<Scenario> replays(Subject subject, long seed, long busy) {
+    RandomGenerator random = RandomStreams.stream(seed, toString());
+    MessageMoments moments = new MessageMoments();
+    Outcome observed =
+        Simulation.run(
+            busy < 0
+                ? SparseRuns.BEFORE_CRASH.draw(random.nextInt(1 << 20))
+                : CrashScenarios.busy(busy),
+            subject.inProcess().orElseThrow(),
+            subject.program().args(),
+            operation -> {},
+            moments,
+            moments,
+            EventLoop.virtual());
+    return observed.isHandlerTimeout()
+        ? List.of(observed.scenario())
+        : crashes(moments, busy < 0, random).stream()
+            .map(crash -> replay(observed, crash, random))
+            .toList();
   }
 
   /** Chooses the crashes. A message that overtook a sync is a suspect, so each gets its own. */
@@ -150,7 +164,7 @@ record RandomCrashes(CrashKind kind, boolean hitsReceiver) implements Check {
             .anyMatch(it -> it.isBroadcast() && it.type() == Operation.Type.OK && it.time() < last);
     if (!hasSucceeded || random.nextBoolean()) {
       long at = restart + (hasSucceeded ? 1 : SETTLE_NANOS);
-      operations.add(ScheduledOperation.broadcast(at, node, operations.size()));
+      operations.add(ScheduledOperation.broadcast(at, node, 100L + operations.size()));
     }
     Schedule schedule = Schedule.of(operations, faults);
     return ScenarioBuilder.of(observed.scenario())

@@ -2,11 +2,9 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.explain.LateValues;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.loop.EventLoop;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.file.ScenarioFile;
-import glomers.workbench.shrink.WorkBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,15 +21,12 @@ import java.util.Optional;
  * @param command the command that repeats the run
  */
 public record Remark(String message, String command) {
-  // Each limit is about ten times what the most expensive of our solutions needs.
-  private static final long MAX_EVENTS = 500_000;
-  private static final long MAX_BYTES = 5_000_000;
 
   /**
    * A lenient judge, because an edge case's heavy load can cause harmless findings. It reports only
    * lost values, values that nobody broadcast, and errors raised by the program.
    */
-  private static final StepJudge JUDGE =
+  static final StepJudge JUDGE =
       new StepJudge(
           EnumSet.complementOf(
               EnumSet.of(
@@ -44,17 +39,14 @@ public record Remark(String message, String command) {
           Map.of());
 
   /**
-   * Simulates the edge cases that go beyond a challenge, and stops at the first failure. A run that
-   * exceeds its {@link WorkBudget} is dropped.
+   * Simulates the edge cases that go beyond a challenge, and stops at the first failure.
    *
    * @param directory where the failing scenario is written
    * @return a remark on the failure; empty if all edge cases pass, or if the nodes are processes
    */
   public static Optional<Remark> findBeyond(Challenge challenge, Subject subject, Path directory)
       throws IOException, InterruptedException {
-    if (subject.inProcess().isEmpty()) {
-      return Optional.empty();
-    }
+
     for (EdgeCase edge : Edges.beyond(challenge.solved())) {
       Optional<String> got = findFailure(subject, edge);
       if (got.isPresent()) {
@@ -72,20 +64,10 @@ public record Remark(String message, String command) {
 
   private static Optional<String> findFailure(Subject subject, EdgeCase edge)
       throws IOException, InterruptedException {
-    try {
-      EventLoop loop = subject.loop();
-      WorkBudget budget = new WorkBudget(loop, MAX_EVENTS, MAX_BYTES);
-      Outcome outcome = subject.run(edge.scenario(), budget, loop);
-      if (budget.isExceeded()) {
-        return Optional.empty();
-      }
-      Optional<String> got =
-          JUDGE.against(outcome).map(found -> Got.of(found, outcome, subject).text());
-      return got.isEmpty() ? got : Optional.of(got.get() + firstLateValue(subject, outcome));
-    } catch (OutOfMemoryError e) {
-      // Skip an edge case that exhausts the workbench's heap, so it can't affect the verdict.
-      return Optional.empty();
-    }
+    Optional<Outcome> run = edge.simulate(subject);
+    Optional<String> got =
+        run.flatMap(JUDGE::against).map(found -> Got.of(found, run.get(), subject).text());
+    return got.isEmpty() ? got : Optional.of(got.get() + firstLateValue(subject, run.get()));
   }
 
   /** Returns a further line that explains the run's first late value; empty if none is late. */

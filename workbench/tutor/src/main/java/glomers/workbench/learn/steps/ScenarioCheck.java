@@ -1,16 +1,16 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
-import glomers.workbench.journal.Journal;
+import glomers.workbench.loop.EventLoop;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Sweep;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
+import glomers.workbench.shrink.WorkBudget;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs the program in many scenarios, small ones first, and judges each run. In this process, it
- * runs a scenario for each seed, and shrinks the first failure. Processes run in real time, so
- * there are fewer scenarios for them. Immutable.
+ * runs a scenario for each seed until the step's {@link WorkShare} is spent, and shrinks the first
+ * failure. Processes run in real time, so there are fewer scenarios for them. Immutable.
  *
  * @param runs the number of seeds
  * @param simulated the scenario for a seed
@@ -27,11 +27,6 @@ import java.util.stream.Stream;
  */
 public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<RealRun> real)
     implements Check {
-  /**
-   * The number of messages between nodes after which no further seed is run. They are counted in
-   * the order of the seeds, so every machine runs the same seeds.
-   */
-  static final long MAX_MESSAGES = 1_000_000;
 
   public ScenarioCheck {
     real = List.copyOf(real);
@@ -54,65 +49,58 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
   }
 
   @Override
-  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+  public StepResult run(
+      Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share)
       throws IOException, InterruptedException {
-    return run(subject, judge, files, outcome -> {}, MAX_MESSAGES);
+    return run(subject, judge, files, share, outcome -> {});
   }
 
-  /**
-   * Runs the check, and passes each outcome to an observer, from several threads.
-   *
-   * @param maxMessages ends the check once its runs have sent more messages between nodes
-   */
+  /** Runs the check, and passes each outcome to an observer, in the order of the seeds. */
   StepResult run(
       Subject subject,
       StepJudge judge,
       CounterexampleFiles files,
-      Consumer<Outcome> observer,
-      long maxMessages)
+      WorkShare share,
+      Consumer<Outcome> observer)
       throws IOException, InterruptedException {
     AtomicReference<StepResult.Passed> passed = new AtomicReference<>(new StepResult.Passed());
     AtomicInteger omitted = new AtomicInteger(runs);
-    AtomicLong messages = new AtomicLong();
-    AtomicReference<Optional<Suspect>> first = new AtomicReference<>(Optional.empty());
-    if (runs > 0) {
-      Sweep.runWhile(
-          SeedRange.count(runs),
-          subject.threads().filter(ThreadFindings::hangs).isEmpty(),
-          seed -> run(subject, judge, simulated.apply(seed), observer),
-          run -> {
-            passed.set(passed.get().and(run.shows));
-            first.set(run.suspect);
-            omitted.decrementAndGet();
-            return run.suspect.isEmpty() && messages.addAndGet(run.messages) <= maxMessages;
-          });
-    }
-    Optional<Suspect> suspect = first.get();
-    return suspect.isEmpty()
+    AtomicReference<Judged> last = new AtomicReference<>();
+    Sweep.runWhile(
+        SeedRange.count(share.isSpent() ? 1 : runs),
+        subject.threads().filter(ThreadFindings::hangs).isEmpty(),
+        seed -> run(subject, judge, simulated.apply(seed)),
+        run -> {
+          last.set(run);
+          observer.accept(run.outcome);
+          passed.set(
+              passed
+                  .get()
+                  .and(
+                      new StepResult.Passed(judge.remarks(run.outcome), Optional.of(run.outcome))));
+          omitted.decrementAndGet();
+          share.spend(run.work);
+          return run.against.isEmpty() && !share.isSpent();
+        });
+    Judged run = last.get();
+    return run.against.isEmpty()
         ? passed.get().withOmittedSeeds(omitted.get())
         : new StepResult.Failed(
             new Counterexamples(subject, files)
-                .ofSimulation(suspect.get().outcome, suspect.get().against, judge));
+                .ofSimulation(run.outcome, run.against.get(), judge));
   }
 
-  private static Judged run(
-      Subject subject, StepJudge judge, Scenario scenario, Consumer<Outcome> observer) {
+  private static Judged run(Subject subject, StepJudge judge, Scenario scenario) {
     try {
-      Outcome outcome = subject.run(scenario, Journal.NONE);
-      observer.accept(outcome);
-      return new Judged(
-          judge.against(outcome).map(against -> new Suspect(outcome, against)),
-          new StepResult.Passed(judge.remarks(outcome), Optional.of(outcome)),
-          outcome.net().servers().sent());
+      EventLoop loop = subject.loop();
+      WorkBudget meter = new WorkBudget(loop, Long.MAX_VALUE, Long.MAX_VALUE);
+      Outcome outcome = subject.run(scenario, meter, loop);
+      return new Judged(outcome, judge.against(outcome), WorkShare.workOf(outcome, meter.bytes()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Judged(Optional.empty(), new StepResult.Passed(), 0); // the sweep was abandoned
+      throw new IllegalStateException("the sweep was abandoned", e);
     }
   }
 
-  /** What is kept of a run: its outcome only if it fails. */
-  private record Judged(Optional<Suspect> suspect, StepResult.Passed shows, long messages) {}
-
-  /** A run that fails. */
-  private record Suspect(Outcome outcome, Finding against) {}
+  private record Judged(Outcome outcome, Optional<Finding> against, long work) {}
 }

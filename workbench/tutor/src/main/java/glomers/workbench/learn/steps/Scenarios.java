@@ -14,6 +14,7 @@ import glomers.workbench.scenario.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,9 @@ public final class Scenarios {
   private static final long GAP = Scenario.millis(200);
 
   private static final int MOST_NODES = 5;
+
+  /** How many of a challenge's first seeds have a shorter run. */
+  static final int SHORT_CHALLENGES = 5;
 
   /** The seed of the run in which messages take time, among those that may be a storm. */
   static final long SLOW_STORM = 3;
@@ -40,7 +44,7 @@ public final class Scenarios {
       List.of(Topology.GRID, Topology.LINE, Topology.TOTAL, Topology.TREE2);
 
   /** The kinds of faults that a program must survive; the last has a step of its own, too. */
-  private static final List<FaultKind> FAULTS =
+  static final List<FaultKind> FAULTS =
       List.of(
           FaultKind.LOSS,
           FaultKind.DUPLICATE,
@@ -94,7 +98,9 @@ public final class Scenarios {
   /** A challenge: small at first, later with its own settings. */
   public static Scenario challenge(Challenge challenge, long seed) {
     ScenarioBuilder builder = strict(challenge).seed(seed);
-    return seed < 5 ? builder.seconds(2 + seed).interval(2).build() : builder.build();
+    return seed < SHORT_CHALLENGES
+        ? builder.seconds(2 + seed).interval(2).build()
+        : builder.build();
   }
 
   /** A challenge, in a few seconds of real time. */
@@ -179,20 +185,19 @@ public final class Scenarios {
     return sized(seed).nodes(nodes).build();
   }
 
-  /**
-   * Partitions; the first cuts two nodes off from each other while a value is broadcast. The others
-   * are of five nodes, as in the challenge: there, no shape of a partition cuts one direction only.
-   */
+  /** The last node is cut off while a client sends one value to the first. */
+  static Scenario oneCutOff(int nodes) {
+    return written(
+            nodes,
+            List.of(
+                ScheduledOperation.broadcast(GAP, "n0", 0),
+                ScheduledOperation.read(2 * GAP, "n" + (nodes - 1))),
+            List.of(new ScheduledFault(0, Scenario.seconds(2), cutOff(nodes - 1, nodes))))
+        .build();
+  }
+
+  /** Partitions of five nodes, as in the challenge: there, no shape cuts one direction only. */
   static Scenario partition(long seed) {
-    if (seed == 0) {
-      return written(
-              2,
-              List.of(
-                  ScheduledOperation.broadcast(GAP, "n0", 0),
-                  ScheduledOperation.read(2 * GAP, "n1")),
-              List.of(new ScheduledFault(0, Scenario.seconds(2), cutOff(1, 2))))
-          .build();
-    }
     return sized(seed)
         .nodes(MOST_NODES)
         .faults(FaultKind.PARTITION)
@@ -292,16 +297,14 @@ public final class Scenarios {
 
   /** The first nodes of a cluster are cut off from the others. */
   static Fault cutOff(int first, int nodes) {
-    List<String> names = NodeNames.numbered(nodes);
-    return Fault.cut(
-        FaultKind.PARTITION, Link.between(names.subList(0, first), names.subList(first, nodes)));
+    return split(nodes, node -> node < first);
   }
 
-  /** A partition between the nodes with even numbers and those with odd numbers. */
-  static Fault cutByParity(int nodes) {
+  /** A partition between the nodes whose numbers pass a test, and the others. */
+  static Fault split(int nodes, IntPredicate side) {
     List<String> names = NodeNames.numbered(nodes);
     Map<Boolean, List<String>> sides =
-        names.stream().collect(Collectors.partitioningBy(name -> names.indexOf(name) % 2 == 0));
+        names.stream().collect(Collectors.partitioningBy(name -> side.test(names.indexOf(name))));
     return Fault.cut(FaultKind.PARTITION, Link.between(sides.get(true), sides.get(false)));
   }
 

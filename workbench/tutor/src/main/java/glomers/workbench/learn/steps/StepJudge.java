@@ -68,14 +68,12 @@ public record StepJudge(
     this(others, later, Set.of(), Set.of(), false);
   }
 
-  /** Returns a judge that counts only the kinds of findings that make this run invalid. */
-  StepJudge ofVerdict(Outcome run) {
-    Outcome outcome = lenient(run);
-    Set<FindingKind> others = EnumSet.allOf(FindingKind.class);
-    Stream.concat(
-            outcome.reason().stream(), outcome.findings().stream().filter(outcome::makesInvalid))
-        .forEach(finding -> others.remove(finding.what()));
-    return new StepJudge(others, Map.of(), Set.of(), skipped, true);
+  /** Returns a judge for runs with so few requests that a correct program may refuse them all. */
+  StepJudge ofFewRequests() {
+    Set<FindingKind> ignored =
+        EnumSet.of(FindingKind.NEVER_OK_BROADCAST, FindingKind.NEVER_OK_READ);
+    ignored.addAll(others);
+    return new StepJudge(ignored, later, fatal, skipped, false);
   }
 
   /** Returns the run as {@code simulate} would judge it, but without the skipped mistakes. */

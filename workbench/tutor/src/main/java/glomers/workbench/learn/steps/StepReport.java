@@ -111,8 +111,8 @@ public record StepReport(Step step, StepResult result, long millis) {
   public List<String> remarkTexts() {
     int seeds = step.check().seeds();
     String limit =
-        "this step ran only %s of its %s seeds, because your nodes had already sent over %s messages"
-            .formatted(seeds - omittedSeeds(), seeds, ScenarioCheck.MAX_MESSAGES);
+        "to save time, this step ran only %s of its %s seeds, because your nodes send so much data"
+            .formatted(seeds - omittedSeeds(), seeds);
     Stream<String> texts = remarks().stream().map(Finding::message);
     return (omittedSeeds() > 0 ? Stream.concat(texts, Stream.of(limit)) : texts).toList();
   }

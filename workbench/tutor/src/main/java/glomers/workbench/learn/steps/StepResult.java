@@ -30,8 +30,8 @@ public sealed interface StepResult {
    * @param remarks habits that only cost messages
    * @param measured a run that was held against the targets of its challenge; empty if it has none
    * @param costs the runs for the table of costs, if the step made them
-   * @param omittedSeeds how many of the step's seeds were not run, because the earlier ones reached
-   *     {@link ScenarioCheck#MAX_MESSAGES}
+   * @param omittedSeeds how many of the step's seeds were not run, because its {@link WorkShare}
+   *     was spent
    */
   public record Passed(
       List<Finding> remarks,

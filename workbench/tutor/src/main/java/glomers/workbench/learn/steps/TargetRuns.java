@@ -36,7 +36,8 @@ record TargetRuns(Challenge challenge) implements Check {
   }
 
   @Override
-  public StepResult run(Subject subject, StepJudge judge, CounterexampleFiles files)
+  public StepResult run(
+      Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share)
       throws IOException, InterruptedException {
     Optional<Outcome> small = smallFailure(subject);
     Optional<Finding> found = small.flatMap(judge::against);

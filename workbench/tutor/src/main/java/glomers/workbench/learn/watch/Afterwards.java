@@ -3,7 +3,6 @@ package glomers.workbench.learn.watch;
 import glomers.workbench.learn.steps.CostSeeds;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
-import glomers.workbench.report.CostTable;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,28 +71,35 @@ public record Afterwards(
 
   public NextAction next() {
     List<NextAction> actions = nextChallenges().map(this::actionFor).toList();
+    return new NextAction(
+        actions.isEmpty() ? "" : actions.get(0).words(), seeds -> commands(actions, seeds));
+  }
+
+  private List<String> commands(List<NextAction> actions, int seeds) {
     List<String> commands = new ArrayList<>();
-    actions.forEach(action -> commands.addAll(action.commands()));
+    actions.forEach(action -> commands.addAll(action.commands().apply(seeds)));
     String chapter = Chapter.command(solved) + "  # explains ";
     if (solved == Challenge.C3C) {
       // The course ends with these commands, and the further challenges are optional.
       commands.addAll(
-          0, List.of(chapter + "flooding and our solution", compareCommand(), maelstromCommand()));
+          0,
+          List.of(
+              chapter + "flooding and our solution", compareCommand(seeds), maelstromCommand()));
     } else {
-      commands.addAll(List.of(compareCommand(), chapter + "our solution"));
+      commands.addAll(List.of(compareCommand(seeds), chapter + "our solution"));
     }
-    return new NextAction(actions.isEmpty() ? "" : actions.get(0).words(), commands);
+    return commands;
   }
 
   /** Returns the command that compares the program with ours. Ours take no arguments there. */
-  private String compareCommand() {
+  private String compareCommand(int seeds) {
     List<String> arguments =
         new ArrayList<>(List.of("compare", learnArgs.get(0), "--challenge", solved.id()));
     boolean isOurs = project.isEmpty() && OurProgram.NAMES.contains(learnArgs.get(0));
     if (learnArgs.contains("--real")) {
       arguments.add("--real");
     } else if (CostSeeds.appliesTo(solved) && (isOurs || project.isPresent())) {
-      arguments.addAll(List.of("--seeds", Long.toString(CostTable.SEEDS.size())));
+      arguments.addAll(List.of("--seeds", Integer.toString(seeds)));
     }
     return RepeatCommand.of(arguments, isOurs ? List.of() : args);
   }
@@ -128,7 +134,7 @@ public record Afterwards(
 
   private NextAction action(String keyLabel, Challenge next, String command) {
     String comment = next.isOwn() ? CRASH_COMMENT : solved.isOwn() ? AFTER_CRASH_COMMENT : "";
-    return new NextAction("next: " + keyLabel, List.of(command + comment));
+    return new NextAction("next: " + keyLabel, seeds -> List.of(command + comment));
   }
 
   /** Formats a command, appending {@code --real} if {@code learnArgs} contains that flag. */

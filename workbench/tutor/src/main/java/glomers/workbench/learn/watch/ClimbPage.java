@@ -100,9 +100,9 @@ final class ClimbPage {
   }
 
   /** Shows that all steps passed, and what to do next. */
-  void showSolved(List<StepReport> reports, NextAction next) throws IOException {
+  void showSolved(List<StepReport> reports, List<String> next) throws IOException {
     Map<String, Object> data = data(reports);
-    data.put("next", next.commands());
+    data.put("next", next);
     write(data);
   }
 

@@ -11,6 +11,7 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.scenario.SeedRange;
 import glomers.workbench.text.Columns;
 import glomers.workbench.text.Line;
 import glomers.workbench.text.Lines;
@@ -89,17 +90,22 @@ final class Costs {
     return table(CostTable.ofOneSeed(challenge.id(), withoutFaults, all));
   }
 
-  /** Returns the table for the runs with faults that the last step made. */
+  /**
+   * Returns the table for the runs with faults that the last step made. Ours get the same seeds.
+   */
   Table ofSeeds(ProgramSweep own) throws InterruptedException {
     Scenario scenario = ScenarioBuilder.of(challenge).build();
+    SeedRange seeds = SeedRange.count(Math.max(1, own.runs().size()));
+    ours.values().removeIf(earlier -> earlier.runs().size() != seeds.size());
     for (OurProgram program : OurProgram.solving(challenge).variants()) {
       Optional<Supplier<NodeProgram>> nodes = nodes(program, own.name());
       if (nodes.isPresent()) {
-        ours.put(program, CostTable.measure(system(program), nodes.get(), scenario, () -> false));
+        ours.put(
+            program, CostTable.measure(system(program), nodes.get(), scenario, seeds, () -> false));
       }
     }
     List<ProgramSweep> all = Stream.concat(Stream.of(own), ours.values().stream()).toList();
-    return table(CostTable.of(challenge.id(), scenario, all));
+    return table(CostTable.of(challenge.id(), scenario, seeds, all));
   }
 
   /** Returns the figures of a single run for JSON; empty if it has none. */

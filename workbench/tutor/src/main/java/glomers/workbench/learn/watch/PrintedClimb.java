@@ -14,6 +14,7 @@ import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.Compilation.Compiled;
+import glomers.workbench.report.CostTable;
 import glomers.workbench.report.Results;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
@@ -136,10 +137,10 @@ public final class PrintedClimb implements Climb.Listener {
     progress.climbed(passedSteps);
     if (isTop(reports)) {
       successLines(subject, reports.stream().anyMatch(StepReport::isSkipped)).forEach(out::println);
-      page.showSolved(reports, next);
+      lastStep = reports.get(reports.size() - 1);
+      page.showSolved(reports, nextCommands());
       source.solved();
       passed = Optional.of(subject);
-      lastStep = reports.get(reports.size() - 1);
     } else {
       if (passedSteps < best) {
         out.printf("An earlier attempt passed %s.%n", Phrases.count(best, "step"));
@@ -165,10 +166,15 @@ public final class PrintedClimb implements Climb.Listener {
       table.get().lines().forEach(out::println);
       page.showCosts(table.get());
     }
-    if (!next.commands().isEmpty()) {
+    if (!nextCommands().isEmpty()) {
       out.println("What comes next:");
-      next.commands().forEach(command -> out.println("  " + command));
+      nextCommands().forEach(command -> out.println("  " + command));
     }
+  }
+
+  private List<String> nextCommands() {
+    return next.commands()
+        .apply(lastStep.costs().map(it -> it.runs().size()).orElse((int) CostTable.SEEDS.size()));
   }
 
   /** If the latest climb passed all steps, adds the costs of one run without faults to its JSON. */

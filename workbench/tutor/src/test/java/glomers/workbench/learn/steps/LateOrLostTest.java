@@ -78,7 +78,11 @@ class LateOrLostTest {
     Step step = ladder.steps().get(ladder.steps().size() - 1);
     StepResult result =
         new ScenarioCheck(1, seed -> CUT, List.of())
-            .run(subject("backs off", 250), ladder.judge(step), new CounterexampleFiles(directory));
+            .run(
+                subject("backs off", 250),
+                ladder.judge(step),
+                new CounterexampleFiles(directory),
+                ladder.share(step));
 
     assertGolden("late", ((StepResult.Failed) result).failure().counterexample());
     assertThat(

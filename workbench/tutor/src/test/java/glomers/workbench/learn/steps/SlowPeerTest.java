@@ -39,7 +39,11 @@ class SlowPeerTest {
     Subject subject = Subjects.simulated("mine", CountsReplies::new);
     StepResult result =
         new ScenarioCheck(1, seed -> Scenarios.slowPeer(), List.of())
-            .run(subject, LADDER.judge(FAULTS), new CounterexampleFiles(directory));
+            .run(
+                subject,
+                LADDER.judge(FAULTS),
+                new CounterexampleFiles(directory),
+                LADDER.share(FAULTS));
     assertThat(((StepResult.Failed) result).failure().counterexample().get(0))
         .startsWith("Smallest case")
         .endsWith(", topology line");

@@ -87,6 +87,6 @@ class CostsTest {
     SystemUnderTest system = Subjects.simulated("mine", program).program().withLabel("yours");
     Scenario scenario = ScenarioBuilder.of(Challenge.C3C).build();
     return new Costs(Challenge.C3C, Optional.empty())
-        .ofSeeds(CostTable.measure(system, program, scenario, () -> false));
+        .ofSeeds(CostTable.measure(system, program, scenario, CostTable.SEEDS, () -> false));
   }
 }

@@ -379,7 +379,7 @@ class LoopTest {
             ladder,
             directory.resolve("learn"),
             new LadderText(ladder, Ansi.OFF),
-            new NextAction("next: 3b", List.of("./glomers new 3b")),
+            new NextAction("next: 3b", seeds -> List.of("./glomers new 3b")),
             solution,
             new PrintStream(screen, true, StandardCharsets.UTF_8));
     return new Loop(climb, keys);

@@ -1,0 +1,32 @@
+package glomers.workbench.learn.steps;
+
+import glomers.workbench.run.Outcome;
+
+/**
+ * The work that the runs of one step may cause. It counts messages and bytes instead of time, so
+ * every machine runs the same seeds. Not thread-safe.
+ */
+public final class WorkShare {
+  /** This many bytes take about as long to simulate as one more message. */
+  private static final long BYTES_PER_MESSAGE = 100;
+
+  private long left;
+
+  /** Creates a share of so many short messages. */
+  public WorkShare(long messages) {
+    left = messages;
+  }
+
+  /** Returns the work of a run whose messages had so many bytes. */
+  static long workOf(Outcome run, long bytes) {
+    return run.net().servers().sent() + bytes / BYTES_PER_MESSAGE;
+  }
+
+  void spend(long work) {
+    left -= work;
+  }
+
+  boolean isSpent() {
+    return left < 0;
+  }
+}
