@@ -34,7 +34,7 @@
   <properties>
     <!-- The version of a release, in its only place. -->
     <revision>1.0.0</revision>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <main.class/>
     <!-- Whether a jar's manifest names its libraries, and where they are, relative to the jar. -->
@@ -71,13 +71,12 @@
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <axe-core.version>4.11.1</axe-core.version>
+    <axe-core.version>4.14.1</axe-core.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <d3.version>7.9.0</d3.version>
+    <d3.version>7.9.2</d3.version>
     <edn.version>0.7.1</edn.version>
     <fressian.version>0.6.8</fressian.version>
-    <!-- The last that runs on JDK 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <jackson.version>3.3.1</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
@@ -87,7 +86,6 @@
     <prismjs.version>1.30.0</prismjs.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <selenium.version>4.55.0</selenium.version>
-    <!-- The last line of google-java-format that still runs on JDK 17. -->
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <!-- Tests run in parallel, so they must not share state: no static variables, no System.setOut. Two run for each processor: JUnit's
@@ -333,7 +331,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
             <systemPropertyVariables>
@@ -348,7 +346,7 @@
         <plugin>
           <!-- Tests of real processes (*IT) come after packaging: they run the jars that a user runs. -->
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
             <properties>
@@ -367,7 +365,7 @@
         <plugin>
           <!-- With `mvn install`, the jars have their sources beside them, and with -Pall their Javadoc. -->
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <phase>verify</phase>
@@ -381,7 +379,7 @@
           <!-- Writes the POM that a repository needs, with the version and without the parent, to where jars have it. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <outputDirectory>${project.build.outputDirectory}/META-INF/maven/glomers/${project.artifactId}</outputDirectory>
             <flattenedPomFilename>pom.xml</flattenedPomFilename>
@@ -398,7 +396,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>gates</id>
@@ -408,12 +406,12 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>[3.8,)</version>
-                    <message>This build needs Maven 3.8 or later: see mvn -version.</message>
+                    <version>[3.10,)</version>
+                    <message>This build needs Maven 3.10 or later: see mvn -version.</message>
                   </requireMavenVersion>
                   <requireJavaVersion>
-                    <version>[17,)</version>
-                    <message>This build needs JDK 17 or later: see mvn -version, and set JAVA_HOME.</message>
+                    <version>[25,)</version>
+                    <message>This build needs JDK 25 or later: see mvn -version, and set JAVA_HOME.</message>
                   </requireJavaVersion>
                   <bannedDependencies>
                     <excludes>

@@ -37,7 +37,7 @@ fi
 main=glomers.part${name%.jar}.Main
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 if ! command -v "$java" >/dev/null; then
-  echo "No java at '$java': install JDK 17 or later, or set JAVA_HOME." >&2
+  echo "No java at '$java': install JDK 25 or later, or set JAVA_HOME." >&2
   exit 1
 fi
 # Without a locale, Java can't open paths with letters that are not English.

@@ -11,10 +11,9 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, jdk: 17 }
-          - { os: ubuntu-latest, jdk: 21 }
           - { os: ubuntu-latest, jdk: 25 }
-          - { os: macos-latest, jdk: 21 }
+          - { os: ubuntu-latest, jdk: 27 }
+          - { os: macos-latest, jdk: 25 }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:
@@ -24,6 +23,9 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: ./glomers compare
       - run: mvn -B -ntp verify
 
@@ -41,17 +43,19 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # Debian's Node.js is too old for ESLint.
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       # The last one is the default.
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: |
+            27
             25
-            17
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: .ci/run
         env:
           LANG: C.UTF-8

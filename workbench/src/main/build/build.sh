@@ -48,7 +48,7 @@ progress() {
 }
 
 build() {
-  command -v mvn >/dev/null || die "no mvn on the PATH: install Maven 3.8 or later to build the workbench."
+  command -v mvn >/dev/null || die "no mvn on the PATH: install Maven 3.10 or later to build the workbench."
   echo "glomers: building because $1" >&2
   log=$home/target/build.log
   # Maven compiles a file that is newer than its class. One that was moved back may be older, so all of its module is compiled.

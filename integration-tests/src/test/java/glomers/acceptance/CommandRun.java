@@ -40,8 +40,8 @@ public record CommandRun(int status, String output) {
     command.addAll(
         List.of(
             "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-XX:+UseSerialGC")); // for short runs
-    command.addAll(List.of("-Dstdout.encoding=UTF-8", "-Dsun.stdout.encoding=UTF-8"));
-    command.addAll(List.of("-Dstderr.encoding=UTF-8", "-Dsun.stderr.encoding=UTF-8"));
+    command.addAll(List.of("-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8"));
+
     command.add("-Dglomers.home=" + home);
     String jar = Part.HOME.resolve("workbench/target/workbench.jar").toString();
     boolean isJar = classPath.contains(jar);

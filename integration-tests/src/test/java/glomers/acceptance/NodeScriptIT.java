@@ -186,7 +186,7 @@ class NodeScriptIT {
     Outcome outcome = run(dir, Map.of("JAVA_HOME", "/nonexistent"), script());
     assertThat(outcome.err())
         .isEqualTo(
-            "No java at '/nonexistent/bin/java': install JDK 17 or later, or set JAVA_HOME.\n");
+            "No java at '/nonexistent/bin/java': install JDK 25 or later, or set JAVA_HOME.\n");
     assertThat(outcome.out()).isEmpty();
     assertThat(outcome.status()).isEqualTo(1);
   }

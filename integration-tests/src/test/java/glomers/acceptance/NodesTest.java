@@ -27,7 +27,7 @@ class NodesTest {
 
   @Tag("slow")
   @ParameterizedTest
-  @CsvSource({"node.py, python3", "node.js, node", "java-node, java"})
+  @CsvSource({"node.py, python3", "node.js, node", "main.ts, node", "java-node, java"})
   void a_node_of_25_lines_speaks_the_protocol_and_nothing_more(String name, String interpreter)
       throws Exception {
     Shell.assumeRuns(interpreter + " --version");

@@ -74,7 +74,7 @@ record CommandLineRun(int status, String out, String err) {
             "-XX:-UsePerfData",
             "-XX:+UseSerialGC",
             "-Dglomers.home=" + directory));
-    for (String stream : List.of("stdout", "stderr", "sun.stdout", "sun.stderr")) {
+    for (String stream : List.of("stdout", "stderr")) {
       command.add("-D" + stream + ".encoding=UTF-8");
     }
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));

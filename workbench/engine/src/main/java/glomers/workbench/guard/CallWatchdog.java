@@ -148,9 +148,9 @@ public final class CallWatchdog {
    */
   private boolean waitsForAnotherRun() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    ThreadInfo info = thread == null ? null : threads.getThreadInfo(thread.getId());
+    ThreadInfo info = thread == null ? null : threads.getThreadInfo(thread.threadId());
     long owner = info == null ? -1 : info.getLockOwnerId();
-    return RUNNING.stream().anyMatch(it -> it.thread != null && it.thread.getId() == owner)
+    return RUNNING.stream().anyMatch(it -> it.thread != null && it.thread.threadId() == owner)
         && threads.findMonitorDeadlockedThreads() == null;
   }
 

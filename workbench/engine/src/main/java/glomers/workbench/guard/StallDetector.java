@@ -55,7 +55,8 @@ final class StallDetector {
 
   private static long processorTime(Thread thread) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    long time = threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.getId()) : -1;
+    long time =
+        threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.threadId()) : -1;
     return time >= 0 ? time : System.nanoTime();
   }
 }

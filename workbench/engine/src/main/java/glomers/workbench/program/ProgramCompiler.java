@@ -74,7 +74,7 @@ public final class ProgramCompiler {
       throw new ProgramException(
           "the Java installation at "
               + System.getProperty("java.home")
-              + " has no compiler: install JDK 17 or later, or set JAVA_HOME");
+              + " has no compiler: install JDK 25 or later, or set JAVA_HOME");
     }
     return new ProgramCompiler(javac, common);
   }

@@ -106,9 +106,11 @@ final class Turns {
       return;
     }
     List<ControlledThread> paused = threads.stream().filter(ControlledThread::isPaused).toList();
-    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(real.getId());
+    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(real.threadId());
     for (ControlledThread owner : paused) {
-      if (info != null && info.getLockOwnerId() == owner.realThread.getId() && owner.isPaused()) {
+      if (info != null
+          && info.getLockOwnerId() == owner.realThread.threadId()
+          && owner.isPaused()) {
         if (!isStopped && current.holds(owner.awaitedLock)) {
           current.waitsAt = current.callSite;
           blocked =

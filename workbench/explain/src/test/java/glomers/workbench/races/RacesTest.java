@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,7 +65,6 @@ class RacesTest {
         .startsWith("the static field `values`, an ArrayList");
   }
 
-  @EnabledForJreRange(min = JRE.JAVA_21)
   @ParameterizedTest
   @CsvSource({"sequencedKeySet()", "reversed().keySet()"})
   void a_sequenced_view_shows_the_state_of_its_collection(String view) throws Exception {

@@ -13,7 +13,7 @@
     <!-- This project's challenge. "glomers learn" runs its steps. The test, simulate and maelstrom commands use its
          settings by default. "glomers compare" uses it to decide which runs your program must pass. -->
     <challenge>{{challenge}}</challenge>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <final.fields/>
     <!-- Keep the stack traces of frequently thrown exceptions, so that the tests can report which line threw. -->
@@ -68,7 +68,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <trimStackTrace>true</trimStackTrace>
           <systemPropertyVariables>

@@ -25,8 +25,7 @@ import java.util.stream.Stream;
  * <p>A JVM that rejects an archive starts without any, even without the JDK's own. So a stamp
  * beside the archive says what it fits. A project's script {@code node} reads the stamp, too.
  *
- * <p>The jars go on the boot class path, because JDK 17 archives no other jars if their path has a
- * space in it.
+ * <p>The jars go on the boot class path, where the script of every project expects them.
  *
  * <p>An ahead-of-time cache is not used, because some JVMs run outdated code from it.
  *
