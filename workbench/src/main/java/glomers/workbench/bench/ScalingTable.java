@@ -139,7 +139,7 @@ final class ScalingTable<P> {
 
   private List<String> exponents(List<Row> ofProgram) {
     Row first = ofProgram.get(0);
-    Row last = ofProgram.get(ofProgram.size() - 1);
+    Row last = ofProgram.getLast();
     List<String> cells = new ArrayList<>(List.of("    power of " + variable, ""));
     for (int i = 0; i < columns.size(); i++) {
       double exponent = exponent(first.x, first.figures.get(i), last.x, last.figures.get(i));

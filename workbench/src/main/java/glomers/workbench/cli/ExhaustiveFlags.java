@@ -132,16 +132,12 @@ final class ExhaustiveFlags {
         .distinct()
         .filter(option -> OWN.contains(option.longestName()))
         .forEach(
-            it ->
-                words.addAll(
-                    List.of(
-                        it.longestName(),
-                        it.originalStringValues().get(it.originalStringValues().size() - 1))));
+            it -> words.addAll(List.of(it.longestName(), it.originalStringValues().getLast())));
     return words;
   }
 
   /** The nearest count that fits; one that does not is out of every bound. */
   private static int clamped(long count) {
-    return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, count));
+    return Math.clamp(count, Integer.MIN_VALUE, Integer.MAX_VALUE);
   }
 }

@@ -258,8 +258,6 @@ final class ScenarioFlags {
     if (option.userObject() == Settings.NEMESIS) {
       return String.join(",", values).replaceAll("(?i)(?<![^, ])kill(?![^, ])", "crash,blackout");
     }
-    return option.isMultiValue() || values.isEmpty()
-        ? String.join(",", values)
-        : values.get(values.size() - 1);
+    return option.isMultiValue() || values.isEmpty() ? String.join(",", values) : values.getLast();
   }
 }

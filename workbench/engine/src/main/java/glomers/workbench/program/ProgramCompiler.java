@@ -40,6 +40,7 @@ import javax.tools.ToolProvider;
  * its work first. Not thread-safe.
  */
 public final class ProgramCompiler {
+  /** Programs need records, and a project keeps the release that it was made with. */
   private static final int OLDEST_RELEASE = 17;
 
   private final JavaCompiler javac;
@@ -204,7 +205,7 @@ public final class ProgramCompiler {
    */
   private static int release(JavaProject project) {
     int newest = Runtime.version().feature();
-    return Math.max(OLDEST_RELEASE, Math.min(newest, project.release().orElse(newest)));
+    return Math.clamp(project.release().orElse(newest), OLDEST_RELEASE, newest);
   }
 
   private static List<SourceProblem> errors(

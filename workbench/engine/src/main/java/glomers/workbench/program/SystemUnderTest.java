@@ -171,26 +171,22 @@ public record SystemUnderTest(String name, String label, Origin origin, List<Str
    * @throws IllegalStateException if it is a program from its source
    */
   public Path executable() {
-    if (origin instanceof Part part) {
-      return part.executable;
-    }
-    if (origin instanceof Executable file) {
-      return file.executable;
-    }
-    throw new IllegalStateException(name + " is not an executable file");
+    return switch (origin) {
+      case Part part -> part.executable;
+      case Executable file -> file.executable;
+      case FromSource _ -> throw new IllegalStateException(name + " is not an executable file");
+    };
   }
 
   /** Creates instances for simulated nodes; empty if it can only run as a process. */
   public Optional<Supplier<NodeProgram>> inProcess() {
-    if (origin instanceof FromSource program) {
-      return Optional.of(program.nodes);
-    }
-    if (origin instanceof Part part && part.edited.isPresent()) {
-      return part.edited;
-    }
-    return isPart()
-        ? services().filter(one -> one.get().name().equals(name)).findFirst().map(one -> one)
-        : Optional.empty();
+    return switch (origin) {
+      case FromSource program -> Optional.of(program.nodes);
+      case Part part when part.edited.isPresent() -> part.edited;
+      case Part _ ->
+          services().filter(one -> one.get().name().equals(name)).findFirst().map(one -> one);
+      case Executable _ -> Optional.empty();
+    };
   }
 
   /** Its source and classes, if the workbench compiled it. */

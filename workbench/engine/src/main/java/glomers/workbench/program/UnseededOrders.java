@@ -168,7 +168,7 @@ final class UnseededOrders extends TreePathScanner<Void, Void> {
     }
     List<? extends TypeMirror> arguments = declared.getTypeArguments();
     return declared.asElement().toString().matches("java\\.util\\.(stream|function)\\..*")
-        ? keyType(arguments.get(arguments.size() - 1))
+        ? keyType(arguments.getLast())
         : Optional.of(arguments.get(0));
   }
 

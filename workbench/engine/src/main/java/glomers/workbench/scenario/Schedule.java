@@ -93,7 +93,7 @@ public record Schedule(
   }
 
   private static void requireNode(String name, List<String> nodes) {
-    String last = nodes.get(nodes.size() - 1);
+    String last = nodes.getLast();
     require(
         nodes.contains(name),
         "there is no node '%s': the nodes are %s",

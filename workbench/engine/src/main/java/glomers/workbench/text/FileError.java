@@ -13,16 +13,12 @@ public final class FileError {
 
   /** Describes an I/O error, adding a reason when the exception's message is only a file name. */
   public static String text(IOException e) {
-    if (e instanceof AccessDeniedException denied) {
-      return "permission denied for " + denied.getFile();
-    }
-    if (e instanceof NoSuchFileException missing) {
-      return missing.getFile() + " does not exist";
-    }
-    if (e instanceof CharacterCodingException) {
-      return "it is not valid UTF-8. Save it as UTF-8";
-    }
-    return e.getMessage() == null ? e.toString() : e.getMessage();
+    return switch (e) {
+      case AccessDeniedException denied -> "permission denied for " + denied.getFile();
+      case NoSuchFileException missing -> missing.getFile() + " does not exist";
+      case CharacterCodingException _ -> "it is not valid UTF-8. Save it as UTF-8";
+      default -> e.getMessage() == null ? e.toString() : e.getMessage();
+    };
   }
 
   /** Returns the reason why a file can't be read, as a clause such as "it is a directory". */

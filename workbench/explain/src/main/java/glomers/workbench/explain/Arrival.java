@@ -19,7 +19,7 @@ final class Arrival {
         ? asked(node, question, calls)
             .or(() -> firstRead(node, question, calls))
             .orElseGet(() -> neverRead(node, question, calls))
-        : route(node, path) + pause(path.get(path.size() - 1), dissemination);
+        : route(node, path) + pause(path.getLast(), dissemination);
   }
 
   private static String pause(Transmission hop, Dissemination dissemination) {

@@ -170,7 +170,7 @@ public final class Possession {
   /** When a node first had a value after its last crash, or at all if it never crashed. */
   long keptSince(String node, long value) {
     List<Life> own = lives.get(node);
-    return own.get(own.size() - 1).since(value);
+    return own.getLast().since(value);
   }
 
   /** Whether a node had a value at a time, and did not crash at that moment. */

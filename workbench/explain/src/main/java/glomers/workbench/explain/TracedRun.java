@@ -94,7 +94,7 @@ public record TracedRun(
   public List<Holding> held(String node, long value) {
     List<Holding> held = new ArrayList<>(possession.shown(node, value));
     boolean lacks = finalReads.shown(node).filter(read -> !read.contains(value)).isPresent();
-    if (lacks && !held.isEmpty() && held.get(held.size() - 1).until() == Possession.NEVER) {
+    if (lacks && !held.isEmpty() && held.getLast().until() == Possession.NEVER) {
       long from = held.remove(held.size() - 1).from();
       calls.readsOf(node).stream()
           .filter(read -> read.shows(value))

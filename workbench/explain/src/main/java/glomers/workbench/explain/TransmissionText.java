@@ -100,7 +100,7 @@ public final class TransmissionText {
         (alike.size() == 1 ? "message " : "messages ")
             + Phrases.some(alike.stream().map(Transmission::id).toList(), MOST_NAMED);
     String begin = seconds(first.sent());
-    String end = seconds(alike.get(alike.size() - 1).sent());
+    String end = seconds(alike.getLast().sent());
     return "%s sent it to %s %s (%s)"
         .formatted(
             first.src(),

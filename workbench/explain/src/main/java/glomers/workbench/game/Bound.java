@@ -53,7 +53,7 @@ public record Bound(
     next.addAll(oldest.apply(Kind.DELIVER));
     next.addAll(oldest.apply(Kind.DROP));
     next.removeIf(move -> !allows(moves, move.kind(), isCut));
-    next.removeIf(move -> !moves.isEmpty() && isCovered(moves.get(moves.size() - 1), move));
+    next.removeIf(move -> !moves.isEmpty() && isCovered(moves.getLast(), move));
     next.sort(Comparator.comparing(Move::kind));
     return next;
   }

@@ -159,7 +159,7 @@ final class Timeline {
   /** Adds that a node sends something. Sends that differ only in their receiver share a detail. */
   void addSend(String what, String dest, SourceLocation line) {
     List<Detail> details = current.details;
-    Detail last = what.equals(current.lastSent) ? details.get(details.size() - 1) : null;
+    Detail last = what.equals(current.lastSent) ? details.getLast() : null;
     if (last != null
         && last.line().equals(line)
         && !last.text().substring(what.length()).contains(dest)) {

@@ -126,10 +126,10 @@ record InterleavingTable(
         continue;
       }
       TableLine next = TableLine.of(line.thread, site, line.caller, source);
-      if (all.isEmpty() || !all.get(all.size() - 1).isSame(next)) {
+      if (all.isEmpty() || !all.getLast().isSame(next)) {
         all.add(next);
       }
-      all.get(all.size() - 1).add(line, site);
+      all.getLast().add(line, site);
     }
     List<TableLine> withOverlap = Stream.concat(all.stream(), overlapLines().stream()).toList();
     return all.stream().filter(line -> !isRedundant(line, withOverlap)).toList();

@@ -32,7 +32,7 @@ record ThreadSchedule(int first, List<Preemption> preemptions) {
 
   /** Returns the index of the earliest scheduling point at which a preemption can be appended. */
   int firstFreePoint() {
-    return preemptions.isEmpty() ? 0 : preemptions.get(preemptions.size() - 1).at() + 1;
+    return preemptions.isEmpty() ? 0 : preemptions.getLast().at() + 1;
   }
 
   /**

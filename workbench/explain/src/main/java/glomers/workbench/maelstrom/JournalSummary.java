@@ -59,7 +59,7 @@ final class JournalSummary {
       if (NodeNames.isClient(message.src()) && "init".equals(body.get("type"))) {
         own.add(new Start(event.time(), lastSent.getOrDefault(message.dest(), 0L)));
       }
-      if (sent != null && (own.size() < 2 || own.get(own.size() - 1).time < sent)) {
+      if (sent != null && (own.size() < 2 || own.getLast().time < sent)) {
         longestDelay = Math.max(longestDelay, event.time() - sent);
       }
       if (NodeNames.isClient(message.dest()) && body.get("in_reply_to") instanceof Long request) {

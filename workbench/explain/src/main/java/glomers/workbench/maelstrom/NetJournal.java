@@ -68,7 +68,7 @@ final class NetJournal {
     try (Stream<Path> files = Files.list(directory).filter(Files::isRegularFile).sorted()) {
       for (Path file : files.filter(it -> it.toString().endsWith(".fressian")).toList()) {
         opened.add(new NetJournal(file));
-        opened.get(opened.size() - 1).advance(queue);
+        opened.getLast().advance(queue);
       }
       for (long number = 0; !queue.isEmpty(); number++) {
         NetJournal first = queue.remove();

@@ -313,7 +313,7 @@ public final class SpaceTimeDiagram {
         "<circle class=\"%s\" cx=\"%s\" cy=\"%s\" r=\"5\"/>\n"
             .formatted(with ? "mark" : "without", x, y));
     String what = broadcast ? "broadcast" : with ? "read shows it" : "read lacks it";
-    boolean last = call.node().equals(nodes.get(nodes.size() - 1)) && nodes.size() > 1;
+    boolean last = call.node().equals(nodes.getLast()) && nodes.size() > 1;
     text(last ? "halo end" : "halo", last ? x - 9 : x + 9, y + 4, what);
   }
 

@@ -164,7 +164,7 @@ final class DecisiveLineFinder {
     if (filling.stream().map(Effect::location).distinct().count() != 1) {
       return Optional.empty();
     }
-    Effect last = filling.get(filling.size() - 1);
+    Effect last = filling.getLast();
     Snapshot filled = ((Action.Change) last.action()).after();
     String sentence =
         "The record \"%s\" was on disk, but this line rebuilt `%s` without value %s."

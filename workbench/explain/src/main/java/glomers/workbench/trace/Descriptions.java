@@ -171,39 +171,30 @@ public final class Descriptions {
 
   /** Describes an effect's action. A sent message is described without its destination. */
   String of(Effect effect) {
-    Action action = effect.action();
-    if (action instanceof Action.Change change) {
-      Snapshot after = change.after().withTimers(this::describeTimer);
-      return change.before().withTimers(this::describeTimer).describeChange(change.name(), after);
-    } else if (action instanceof Action.Alias alias) {
-      return alias.first() + " and " + alias.second() + " are the same object";
-    } else if (action instanceof Action.Condition condition) {
-      return of(condition).orElse("tests a condition");
-    } else if (action instanceof Action.Lookup lookup) {
-      return lookup.description();
-    } else if (action instanceof Action.MissedKey missed) {
-      return missed.description();
-    } else if (action instanceof Action.Send send) {
-      return (send.packet().isReply() ? "replies " : "sends ")
-          + message(send.packet(), MAX_FIELD_CHARS_IN_ROW);
-    } else if (action instanceof Action.SetTimer set) {
-      return "sets " + describeTimer(Snapshot.timer(set.timer()));
-    } else if (action instanceof Action.Cancel cancel) {
-      return "cancels " + describeTimer(Snapshot.timer(cancel.timer()));
-    } else if (action instanceof Action.Log log) {
-      return "logs \"" + log.line() + "\"";
-    } else if (action instanceof Action.Decision decision) {
-      return decision.description();
-    } else if (action instanceof Action.Throw thrown) {
-      return "throws " + thrown.exception() + (thrown.isCaught() ? ", which is caught" : "");
-    } else if (action instanceof Action.Block) {
-      return "makes a blocking call";
-    } else if (action instanceof Action.Append append) {
-      return "appends \"" + append.record() + "\"";
-    } else if (action instanceof Action.ReadDisk read) {
-      return "finds " + Phrases.count(read.records().size(), "record") + " on the disk";
-    }
-    return "syncs";
+    return switch (effect.action()) {
+      case Action.Change(String name, Snapshot before, Snapshot after) ->
+          before
+              .withTimers(this::describeTimer)
+              .describeChange(name, after.withTimers(this::describeTimer));
+      case Action.Alias(String first, String second) ->
+          first + " and " + second + " are the same object";
+      case Action.Condition condition -> of(condition).orElse("tests a condition");
+      case Action.Lookup lookup -> lookup.description();
+      case Action.MissedKey missed -> missed.description();
+      case Action.Send(_, Packet packet) ->
+          (packet.isReply() ? "replies " : "sends ") + message(packet, MAX_FIELD_CHARS_IN_ROW);
+      case Action.SetTimer set -> "sets " + describeTimer(Snapshot.timer(set.timer()));
+      case Action.Cancel(int timer) -> "cancels " + describeTimer(Snapshot.timer(timer));
+      case Action.Log(String line) -> "logs \"" + line + "\"";
+      case Action.Decision decision -> decision.description();
+      case Action.Throw(String exception, _, boolean isCaught) ->
+          "throws " + exception + (isCaught ? ", which is caught" : "");
+      case Action.Block _ -> "makes a blocking call";
+      case Action.Append(String record) -> "appends \"" + record + "\"";
+      case Action.ReadDisk read ->
+          "finds " + Phrases.count(read.records().size(), "record") + " on the disk";
+      case Action.Sync _ -> "syncs";
+    };
   }
 
   static String name(String peer) {

@@ -436,7 +436,7 @@ final class EffectRecorder implements ReplayObserver, Journal {
     Object receiver = arguments.length > 0 ? arguments[0] : null;
     if (call.call().name().startsWith("then")
         && !effects.isEmpty()
-        && effects.get(effects.size() - 1).action() instanceof Action.Send send) {
+        && effects.getLast().action() instanceof Action.Send send) {
       send.packet()
           .msgId()
           .ifPresent(

@@ -134,7 +134,7 @@ final class RowBuilder {
     } else if (best.action() instanceof Action.Condition condition && best.id() != markedId) {
       text += describeFrequency(condition);
     } else if (group.get(0).action() instanceof Action.Change first
-        && group.get(group.size() - 1).action() instanceof Action.Change last
+        && group.getLast().action() instanceof Action.Change last
         && !first.before().equals(last.after())) {
       text =
           descriptions.of(

@@ -215,15 +215,12 @@ public final class LadderText {
   }
 
   private String mark(StepResult result) {
-    if (result instanceof StepResult.Passed) {
-      return paint("passes", Style.fg_green);
-    }
-    if (result instanceof StepResult.Skipped) {
-      return paint("skips ", Style.fg_yellow);
-    }
-    return result instanceof StepResult.Failed
-        ? paint("fails ", Style.fg_red, Style.bold)
-        : paint("?     ", Style.fg_yellow);
+    return switch (result) {
+      case StepResult.Passed _ -> paint("passes", Style.fg_green);
+      case StepResult.Skipped _ -> paint("skips ", Style.fg_yellow);
+      case StepResult.Failed _ -> paint("fails ", Style.fg_red, Style.bold);
+      case StepResult.Undecided _ -> paint("?     ", Style.fg_yellow);
+    };
   }
 
   /** Formats a step's row. If the terminal is too narrow for it, the time is left out. */

@@ -171,7 +171,7 @@ public final class ProjectClimb {
   }
 
   private String failure(List<StepReport> reports, Source source) {
-    StepReport last = reports.get(reports.size() - 1);
+    StepReport last = reports.getLast();
     Step step = last.step();
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -69,7 +69,7 @@ enum SparseRuns implements Check {
     RandomGenerator random = RandomStreams.stream(seed, name());
     List<String> nodes = NodeNames.numbered(random.nextInt(2, maxNodes + 1));
     List<ScheduledOperation> operations = operations(nodes, random);
-    long last = TimeUnit.NANOSECONDS.toMillis(operations.get(operations.size() - 1).atNanos());
+    long last = TimeUnit.NANOSECONDS.toMillis(operations.getLast().atNanos());
     List<ScheduledFault> faults = new ArrayList<>();
     for (int count = kinds.isEmpty() ? 0 : random.nextInt(1, 3); count > 0; count--) {
       long from = random.nextInt(3) == 0 ? 0 : random.nextLong(Math.min(last + 500, LAST_MILLIS));

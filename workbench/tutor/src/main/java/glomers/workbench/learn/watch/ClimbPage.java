@@ -76,7 +76,7 @@ final class ClimbPage {
    */
   void showStopped(List<StepReport> reports, Optional<Map<String, Object>> run) throws IOException {
     Map<String, Object> data = data(reports);
-    StepReport last = reports.get(reports.size() - 1);
+    StepReport last = reports.getLast();
     data.put("task", last.guide().taskFor(source.file()));
     source.fileToEdit(last).ifPresent(file -> data.put("edit", file.toString()));
     if (last.result() instanceof StepResult.Failed failed) {

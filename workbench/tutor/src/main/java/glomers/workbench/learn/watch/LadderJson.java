@@ -28,7 +28,7 @@ public final class LadderJson {
    */
   static Map<String, Object> of(
       Source source, Ladder ladder, List<StepReport> reports, long millis) {
-    StepResult last = reports.get(reports.size() - 1).result();
+    StepResult last = reports.getLast().result();
     Map<String, Object> climb = begin(source.name(), ladder, status(last), reason(last));
     source
         .tested()
@@ -66,19 +66,20 @@ public final class LadderJson {
   }
 
   private static Status status(StepResult last) {
-    if (last instanceof StepResult.Failed failed) {
-      return failed.failure().cause() == FindingKind.OUT_OF_MEMORY
-          ? Status.OUT_OF_MEMORY
-          : Status.FAILED;
-    }
-    return last instanceof StepResult.Undecided ? Status.TOO_BUSY : Status.PASSED;
+    return switch (last) {
+      case StepResult.Failed(StepFailure failure) ->
+          failure.cause() == FindingKind.OUT_OF_MEMORY ? Status.OUT_OF_MEMORY : Status.FAILED;
+      case StepResult.Undecided _ -> Status.TOO_BUSY;
+      case StepResult.Passed _, StepResult.Skipped _ -> Status.PASSED;
+    };
   }
 
   private static String reason(StepResult last) {
-    if (last instanceof StepResult.Undecided undecided) {
-      return undecided.why();
-    }
-    return last instanceof StepResult.Failed failed ? failed.failure().got().text() : "";
+    return switch (last) {
+      case StepResult.Failed(StepFailure failure) -> failure.got().text();
+      case StepResult.Undecided undecided -> undecided.why();
+      case StepResult.Passed _, StepResult.Skipped _ -> "";
+    };
   }
 
   /** All steps of a ladder; those after the reports were not reached. */
@@ -137,10 +138,11 @@ public final class LadderJson {
   }
 
   private static String word(StepResult result) {
-    return result instanceof StepResult.Passed
-        ? "passes"
-        : result instanceof StepResult.Skipped
-            ? "skipped"
-            : result instanceof StepResult.Failed ? "fails" : "unknown";
+    return switch (result) {
+      case StepResult.Passed _ -> "passes";
+      case StepResult.Skipped _ -> "skipped";
+      case StepResult.Failed _ -> "fails";
+      case StepResult.Undecided _ -> "unknown";
+    };
   }
 }

@@ -258,7 +258,7 @@ public final class Loop {
   }
 
   private Optional<StepReport> failing() {
-    return last.map(reports -> reports.get(reports.size() - 1)).filter(StepReport::stops);
+    return last.map(reports -> reports.getLast()).filter(StepReport::stops);
   }
 
   /** The name of the step that the key s skips, if there is one. */

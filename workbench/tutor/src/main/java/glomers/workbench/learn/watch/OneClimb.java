@@ -59,7 +59,7 @@ public final class OneClimb {
   }
 
   private static int status(List<StepReport> reports) {
-    StepReport last = reports.get(reports.size() - 1);
+    StepReport last = reports.getLast();
     return !last.stops() ? 0 : last.result() instanceof StepResult.Failed ? FAILED : UNKNOWN;
   }
 }

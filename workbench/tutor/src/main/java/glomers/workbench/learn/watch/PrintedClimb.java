@@ -137,7 +137,7 @@ public final class PrintedClimb implements Climb.Listener {
     progress.climbed(passedSteps);
     if (isTop(reports)) {
       successLines(subject, reports.stream().anyMatch(StepReport::isSkipped)).forEach(out::println);
-      lastStep = reports.get(reports.size() - 1);
+      lastStep = reports.getLast();
       page.showSolved(reports, nextCommands());
       source.solved();
       passed = Optional.of(subject);
