@@ -86,7 +86,7 @@
     <prismjs.version>1.30.0</prismjs.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <selenium.version>4.55.0</selenium.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- Tests run in parallel, so they must not share state: no static variables, no System.setOut. Two run for each processor: JUnit's
          default pool starts another test whenever one waits, and many processes at once are too slow for tests in real time. The timeout

@@ -80,9 +80,8 @@ class EveryCommandTest {
     runs.put("compare", run(compare + " --seed 1"));
     runs.put("shrink", run(simulate + scenario + " --seed 1 --shrink"));
     assertThat(runs)
-        .allSatisfy(
-            (command, run) ->
-                assertThat(run.status()).as(run.output()).isEqualTo(runs.get("simulate").status()));
+        .allSatisfy((command, run) ->
+            assertThat(run.status()).as(run.output()).isEqualTo(runs.get("simulate").status()));
 
     runs.put("seeds", run(simulate + scenario + " --seeds 3"));
     runs.put("compare seeds", run(compare + " --seeds 3"));

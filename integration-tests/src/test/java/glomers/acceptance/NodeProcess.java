@@ -18,7 +18,8 @@ final class NodeProcess {
       """;
   static final String INIT_OK =
       """
-      {"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}""";
+      {"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}\
+      """;
 
   private NodeProcess() {}
 

@@ -78,10 +78,10 @@ class WrittenScenarioTest {
     String picture =
         picture(
             """
-        {'node-count': 2, 'latency': '400 ms',
-         'operations': [{'at': '0 s', 'node': 'n0', 'broadcast': 7}],
-         'faults': [{'fault': 'one-way', 'from': '0.85 s', 'to': '2 s', 'cut': ['n1 -> n0']}]}
-        """);
+            {'node-count': 2, 'latency': '400 ms',
+             'operations': [{'at': '0 s', 'node': 'n0', 'broadcast': 7}],
+             'faults': [{'fault': 'one-way', 'from': '0.85 s', 'to': '2 s', 'cut': ['n1 -> n0']}]}
+            """);
     assertThat(replies(picture)).isEqualTo("sent lost");
     assertThat(picture).contains("one-way 1");
   }
@@ -104,9 +104,9 @@ class WrittenScenarioTest {
     String picture =
         picture(
             """
-        {'node-count': 2, 'operations': [{'at': '0.1 s', 'node': 'n0', 'broadcast': 7}],
-         'faults': [{'fault': 'crash', 'from': '0 s', 'to': '1 s', 'nodes': ['n0'], 'at-output': 2}]}
-        """);
+            {'node-count': 2, 'operations': [{'at': '0.1 s', 'node': 'n0', 'broadcast': 7}],
+             'faults': [{'fault': 'crash', 'from': '0 s', 'to': '1 s', 'nodes': ['n0'], 'at-output': 2}]}
+            """);
     assertThat(y(picture, "n0 crashed")).isGreaterThan(y(picture, "broadcast") + 12);
   }
 

@@ -23,9 +23,8 @@ class NumberFormatsTest {
         assertThat(Files.readString(file).split(";\n", -1))
             .as("%s must pass Locale.ROOT, or format a whole number with %%s", file)
             .filteredOn(LOCALIZED.asPredicate())
-            .allMatch(
-                statement ->
-                    statement.contains("Locale.ROOT") && !statement.contains(".formatted("));
+            .allMatch(statement ->
+                statement.contains("Locale.ROOT") && !statement.contains(".formatted("));
       }
     }
   }

@@ -81,12 +81,11 @@ class LimitsTableTest {
     return AMOUNT
         .matcher(cell)
         .results()
-        .map(
-            amount -> {
-              int unit =
-                  amount.group(2) == null ? 1 : amount.group(2).equals(" KiB") ? 1 << 10 : 1 << 20;
-              return Double.parseDouble(amount.group(1).replace(",", "")) * unit;
-            })
+        .map(amount -> {
+          int unit =
+              amount.group(2) == null ? 1 : amount.group(2).equals(" KiB") ? 1 << 10 : 1 << 20;
+          return Double.parseDouble(amount.group(1).replace(",", "")) * unit;
+        })
         .toList();
   }
 

@@ -46,9 +46,9 @@ record LuckRun(boolean isFull, long flood, long origin) {
   /** A table of runs in Markdown. */
   static String table(List<LuckRun> runs) {
     return """
-        | partitions of the run | runs | `3c-flood`: runs with no delay over 10 ms | `3c-flood`: median of the longest delays | `3c-origin`: runs with no delay over 10 ms | `3c-origin`: median of the longest delays |
-        |---|---|---|---|---|---|
-        """
+    | partitions of the run | runs | `3c-flood`: runs with no delay over 10 ms | `3c-flood`: median of the longest delays | `3c-origin`: runs with no delay over 10 ms | `3c-origin`: median of the longest delays |
+    |---|---|---|---|---|---|
+    """
         + row("rings of majorities only", runs, run -> !run.isFull)
         + row("at least one split in two", runs, LuckRun::isFull);
   }

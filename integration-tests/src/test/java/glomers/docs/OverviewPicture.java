@@ -51,12 +51,12 @@ final class OverviewPicture {
     String right = diagram(FaultTolerantBroadcast::new, "3c retries: the value arrives", journal);
     int height = Math.max(height(left), height(right));
     return """
-        <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %1$s %2$s" width="%1$s" height="%2$s">
-        <rect class="paper" width="%1$s" height="%2$s"/>
-        %3$s<g transform="translate(%4$s)">
-        %5$s</g>
-        </svg>
-        """
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %1$s %2$s" width="%1$s" height="%2$s">
+    <rect class="paper" width="%1$s" height="%2$s"/>
+    %3$s<g transform="translate(%4$s)">
+    %5$s</g>
+    </svg>
+    """
         .formatted(2 * WIDTH, height, left, WIDTH, right);
   }
 

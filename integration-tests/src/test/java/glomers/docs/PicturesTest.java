@@ -60,11 +60,8 @@ class PicturesTest {
     List<String> arguments =
         Stream.concat(
                 Arrays.stream(drawn.arguments.split(" "))
-                    .map(
-                        word ->
-                            word.startsWith("docs/")
-                                ? PagesTest.HOME.resolve(word).toString()
-                                : word),
+                    .map(word ->
+                        word.startsWith("docs/") ? PagesTest.HOME.resolve(word).toString() : word),
                 Stream.of("--svg", fresh.toString()))
             .toList();
     CommandRun.of(directory, arguments.toArray(String[]::new));
@@ -97,13 +94,12 @@ class PicturesTest {
     try (Stream<Path> files = Files.list(PICTURES)) {
       assertThat(files.filter(file -> !file.toFile().isHidden()))
           .isNotEmpty()
-          .allSatisfy(
-              file -> {
-                if (!file.getFileName().toString().matches(DRAWING)) {
-                  assertThat(known).contains(file);
-                }
-                assertThat(pages).containsPattern("!\\[[^]]{20,}]\\([^)]*" + file.getFileName());
-              });
+          .allSatisfy(file -> {
+            if (!file.getFileName().toString().matches(DRAWING)) {
+              assertThat(known).contains(file);
+            }
+            assertThat(pages).containsPattern("!\\[[^]]{20,}]\\([^)]*" + file.getFileName());
+          });
     }
   }
 
@@ -112,11 +108,8 @@ class PicturesTest {
   void every_picture_has_colours_for_a_dark_page() throws Exception {
     try (Stream<Path> files = Files.list(PICTURES)) {
       assertThat(files.filter(file -> file.toString().endsWith(".svg")))
-          .allSatisfy(
-              file ->
-                  assertThat(read(file))
-                      .as("%s", file)
-                      .containsPattern("prefers-color-scheme: ?dark"));
+          .allSatisfy(file ->
+              assertThat(read(file)).as("%s", file).containsPattern("prefers-color-scheme: ?dark"));
     }
   }
 

@@ -107,9 +107,9 @@ class AnswersTest {
     replace(
         "if (!peer.equals(request.src()))",
         """
-      int a = node.nodeIds().indexOf(peer), b = node.nodeIds().indexOf(node.id());
-      if ((Math.max(a, b) - 1) / 4 == Math.min(a, b) && !peer.equals(request.src()))
-      """);
+        int a = node.nodeIds().indexOf(peer), b = node.nodeIds().indexOf(node.id());
+        if ((Math.max(a, b) - 1) / 4 == Math.min(a, b) && !peer.equals(request.src()))
+        """);
     assertThat(simulate("3d", "1"))
         .contains("(23.3 per operation)")
         .containsPattern("targets +met");

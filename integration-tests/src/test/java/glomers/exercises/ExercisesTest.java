@@ -186,10 +186,9 @@ class ExercisesTest {
     runtime.receive(Message.request("c9", "n0", 1, new Read()));
     assertThat(environment.takeSent())
         .singleElement()
-        .satisfies(
-            answer ->
-                assertThat(((ReadOk) answer.body()).messages().stream().sorted().toList())
-                    .isEqualTo(LongStream.range(0, 4000).boxed().toList()));
+        .satisfies(answer ->
+            assertThat(((ReadOk) answer.body()).messages().stream().sorted().toList())
+                .isEqualTo(LongStream.range(0, 4000).boxed().toList()));
     assertThat(environment.log()).isEmpty();
   }
 

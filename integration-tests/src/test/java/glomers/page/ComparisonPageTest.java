@@ -117,11 +117,10 @@ class ComparisonPageTest {
     assertThat(page.texts(block.formatted("all")))
         .isEqualTo(
             inC.stream()
-                .map(
-                    row ->
-                        row.at("/results/missing-count").asInt() > 0
-                            ? "for ever"
-                            : grouped(row, "/results/workload/stable-latencies/1"))
+                .map(row ->
+                    row.at("/results/missing-count").asInt() > 0
+                        ? "for ever"
+                        : grouped(row, "/results/workload/stable-latencies/1"))
                 .toList());
     assertThat(page.texts(block.formatted("retries")))
         .isEqualTo(inC.stream().map(row -> grouped(row, "/retries")).toList());
@@ -218,13 +217,12 @@ class ComparisonPageTest {
     // All columns have the same place for the same time.
     assertThat(
             IntStream.range(0, PROGRAMS.size())
-                .mapToObj(
-                    i ->
-                        page.run(
-                            "return [...document.querySelectorAll('#journeys article')["
-                                + i
-                                + "].querySelectorAll('.time')].find((time) => time.textContent"
-                                + " === '0.520 s').getAttribute('y')")))
+                .mapToObj(i ->
+                    page.run(
+                        "return [...document.querySelectorAll('#journeys article')["
+                            + i
+                            + "].querySelectorAll('.time')].find((time) => time.textContent"
+                            + " === '0.520 s').getAttribute('y')")))
         .hasSize(4)
         .allMatch(
             place -> place.equals(page.one("#journeys .time:nth-of-type(2)").getDomAttribute("y")));
@@ -234,25 +232,24 @@ class ComparisonPageTest {
     page.select("pick-scenario", "3d"); // with 25 nodes
     assertThat(page.all("#journeys article"))
         .hasSize(4)
-        .allSatisfy(
-            column ->
-                assertThat(
+        .allSatisfy(column ->
+            assertThat(
+                    page.run(
+                        "const [column] = arguments;"
+                            + "const scroll = column.querySelector('.scroll');"
+                            + "return [column.querySelectorAll('.lane').length,"
+                            + "scroll.scrollWidth - scroll.clientWidth,"
+                            + "[...column.querySelectorAll('.time')].map((t) => [t.textContent,"
+                            + "t.getBoundingClientRect().top]).join()]",
+                        column))
+                .isEqualTo(
+                    List.of(
+                        25L,
+                        0L,
                         page.run(
-                            "const [column] = arguments;"
-                                + "const scroll = column.querySelector('.scroll');"
-                                + "return [column.querySelectorAll('.lane').length,"
-                                + "scroll.scrollWidth - scroll.clientWidth,"
-                                + "[...column.querySelectorAll('.time')].map((t) => [t.textContent,"
-                                + "t.getBoundingClientRect().top]).join()]",
-                            column))
-                    .isEqualTo(
-                        List.of(
-                            25L,
-                            0L,
-                            page.run(
-                                "return [...document.querySelectorAll('#journeys article:last-child"
-                                    + " .time')].map((t) => [t.textContent,"
-                                    + "t.getBoundingClientRect().top]).join()"))));
+                            "return [...document.querySelectorAll('#journeys article:last-child"
+                                + " .time')].map((t) => [t.textContent,"
+                                + "t.getBoundingClientRect().top]).join()"))));
   }
 
   private static List<JsonNode> messagesWith(Path file, long value) throws Exception {

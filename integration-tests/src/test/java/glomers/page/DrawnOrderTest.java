@@ -34,15 +34,10 @@ class DrawnOrderTest {
             "--nemesis partition,loss,pause --seed 2",
             "--latency 50 --latency-dist exponential --nemesis partition,loss,pause --seed 3");
     return Stream.of("3b", "3c-flood", "3c-origin", "3c-batch")
-        .flatMap(
-            program ->
-                settings.stream()
-                    .map(
-                        flags ->
-                            "simulate "
-                                + program
-                                + " --time-limit 4 --nemesis-interval 1 "
-                                + flags));
+        .flatMap(program ->
+            settings.stream()
+                .map(flags ->
+                    "simulate " + program + " --time-limit 4 --nemesis-interval 1 " + flags));
   }
 
   @Tag("slow")
@@ -72,11 +67,10 @@ class DrawnOrderTest {
       shapes(svg, "has").forEach(bar -> bars.put(bar.group(2), Integer.valueOf(bar.group(3))));
       assertThat(shapes(svg, "mark|without|sent"))
           .isNotEmpty()
-          .allSatisfy(
-              shape ->
-                  assertThat(Integer.parseInt(shape.group(3)) < bars.get(shape.group(2)))
-                      .as(shape.group() + " is above the bar")
-                      .isEqualTo(shape.group(1).equals("without")));
+          .allSatisfy(shape ->
+              assertThat(Integer.parseInt(shape.group(3)) < bars.get(shape.group(2)))
+                  .as(shape.group() + " is above the bar")
+                  .isEqualTo(shape.group(1).equals("without")));
     }
   }
 

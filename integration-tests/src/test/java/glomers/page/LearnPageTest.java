@@ -247,9 +247,9 @@ class LearnPageTest {
       assertThat(page.texts("#smallest h2")).containsExactly("The failing run");
       page.waitUntil(
           """
-    return import("glomers/values").then(({ Values }) =>
-      new Values({ value: [1, 2, 3], fate: [1, 1, 1], latency: [9, 9, 4] }, { count: 0 }).telling === 2)
-    """);
+          return import("glomers/values").then(({ Values }) =>
+            new Values({ value: [1, 2, 3], fate: [1, 1, 1], latency: [9, 9, 4] }, { count: 0 }).telling === 2)
+          """);
     }
   }
 

@@ -75,16 +75,15 @@ final class PageSpeed {
         "",
         "median",
         "slowest");
-    times.forEach(
-        (what, all) -> {
-          List<Double> sorted = all.stream().sorted().toList();
-          System.out.printf(
-              Locale.ROOT,
-              "%-44s %3.0f ms  %4.0f ms%n",
-              what,
-              sorted.get(sorted.size() / 2),
-              sorted.get(sorted.size() - 1));
-        });
+    times.forEach((what, all) -> {
+      List<Double> sorted = all.stream().sorted().toList();
+      System.out.printf(
+          Locale.ROOT,
+          "%-44s %3.0f ms  %4.0f ms%n",
+          what,
+          sorted.get(sorted.size() / 2),
+          sorted.get(sorted.size() - 1));
+    });
   }
 
   private static void add(Map<String, List<Double>> times, String what, Object millis) {

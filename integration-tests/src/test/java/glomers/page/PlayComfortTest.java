@@ -83,7 +83,8 @@ class PlayComfortTest {
             const data = await (await fetch(address)).json();
             return { ok: true, json: () => new Promise((resolve) => (window.release = () => resolve(data))) };
           };
-          history.back()""");
+          history.back()\
+          """);
       page.waitUntil("return window.release !== undefined");
       page.runAsync("history.back()");
       page.waitUntil("return document.querySelectorAll('#flight li').length === 0");

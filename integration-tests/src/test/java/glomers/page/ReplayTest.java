@@ -425,14 +425,13 @@ class ReplayTest {
                     });
                   """))
           .asInstanceOf(list(Object.class))
-          .satisfies(
-              shown -> {
-                assertThat((Long) shown.get(0)).isBetween(50L, 200L);
-                assertThat(shown.get(1)).isEqualTo("20\u202f000 (" + shown.get(0) + " drawn)");
-                assertThat((String) shown.get(2))
-                    .contains(
-                        "This page includes only 100\u202f000 of the run's 200\u202f000 messages");
-              });
+          .satisfies(shown -> {
+            assertThat((Long) shown.get(0)).isBetween(50L, 200L);
+            assertThat(shown.get(1)).isEqualTo("20\u202f000 (" + shown.get(0) + " drawn)");
+            assertThat((String) shown.get(2))
+                .contains(
+                    "This page includes only 100\u202f000 of the run's 200\u202f000 messages");
+          });
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -16,7 +16,8 @@ class MainTest {
       """;
   private static final String OUTPUT =
       """
-      {"src":"n0","dest":"c1","body":{"type":"read_ok","in_reply_to":1,"messages":[7]}}""";
+      {"src":"n0","dest":"c1","body":{"type":"read_ok","in_reply_to":1,"messages":[7]}}\
+      """;
 
   @Test
   void the_program_runs_on_stdin_and_stdout() throws Exception {

@@ -126,17 +126,16 @@ final class StripedExecutor {
         batchBytes = 0;
         added += tasks.size();
         room.acquireUninterruptibly(bytes);
-        executor.execute(
-            () -> {
-              try {
-                for (Runnable task : tasks) {
-                  runIsolated(task);
-                  finished.incrementAndGet();
-                }
-              } finally {
-                room.release(bytes);
-              }
-            });
+        executor.execute(() -> {
+          try {
+            for (Runnable task : tasks) {
+              runIsolated(task);
+              finished.incrementAndGet();
+            }
+          } finally {
+            room.release(bytes);
+          }
+        });
       }
     }
 

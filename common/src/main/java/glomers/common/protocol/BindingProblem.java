@@ -69,15 +69,13 @@ final class BindingProblem {
   /** The declaration of the innermost record component that was being read, if there was one. */
   static Optional<String> componentOf(JacksonException exception) {
     return exception.getPath().stream()
-        .flatMap(
-            step ->
-                step.from() instanceof Class<?> type && type.isRecord()
-                    ? declared(type, step.getPropertyName())
-                    : Stream.empty())
+        .flatMap(step ->
+            step.from() instanceof Class<?> type && type.isRecord()
+                ? declared(type, step.getPropertyName())
+                : Stream.empty())
         .reduce((outer, inner) -> inner)
-        .map(
-            it ->
-                it.getGenericType().getTypeName().replaceAll("\\w+[.$]", "") + " " + it.getName());
+        .map(it ->
+            it.getGenericType().getTypeName().replaceAll("\\w+[.$]", "") + " " + it.getName());
   }
 
   private static Stream<RecordComponent> declared(Class<?> record, String field) {

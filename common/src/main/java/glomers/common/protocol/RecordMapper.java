@@ -66,19 +66,17 @@ public final class RecordMapper {
             .propertyNamingStrategy(new SnakeCase())
             .addModule(new SimpleModule().setDeserializerModifier(new OpaqueClassCheck()))
             // The fields in JSON are the record's components, not the results of its other methods.
-            .changeDefaultVisibility(
-                visibility ->
-                    visibility
-                        .withFieldVisibility(Visibility.ANY)
-                        .withGetterVisibility(Visibility.NONE)
-                        .withIsGetterVisibility(Visibility.NONE))
+            .changeDefaultVisibility(visibility ->
+                visibility
+                    .withFieldVisibility(Visibility.ANY)
+                    .withGetterVisibility(Visibility.NONE)
+                    .withIsGetterVisibility(Visibility.NONE))
             .changeDefaultNullHandling(nulls -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
-            .withCoercionConfigDefaults(
-                coercion -> {
-                  for (CoercionInputShape shape : CoercionInputShape.values()) {
-                    coercion.setCoercion(shape, CoercionAction.Fail);
-                  }
-                })
+            .withCoercionConfigDefaults(coercion -> {
+              for (CoercionInputShape shape : CoercionInputShape.values()) {
+                coercion.setCoercion(shape, CoercionAction.Fail);
+              }
+            })
             .withCoercionConfig(
                 LogicalType.Float,
                 coercion ->

@@ -68,12 +68,11 @@ public final class ConcurrentEnvironment implements Environment {
     List<Callable<Void>> tasks = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
       int number = i;
-      tasks.add(
-          () -> {
-            start.await();
-            task.accept(number);
-            return null;
-          });
+      tasks.add(() -> {
+        start.await();
+        task.accept(number);
+        return null;
+      });
     }
     try {
       for (Future<Void> end : executor.invokeAll(tasks, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

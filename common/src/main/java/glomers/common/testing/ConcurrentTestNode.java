@@ -100,12 +100,11 @@ public final class ConcurrentTestNode {
    * From now on, runs the action whenever the node sends this type of body, on the sending thread.
    */
   public void onEach(Class<? extends Body> type, Consumer<Message> action) {
-    listeners.add(
-        message -> {
-          if (type.isInstance(message.body())) {
-            action.accept(message);
-          }
-        });
+    listeners.add(message -> {
+      if (type.isInstance(message.body())) {
+        action.accept(message);
+      }
+    });
   }
 
   /**

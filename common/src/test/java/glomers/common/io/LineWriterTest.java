@@ -46,16 +46,15 @@ class LineWriterTest {
     for (int i = 0; i < promised.length; i++) {
       int thread = i;
       writers.add(
-          Threads.start(
-              () -> {
-                for (int line = 0; line < lines; line++) {
-                  writer.write(bytes(thread + ":" + line));
-                  promised[thread] = closing.get() ? promised[thread] : line + 1;
-                }
-                if (closing.compareAndSet(false, true)) {
-                  close(writer);
-                }
-              }));
+          Threads.start(() -> {
+            for (int line = 0; line < lines; line++) {
+              writer.write(bytes(thread + ":" + line));
+              promised[thread] = closing.get() ? promised[thread] : line + 1;
+            }
+            if (closing.compareAndSet(false, true)) {
+              close(writer);
+            }
+          }));
     }
     while (lock.getQueueLength() <= promised.length) { // with the thread of the writer itself
       Thread.yield();
@@ -120,14 +119,12 @@ class LineWriterTest {
     Threads.await(sink.reached); // the writer has taken it
     AtomicInteger written = new AtomicInteger(1);
     Thread busy =
-        Threads.start(
-            () ->
-                IntStream.range(0, 40)
-                    .forEach(
-                        n -> {
-                          writer.write(MEGABYTE);
-                          written.incrementAndGet();
-                        }));
+        Threads.start(() ->
+            IntStream.range(0, 40)
+                .forEach(n -> {
+                  writer.write(MEGABYTE);
+                  written.incrementAndGet();
+                }));
     Threads.awaitWaiting(busy);
     assertThat(written).hasValue(9); // one is being written, and eight are more than 8 MiB
     sink.unblock();
@@ -141,11 +138,10 @@ class LineWriterTest {
     LineWriter writer = new LineWriter(sink, e -> {});
     List<Boolean> interrupted = new ArrayList<>();
     Thread busy =
-        Threads.start(
-            () -> {
-              IntStream.range(0, 40).forEach(n -> writer.write(MEGABYTE));
-              interrupted.add(Thread.currentThread().isInterrupted());
-            });
+        Threads.start(() -> {
+          IntStream.range(0, 40).forEach(n -> writer.write(MEGABYTE));
+          interrupted.add(Thread.currentThread().isInterrupted());
+        });
     Threads.awaitWaiting(busy);
     busy.interrupt();
     sink.unblock();

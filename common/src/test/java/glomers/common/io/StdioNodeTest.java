@@ -287,10 +287,9 @@ class StdioNodeTest {
                 Broadcast.class,
                 request -> {
                   node.rpc("n1", request.body(), BroadcastOk.class, Duration.ofMinutes(5))
-                      .thenAccept(
-                          ok -> {
-                            throw new IllegalStateException("boom");
-                          });
+                      .thenAccept(ok -> {
+                        throw new IllegalStateException("boom");
+                      });
                   sent.countDown();
                 });
     InputStream request = in(INIT + text(Message.send("n1", "n0", new Broadcast(7))));
@@ -363,10 +362,9 @@ class StdioNodeTest {
   private static void awaitCallOf(Class<?> type, Thread thread, AtomicBoolean ended) {
     while (!ended.get()
         && Stream.of(thread.getStackTrace())
-            .noneMatch(
-                frame ->
-                    frame.getClassName().equals(type.getName())
-                        && frame.getMethodName().equals("close"))) {
+            .noneMatch(frame ->
+                frame.getClassName().equals(type.getName())
+                    && frame.getMethodName().equals("close"))) {
       Thread.yield();
     }
   }

@@ -96,10 +96,8 @@ class StripedExecutorTest {
     stripes.add("c1", 0, () -> Threads.await(gate));
     stripes.handOver();
     Thread busy =
-        Threads.start(
-            () ->
-                IntStream.range(0, 200_000)
-                    .forEach(n -> stripes.add("c1", 0, ran::incrementAndGet)));
+        Threads.start(() ->
+            IntStream.range(0, 200_000).forEach(n -> stripes.add("c1", 0, ran::incrementAndGet)));
     Threads.awaitWaiting(busy);
     gate.countDown();
     Threads.join(busy);
@@ -113,18 +111,17 @@ class StripedExecutorTest {
     AtomicInteger ran = new AtomicInteger();
     int tasks = 10;
     Thread busy =
-        Threads.start(
-            () -> {
-              for (int i = 0; i < tasks; i++) {
-                stripes.add(
-                    "c1",
-                    StripedExecutor.CAPACITY_BYTES / 4,
-                    () -> {
-                      Threads.await(gate);
-                      ran.incrementAndGet();
-                    });
-              }
-            });
+        Threads.start(() -> {
+          for (int i = 0; i < tasks; i++) {
+            stripes.add(
+                "c1",
+                StripedExecutor.CAPACITY_BYTES / 4,
+                () -> {
+                  Threads.await(gate);
+                  ran.incrementAndGet();
+                });
+          }
+        });
     Threads.awaitWaiting(busy); // otherwise it has added them all and ended
     gate.countDown();
     Threads.join(busy);
@@ -179,11 +176,10 @@ class StripedExecutorTest {
   void after_closing_tasks_are_refused() throws Exception {
     stripes.close(CLOSE_MILLIS, thread -> false);
     assertThatExceptionOfType(RejectedExecutionException.class)
-        .isThrownBy(
-            () -> {
-              stripes.add("c1", 0, () -> {});
-              stripes.handOver();
-            });
+        .isThrownBy(() -> {
+          stripes.add("c1", 0, () -> {});
+          stripes.handOver();
+        });
   }
 
   @Test

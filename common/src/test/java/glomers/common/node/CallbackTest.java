@@ -76,11 +76,10 @@ class CallbackTest {
   void an_exception_that_the_program_handles_is_not_logged() {
     rpc()
         .thenApply(ok -> boom())
-        .exceptionally(
-            error -> {
-              handled.add(error.getCause().getMessage());
-              return null;
-            });
+        .exceptionally(error -> {
+          handled.add(error.getCause().getMessage());
+          return null;
+        });
     answer(0);
     assertThat(handled).containsExactly("boom");
     assertThat(environment.log()).isEmpty();
@@ -105,14 +104,12 @@ class CallbackTest {
 
     var throwing = rpc().toCompletableFuture().orTimeout(1, TimeUnit.DAYS);
     throwing
-        .whenComplete(
-            (ok, error) -> {
-              throw new CompletionException(error);
-            })
-        .whenComplete(
-            (ok, error) -> {
-              throw new IllegalStateException("after a cycle");
-            });
+        .whenComplete((ok, error) -> {
+          throw new CompletionException(error);
+        })
+        .whenComplete((ok, error) -> {
+          throw new IllegalStateException("after a cycle");
+        });
     throwing.whenComplete((ok, error) -> boom());
     throwing.completeExceptionally(new TimeoutException());
     assertThat(environment.log())
@@ -169,11 +166,10 @@ class CallbackTest {
     node.on(
         Broadcast.class,
         request ->
-            stage.thenRun(
-                () -> {
-                  onAnotherThread(() -> runtime.receive(Message.send("c2", "n0", new Read())));
-                  boom();
-                }));
+            stage.thenRun(() -> {
+              onAnotherThread(() -> runtime.receive(Message.send("c2", "n0", new Read())));
+              boom();
+            }));
     runtime.receive(Message.send("c1", "n0", new Broadcast(1)));
     assertThat(environment.log()).singleElement().asString().contains("boom");
   }

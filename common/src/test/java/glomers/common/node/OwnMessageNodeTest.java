@@ -158,11 +158,10 @@ class OwnMessageNodeTest {
         .containsExactly(Message.reply("n0", "n1", 7, new Body.Error(13, text)));
     assertThat(environment.log().get(0)).endsWith(" from n1\n" + text);
     node.rpc("n1", new Gossip(List.of()), Drawing.class, TIMEOUT)
-        .exceptionally(
-            error -> {
-              handled.add(error.getCause().getMessage());
-              return null;
-            });
+        .exceptionally(error -> {
+          handled.add(error.getCause().getMessage());
+          return null;
+        });
     runtime.receive(Message.reply("n1", "n0", id(environment.takeSent().get(0)), drawing.body()));
     assertThat(handled).containsExactly("error 13: " + text);
     assertThat(environment.log().get(1))

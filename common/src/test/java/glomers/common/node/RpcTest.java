@@ -261,14 +261,13 @@ class RpcTest {
   /** Sends n1 an RPC and records its outcome. */
   private Message rpc(Broadcast body) {
     start(body)
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure == null) {
-                answers.add(answer);
-              } else {
-                failures.add((RpcException) failure.getCause());
-              }
-            });
+        .whenComplete((answer, failure) -> {
+          if (failure == null) {
+            answers.add(answer);
+          } else {
+            failures.add((RpcException) failure.getCause());
+          }
+        });
     List<Message> sent = environment.takeSent();
     assertThat(sent).hasSize(1);
     return sent.get(0);

@@ -107,12 +107,11 @@ class UnreadableBodyTest {
 
   private void assertUnreadable(String fields, String type, int code, String text) {
     assertThat(unreadable(fields))
-        .satisfies(
-            body -> {
-              assertThat(body.type()).isEqualTo(type);
-              assertThat(body.problem().code()).isEqualTo(code);
-              assertThat(body.problem().text()).startsWith(text);
-            });
+        .satisfies(body -> {
+          assertThat(body.type()).isEqualTo(type);
+          assertThat(body.problem().code()).isEqualTo(code);
+          assertThat(body.problem().text()).startsWith(text);
+        });
   }
 
   private Unreadable unreadable(String fields) {

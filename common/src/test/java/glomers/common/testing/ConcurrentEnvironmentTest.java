@@ -73,15 +73,14 @@ class ConcurrentEnvironmentTest {
   void a_task_that_throws_fails_the_test_and_is_named_as_the_cause() {
     IllegalStateException boom = new IllegalStateException("boom");
     assertThatExceptionOfType(AssertionError.class)
-        .isThrownBy(
-            () ->
-                ConcurrentEnvironment.runConcurrently(
-                    THREADS,
-                    number -> {
-                      if (number == 2) {
-                        throw boom;
-                      }
-                    }))
+        .isThrownBy(() ->
+            ConcurrentEnvironment.runConcurrently(
+                THREADS,
+                number -> {
+                  if (number == 2) {
+                    throw boom;
+                  }
+                }))
         .withMessage("a task failed: java.lang.IllegalStateException: boom")
         .withCause(boom);
   }
@@ -125,11 +124,10 @@ class ConcurrentEnvironmentTest {
     List<Message> taken = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     ConcurrentEnvironment connected =
-        new ConcurrentEnvironment(
-            message -> {
-              taken.add(message);
-              threads.add(Thread.currentThread());
-            });
+        new ConcurrentEnvironment(message -> {
+          taken.add(message);
+          threads.add(Thread.currentThread());
+        });
     connected.send(message("n0", 7));
     assertThat(taken).containsExactly(message("n0", 7)).isEqualTo(connected.takeSent());
     assertThat(threads).containsExactly(Thread.currentThread());

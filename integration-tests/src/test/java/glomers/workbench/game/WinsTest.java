@@ -73,12 +73,9 @@ class WinsTest {
       case 2 ->
           end.has(Mark.STOP)
               && lacking.stream()
-                  .allMatch(
-                      node ->
-                          arrows.stream()
-                                  .filter(it -> it.dest().equals(node) && it.isLost())
-                                  .count()
-                              == 3);
+                  .allMatch(node ->
+                      arrows.stream().filter(it -> it.dest().equals(node) && it.isLost()).count()
+                          == 3);
       case 3 ->
           !end.has(Mark.LOSS)
               && rows(end, Mark.ADDS_AGAIN).allMatch(row -> row.title().contains("receives retry"));

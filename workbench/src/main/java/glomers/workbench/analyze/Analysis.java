@@ -208,10 +208,9 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
   /** Says why the workbench would fail a run that Maelstrom passed; empty if it would not. */
   private static Optional<String> luck(AnalyzedRun run) {
     return run.objection()
-        .map(
-            it ->
-                LUCK.formatted(RepeatCommand.launcher(), it.kind())
-                    + (it.is(FindingKind.NOT_EVERYWHERE) ? LAST_READ : ""));
+        .map(it ->
+            LUCK.formatted(RepeatCommand.launcher(), it.kind())
+                + (it.is(FindingKind.NOT_EVERYWHERE) ? LAST_READ : ""));
   }
 
   /**

@@ -92,34 +92,31 @@ final class ScalingTable<P> {
     List<String> heads = new ArrayList<>(List.of("", variable));
     columns.forEach(column -> heads.add(column.label));
     cells.add(heads);
-    rows.forEach(
-        (program, ofProgram) -> {
-          String name = "  " + program;
-          for (Row row : ofProgram) {
-            cells.add(cells(name, row));
-            name = "";
-          }
-          cells.add(exponents(ofProgram));
-        });
+    rows.forEach((program, ofProgram) -> {
+      String name = "  " + program;
+      for (Row row : ofProgram) {
+        cells.add(cells(name, row));
+        name = "";
+      }
+      cells.add(exponents(ofProgram));
+    });
     return title + "\n" + String.join("\n", Columns.ofFigures(cells)) + "\n";
   }
 
   /** The table as a list for JSON. */
   List<Object> toList() {
     List<Object> list = new ArrayList<>();
-    rows.forEach(
-        (program, ofProgram) -> {
-          for (Row row : ofProgram) {
-            Map<String, Object> map = new LinkedHashMap<>();
-            map.put("program", program);
-            map.put(key(variable), (long) row.x);
-            for (int i = 0; i < columns.size(); i++) {
-              map.put(
-                  columns.get(i).key, Figures.json(row.figures.get(i), columns.get(i).decimals));
-            }
-            list.add(map);
-          }
-        });
+    rows.forEach((program, ofProgram) -> {
+      for (Row row : ofProgram) {
+        Map<String, Object> map = new LinkedHashMap<>();
+        map.put("program", program);
+        map.put(key(variable), (long) row.x);
+        for (int i = 0; i < columns.size(); i++) {
+          map.put(columns.get(i).key, Figures.json(row.figures.get(i), columns.get(i).decimals));
+        }
+        list.add(map);
+      }
+    });
     return list;
   }
 

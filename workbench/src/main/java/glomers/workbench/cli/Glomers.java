@@ -234,11 +234,10 @@ public final class Glomers implements Runnable {
     Supplier<CommandLine> all = () -> commandLine(Path.of(""), List.of(), new StopSignal());
     commandLine.setParameterExceptionHandler(
         (e, words) -> refuse(ArgumentErrors.message(e, all), e.getCommandLine()));
-    commandLine.setExecutionExceptionHandler(
-        (e, command, result) ->
-            e instanceof UsageException
-                ? refuse(e.getMessage(), command)
-                : explain(e, command.getErr()));
+    commandLine.setExecutionExceptionHandler((e, command, result) ->
+        e instanceof UsageException
+            ? refuse(e.getMessage(), command)
+            : explain(e, command.getErr()));
     return commandLine;
   }
 

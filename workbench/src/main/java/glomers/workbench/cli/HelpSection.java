@@ -46,11 +46,10 @@ enum HelpSection {
             .filter(option -> !option.hidden())
             .collect(Collectors.groupingBy(HelpSection::of, TreeMap::new, Collectors.toList()));
     StringBuilder text = new StringBuilder();
-    sections.forEach(
-        (section, options) -> {
-          text.append("%n%s:%n".formatted(sections.size() == 1 ? "Flags" : section.heading));
-          text.append(help.optionListExcludingGroups(options));
-        });
+    sections.forEach((section, options) -> {
+      text.append("%n%s:%n".formatted(sections.size() == 1 ? "Flags" : section.heading));
+      text.append(help.optionListExcludingGroups(options));
+    });
     return text.toString();
   }
 

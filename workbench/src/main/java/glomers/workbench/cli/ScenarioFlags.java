@@ -215,11 +215,10 @@ final class ScenarioFlags {
   /** The given flags, as words. */
   List<String> words() {
     return matched()
-        .flatMap(
-            option ->
-                option.arity().max() > 0
-                    ? Stream.of(option.longestName(), word(option))
-                    : Stream.of(option.longestName()))
+        .flatMap(option ->
+            option.arity().max() > 0
+                ? Stream.of(option.longestName(), word(option))
+                : Stream.of(option.longestName()))
         .toList();
   }
 

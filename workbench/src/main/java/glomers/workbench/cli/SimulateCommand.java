@@ -98,10 +98,8 @@ final class SimulateCommand implements Callable<Integer> {
     Output output = store.output();
     if (races.wanted()) {
       NamedProgram program =
-          named.orElseThrow(
-              () ->
-                  new UsageException(
-                      word.map(ProgramWord::unknownInSimulation).orElse(NO_PROGRAM)));
+          named.orElseThrow(() ->
+              new UsageException(word.map(ProgramWord::unknownInSimulation).orElse(NO_PROGRAM)));
       String name =
           program instanceof Ours ? program.name() : new JavaProject(program.path()).name();
       return ThreadReport.of(program, glomers.nodeArgs()).print(name, output);

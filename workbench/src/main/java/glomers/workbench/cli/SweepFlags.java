@@ -32,11 +32,10 @@ final class SweepFlags {
     }
     Optional<SeedRange> all =
         seeds.map(text -> checked("--seeds ", () -> SeedRangeText.range(text)));
-    return all.map(
-        whole ->
-            shard
-                .map(text -> checked("--shard ", () -> SeedRangeText.shard(whole, text)))
-                .orElse(whole));
+    return all.map(whole ->
+        shard
+            .map(text -> checked("--shard ", () -> SeedRangeText.shard(whole, text)))
+            .orElse(whole));
   }
 
   private static SeedRange checked(String flag, Supplier<SeedRange> range) {

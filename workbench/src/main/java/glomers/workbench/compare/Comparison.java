@@ -291,13 +291,10 @@ public record Comparison(
   /** Judges the targets of the programs that must meet them. */
   private Verdict targetsVerdict(Lineup lineup, Ran ran) {
     return ran.lessons(lineup).stream()
-        .flatMap(
-            lesson ->
-                lesson.runWithTargets().stream()
-                    .filter(
-                        run ->
-                            lineup.mustMeetTargets(
-                                lesson.program(), run.scenario(), isOneScenario)))
+        .flatMap(lesson ->
+            lesson.runWithTargets().stream()
+                .filter(
+                    run -> lineup.mustMeetTargets(lesson.program(), run.scenario(), isOneScenario)))
         .map(Outcome::targetsVerdict)
         .reduce(Verdict.VALID, Verdict::and);
   }

@@ -113,11 +113,8 @@ record ExitStatus(Verdict verdict, String text) {
     boolean oneScenario = rows.stream().map(Row::settings).distinct().count() <= 1;
     Stream<String> names =
         others.stream()
-            .map(
-                row ->
-                    oneScenario
-                        ? row.name()
-                        : row.name() + " in " + Lesson.column("", row.settings()));
+            .map(row ->
+                oneScenario ? row.name() : row.name() + " in " + Lesson.column("", row.settings()));
     String seed = namesSeed ? " with seed " + rows.get(0).outcome().scenario().seed() : "";
     return text(about, rows.size(), others.size()) + seed + notValid(names);
   }

@@ -131,11 +131,10 @@ final class Journeys {
   private static Collection<Operation> operations(TracedRun run, Set<Long> chosen) {
     Map<Long, Operation> byIndex = new TreeMap<>();
     ValueSpread.calls(run, chosen)
-        .forEach(
-            call -> {
-              byIndex.put(call.begin().index(), call.begin());
-              call.end().ifPresent(end -> byIndex.put(end.index(), end));
-            });
+        .forEach(call -> {
+          byIndex.put(call.begin().index(), call.begin());
+          call.end().ifPresent(end -> byIndex.put(end.index(), end));
+        });
     return byIndex.values();
   }
 }

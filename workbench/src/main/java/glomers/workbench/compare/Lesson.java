@@ -91,15 +91,14 @@ record Lesson(ComparedProgram program, List<Row> rows) {
             Comparator.comparing(
                 row -> isExcused(row) || program.notWrittenFor().contains(row.settings())))
         .findFirst()
-        .ifPresent(
-            row ->
-                reasons.add(
-                    sentence(
-                        row,
-                        row.outcome().verdict() == Verdict.INVALID
-                            ? result(row)
-                            : "has no verdict in%s",
-                        ComparisonTable.reason(row))));
+        .ifPresent(row ->
+            reasons.add(
+                sentence(
+                    row,
+                    row.outcome().verdict() == Verdict.INVALID
+                        ? result(row)
+                        : "has no verdict in%s",
+                    ComparisonTable.reason(row))));
     Set<String> reported = new LinkedHashSet<>();
     for (Row row : rows) {
       for (Finding it : row.outcome().findings()) {
@@ -110,20 +109,16 @@ record Lesson(ComparedProgram program, List<Row> rows) {
       }
       row.outcome()
           .targets()
-          .filter(
-              it ->
-                  withTargets
-                      && it.status() != Status.MET
-                      && row.outcome().verdict() == Verdict.VALID)
-          .ifPresent(
-              it ->
-                  reasons.add(
-                      sentence(
-                          row,
-                          (it.status() == Status.MISSED ? "misses" : "may miss")
-                              + " the targets of challenge "
-                              + judgedBy().orElseThrow().id(),
-                          String.join("; ", it.reasons()))));
+          .filter(it ->
+              withTargets && it.status() != Status.MET && row.outcome().verdict() == Verdict.VALID)
+          .ifPresent(it ->
+              reasons.add(
+                  sentence(
+                      row,
+                      (it.status() == Status.MISSED ? "misses" : "may miss")
+                          + " the targets of challenge "
+                          + judgedBy().orElseThrow().id(),
+                      String.join("; ", it.reasons()))));
     }
     return reasons.stream();
   }
@@ -144,18 +139,15 @@ record Lesson(ComparedProgram program, List<Row> rows) {
   /** Says whose targets judge the programs, such as "those of challenge 3e". */
   static String whoseTargets(List<Lesson> lessons) {
     Map<Challenge, List<String>> labels = new TreeMap<>();
-    lessons.forEach(
-        it ->
-            it.judgedBy()
-                .ifPresent(
-                    aim ->
-                        labels.computeIfAbsent(aim, first -> new ArrayList<>()).add(it.label())));
+    lessons.forEach(it ->
+        it.judgedBy()
+            .ifPresent(
+                aim -> labels.computeIfAbsent(aim, first -> new ArrayList<>()).add(it.label())));
     return labels.keySet().stream()
-        .map(
-            aim ->
-                "those of challenge "
-                    + aim.id()
-                    + (labels.size() == 1 ? "" : " for " + String.join(", ", labels.get(aim))))
+        .map(aim ->
+            "those of challenge "
+                + aim.id()
+                + (labels.size() == 1 ? "" : " for " + String.join(", ", labels.get(aim))))
         .collect(Collectors.joining("; "));
   }
 

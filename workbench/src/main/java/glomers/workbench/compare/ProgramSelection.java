@@ -41,16 +41,13 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
     List<NamedProgram> named = named();
     Map<NamedProgram, ComparedProgram> all = new LinkedHashMap<>();
     load(args, use)
-        .forEach(
-            (program, system) ->
-                all.put(
-                    program,
-                    program instanceof Ours ours
-                        ? ComparedProgram.ours(
-                            system,
-                            ours.program(),
-                            named.contains(ours) ? defaultScenarios : Map.of())
-                        : ComparedProgram.own(system, defaultScenarios)));
+        .forEach((program, system) ->
+            all.put(
+                program,
+                program instanceof Ours ours
+                    ? ComparedProgram.ours(
+                        system, ours.program(), named.contains(ours) ? defaultScenarios : Map.of())
+                    : ComparedProgram.own(system, defaultScenarios)));
     Stream<Challenge> aims = all.values().stream().flatMap(it -> it.aim().stream());
     for (Challenge aim : Stream.concat(aims, compared.stream()).toList()) {
       Ours solution = new Ours(OurProgram.solving(aim));
@@ -106,11 +103,10 @@ record ProgramSelection(List<NamedProgram> given, boolean hasCrashes) {
           program, program instanceof Ours ours ? load(ours, use) : program.load(args, use));
     }
     List<String> taken = systems.values().stream().map(SystemUnderTest::label).toList();
-    systems.replaceAll(
-        (program, system) ->
-            program instanceof Ours || Collections.frequency(taken, system.label()) == 1
-                ? system
-                : system.withLabel(pathLabel(program)));
+    systems.replaceAll((program, system) ->
+        program instanceof Ours || Collections.frequency(taken, system.label()) == 1
+            ? system
+            : system.withLabel(pathLabel(program)));
     return systems;
   }
 

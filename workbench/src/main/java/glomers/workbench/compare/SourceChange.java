@@ -23,12 +23,11 @@ record SourceChange(int start, int gone, int added) {
   /** Returns all changes, from top to bottom. Renaming the program's class is not a change. */
   static List<SourceChange> between(List<SourceLine> older, List<SourceLine> newer) {
     return DiffUtils.diff(normalise(older), normalise(newer)).getDeltas().stream()
-        .map(
-            delta ->
-                new SourceChange(
-                    delta.getSource().getPosition(),
-                    delta.getSource().size(),
-                    delta.getTarget().size()))
+        .map(delta ->
+            new SourceChange(
+                delta.getSource().getPosition(),
+                delta.getSource().size(),
+                delta.getTarget().size()))
         .toList();
   }
 

@@ -50,12 +50,11 @@ record SweepStrips(int runs, String valid, Strip half, Strip all, Strip cost, St
     ToDoubleFunction<Run> ofRun = run -> figure.applyAsDouble(run.figures());
     List<Dot> dots =
         sample(sweep.runs(), ofRun).stream()
-            .map(
-                run ->
-                    new Dot(
-                        Long.toString(run.seed()),
-                        run.verdict().name().toLowerCase(Locale.ROOT),
-                        RunFigures.text(ofRun.applyAsDouble(run), decimals)))
+            .map(run ->
+                new Dot(
+                    Long.toString(run.seed()),
+                    run.verdict().name().toLowerCase(Locale.ROOT),
+                    RunFigures.text(ofRun.applyAsDouble(run), decimals)))
             .toList();
     return new Strip(RunFigures.text(sweep.median(figure), decimals), dots);
   }

@@ -65,20 +65,16 @@ public record Paint(Ansi ansi) {
       return text;
     }
     return CELL.matcher(text)
-        .replaceAll(
-            found ->
-                quoted(found.group(1) + paint(found.group(2), colour(verdict(found.group(2))))));
+        .replaceAll(found ->
+            quoted(found.group(1) + paint(found.group(2), colour(verdict(found.group(2))))));
   }
 
   /** Colours the verdicts and the counts of missing values in a line of a grid. */
   public String cells(String line) {
     return GRID_CELL
         .matcher(line)
-        .replaceAll(
-            it ->
-                paint(
-                    it.group(),
-                    colour(it.group(1) == null ? Verdict.INVALID : verdict(it.group()))));
+        .replaceAll(it ->
+            paint(it.group(), colour(it.group(1) == null ? Verdict.INVALID : verdict(it.group()))));
   }
 
   private static String quoted(String text) {

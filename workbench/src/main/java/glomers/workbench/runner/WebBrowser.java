@@ -77,11 +77,10 @@ public final class WebBrowser {
   private static String withPage(String line) {
     return Pattern.compile("(['\"]).*?\\1|%s")
         .matcher(line)
-        .replaceAll(
-            part -> {
-              String quote = Objects.toString(part.group(1), "");
-              return Matcher.quoteReplacement(part.group().replace("%s", quote + "\"$1\"" + quote));
-            });
+        .replaceAll(part -> {
+          String quote = Objects.toString(part.group(1), "");
+          return Matcher.quoteReplacement(part.group().replace("%s", quote + "\"$1\"" + quote));
+        });
   }
 
   private static List<String> commands() {

@@ -40,12 +40,11 @@ public record ExhaustiveRun(
     ExplorationResult explored;
     List<String> named = new ArrayList<>();
     try (ProgressLine line = new ProgressLine(system.title() + " exhaustively:")) {
-      exploration.onException(
-          text -> {
-            ProgressLine.erase();
-            output.say(new Row("exception", text));
-            named.add(text);
-          });
+      exploration.onException(text -> {
+        ProgressLine.erase();
+        output.say(new Row("exception", text));
+        named.add(text);
+      });
       explored = exploration.onProgress(line::show).run();
     }
     Optional<String> play = explored.counterexample().map(this::playCommand);

@@ -179,10 +179,8 @@ class ArgumentErrorsTest {
         all.getSubcommands().values().stream()
             .flatMap(command -> command.getCommandSpec().args().stream())
             .filter(arg -> arg.arity().max() > 0)
-            .filter(
-                arg ->
-                    !(arg instanceof OptionSpec option
-                        && option.hidden())) // hidden flags are refused
+            .filter(arg ->
+                !(arg instanceof OptionSpec option && option.hidden())) // hidden flags are refused
             .filter(arg -> !arg.paramLabel().equals("PART"))
             .toList();
     assertThat(args).isNotEmpty();

@@ -35,10 +35,9 @@ class ShutdownTest {
     public static void main(String[] args) {
       Runtime.getRuntime()
           .addShutdownHook(
-              new Thread(
-                  () -> {
-                    throw new NoClassDefFoundError();
-                  }));
+              new Thread(() -> {
+                throw new NoClassDefFoundError();
+              }));
       Glomers.main(args);
     }
   }

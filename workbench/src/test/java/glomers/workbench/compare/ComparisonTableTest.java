@@ -88,15 +88,14 @@ class ComparisonTableTest {
   @Test
   void a_loss_beside_an_exception_names_that_finding() {
     Supplier<NodeProgram> program =
-        SampleProgram.stateless(
-            (node, args) -> {
-              new RelayNode().start(node, args);
-              node.runLater(
-                  Duration.ofSeconds(1),
-                  () -> {
-                    throw new IllegalStateException("no retry");
-                  });
-            });
+        SampleProgram.stateless((node, args) -> {
+          new RelayNode().start(node, args);
+          node.runLater(
+              Duration.ofSeconds(1),
+              () -> {
+                throw new IllegalStateException("no retry");
+              });
+        });
     assertThat(why(schedule(cut("n1", "n0")), program))
         .isEqualTo(
             "value 7 is missing (finding: exception): 1 message was dropped and never resent");

@@ -101,11 +101,10 @@ class LessonTest {
   @Test
   void a_finding_that_strict_would_fail_is_explained_once() {
     Supplier<NodeProgram> throwing =
-        SampleProgram.stateless(
-            (node, args) -> {
-              new RelayNode().start(node, args);
-              node.runLater(Duration.ofSeconds(1), () -> Integer.parseInt("x"));
-            });
+        SampleProgram.stateless((node, args) -> {
+          new RelayNode().start(node, args);
+          node.runLater(Duration.ofSeconds(1), () -> Integer.parseInt("x"));
+        });
     Row row = row("3a", ScenarioBuilder.of(Challenge.C3A), throwing);
     assertThat(reason(Challenge.C3A, row, row))
         .startsWith("3a would fail challenge 3a with --strict (exception): ")

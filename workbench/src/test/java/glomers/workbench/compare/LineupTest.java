@@ -20,12 +20,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LineupTest {
   private static final List<ComparedProgram> OURS =
       Stream.of("3a", "3b", "3c")
-          .map(
-              name ->
-                  ComparedProgram.ours(
-                      SystemUnderTest.part(name, Path.of("node"), List.of()),
-                      OurProgram.named(name.replace("3c", "3c-origin")).orElseThrow(),
-                      Map.of()))
+          .map(name ->
+              ComparedProgram.ours(
+                  SystemUnderTest.part(name, Path.of("node"), List.of()),
+                  OurProgram.named(name.replace("3c", "3c-origin")).orElseThrow(),
+                  Map.of()))
           .toList();
 
   @TempDir private Path directory;
@@ -89,11 +88,10 @@ class LineupTest {
     Lineup lineup = new Lineup(own, named, List.of(), Optional.empty());
     assertThat(
             own.stream()
-                .flatMap(
-                    older ->
-                        own.stream()
-                            .filter(newer -> lineup.hasDiff(older, newer))
-                            .map(newer -> older.system().label() + newer.system().label())))
+                .flatMap(older ->
+                    own.stream()
+                        .filter(newer -> lineup.hasDiff(older, newer))
+                        .map(newer -> older.system().label() + newer.system().label())))
         .containsExactly("ab", "ca");
   }
 

@@ -172,10 +172,9 @@ class NoVerdictWithoutReasonTest {
   void most_of_these_tests_are_not_valid() {
     assertThat(
             runs()
-                .filter(
-                    run ->
-                        Simulation.run(run.scenario.build(), run.program, List.of()).verdict()
-                            != Verdict.VALID))
+                .filter(run ->
+                    Simulation.run(run.scenario.build(), run.program, List.of()).verdict()
+                        != Verdict.VALID))
         .hasSizeGreaterThan(30);
   }
 
@@ -204,10 +203,9 @@ class NoVerdictWithoutReasonTest {
   private static List<String> reasons(String block) {
     return block
         .lines()
-        .filter(
-            line ->
-                Stream.concat(FIGURES.stream(), FAULTS.stream())
-                    .noneMatch(figure -> line.startsWith("  " + figure + " ")))
+        .filter(line ->
+            Stream.concat(FIGURES.stream(), FAULTS.stream())
+                .noneMatch(figure -> line.startsWith("  " + figure + " ")))
         .filter(line -> line.length() > 40)
         .toList();
   }
@@ -265,12 +263,11 @@ class NoVerdictWithoutReasonTest {
   private static Supplier<NodeProgram> odd(
       BiConsumer<Node, Request<Body.Broadcast>> broadcast,
       BiConsumer<Node, Request<Body.Read>> read) {
-    return SampleProgram.stateless(
-        (node, args) -> {
-          node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-          node.on(Body.Broadcast.class, request -> broadcast.accept(node, request));
-          node.on(Body.Read.class, request -> read.accept(node, request));
-        });
+    return SampleProgram.stateless((node, args) -> {
+      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
+      node.on(Body.Broadcast.class, request -> broadcast.accept(node, request));
+      node.on(Body.Read.class, request -> read.accept(node, request));
+    });
   }
 
   private static <B extends Body> BiConsumer<Node, Request<B>> refusal() {

@@ -55,11 +55,8 @@ class NewProjectTest {
             ".mvn/maven.config",
             "lib")
         .filteredOn(file -> Files.isRegularFile(project.resolve(file)))
-        .allSatisfy(
-            file ->
-                assertThat(project.resolve(file))
-                    .content(StandardCharsets.UTF_8)
-                    .doesNotContain("{{"));
+        .allSatisfy(file ->
+            assertThat(project.resolve(file)).content(StandardCharsets.UTF_8).doesNotContain("{{"));
     assertThat(project.resolve("node")).isExecutable();
     Compiled compiled = (Compiled) ProgramCompiler.ofThisJdk().compile(JavaProject.of(project));
     assertThat(compiled.notSimulated()).isEmpty();

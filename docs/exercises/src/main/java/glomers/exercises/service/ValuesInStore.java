@@ -59,14 +59,13 @@ public final class ValuesInStore implements NodeProgram {
 
   private void broadcast(Request<Broadcast> request) {
     long value = request.body().message();
-    read(
-        all -> {
-          if (all.contains(value)) {
-            node.reply(request, new BroadcastOk());
-          } else {
-            add(value, all, () -> broadcast(request));
-          }
-        });
+    read(all -> {
+      if (all.contains(value)) {
+        node.reply(request, new BroadcastOk());
+      } else {
+        add(value, all, () -> broadcast(request));
+      }
+    });
   }
 
   /** Adds a value, unless another node is faster, and then looks again. */
@@ -80,15 +79,14 @@ public final class ValuesInStore implements NodeProgram {
 
   private void read(Consumer<List<Long>> then) {
     node.rpc(store, new Read("values"), ReadOk.class, TIMEOUT)
-        .handle(
-            (reply, failure) -> {
-              if (failure == null) {
-                then.accept(reply.value());
-              } else if (failure.getCause() instanceof RpcException error
-                  && error.code() == ErrorCode.KEY_DOES_NOT_EXIST.code()) {
-                then.accept(List.of());
-              }
-              return null;
-            });
+        .handle((reply, failure) -> {
+          if (failure == null) {
+            then.accept(reply.value());
+          } else if (failure.getCause() instanceof RpcException error
+              && error.code() == ErrorCode.KEY_DOES_NOT_EXIST.code()) {
+            then.accept(List.of());
+          }
+          return null;
+        });
   }
 }

@@ -108,15 +108,12 @@ public final class Anomalies {
     }
     reading
         .other()
-        .ifPresent(
-            value ->
-                report(
-                    node,
-                    FindingKind.UNEXPECTED_VALUE,
-                    "showed "
-                        + value
-                        + ", which nobody had broadcast (values must be whole numbers)",
-                    read));
+        .ifPresent(value ->
+            report(
+                node,
+                FindingKind.UNEXPECTED_VALUE,
+                "showed " + value + ", which nobody had broadcast (values must be whole numbers)",
+                read));
     RegressionTracker shown = shownBy.computeIfAbsent(node, first -> new RegressionTracker());
     List<Long> fresh = shown.add(read);
     for (Long value : fresh) {
@@ -191,19 +188,18 @@ public final class Anomalies {
     SortedSet<Long> all = new TreeSet<>();
     lastReads.values().forEach(read -> all.addAll(read.completion().reading().values()));
     all.retainAll(broadcast); // no node is to blame for lacking a value that another made up
-    lastReads.forEach(
-        (node, read) -> {
-          List<Long> missing =
-              all.stream().filter(value -> !read.completion().reading().contains(value)).toList();
-          if (!missing.isEmpty()) {
+    lastReads.forEach((node, read) -> {
+      List<Long> missing =
+          all.stream().filter(value -> !read.completion().reading().contains(value)).toList();
+      if (!missing.isEmpty()) {
 
-            report(
-                node,
-                FindingKind.NOT_EVERYWHERE,
-                "lacked values that other nodes had at the end: " + Phrases.list(missing, 5),
-                read);
-          }
-        });
+        report(
+            node,
+            FindingKind.NOT_EVERYWHERE,
+            "lacked values that other nodes had at the end: " + Phrases.list(missing, 5),
+            read);
+      }
+    });
   }
 
   private void report(String node, FindingKind kind, String text, Read read) {

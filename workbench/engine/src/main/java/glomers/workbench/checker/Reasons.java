@@ -120,17 +120,15 @@ public final class Reasons {
     }
     excused.forEach(unanswered::remove);
     List<String> nodes = new ArrayList<>();
-    unanswered.forEach(
-        (node, count) -> {
-          String last =
-              lastReply.containsKey(node)
-                  ? "to have stopped replying after " + lastReply.get(node).seconds() + " s"
-                  : "not to have replied";
-          String verb = node.equals("nodes") ? "seem" : "seems"; // a bare history names no node
-          nodes.add(
-              "%s %s %s: %s timed out"
-                  .formatted(node, verb, last, Phrases.count(count, "operation")));
-        });
+    unanswered.forEach((node, count) -> {
+      String last =
+          lastReply.containsKey(node)
+              ? "to have stopped replying after " + lastReply.get(node).seconds() + " s"
+              : "not to have replied";
+      String verb = node.equals("nodes") ? "seem" : "seems"; // a bare history names no node
+      nodes.add(
+          "%s %s %s: %s timed out".formatted(node, verb, last, Phrases.count(count, "operation")));
+    });
     boolean isMany = unanswered.values().stream().mapToInt(Integer::intValue).sum() > 1;
     Optional<String> text = isMany ? Optional.of(String.join("\n", nodes)) : Optional.empty();
     return new SilentEnd(unanswered.keySet(), text);
@@ -215,12 +213,10 @@ public final class Reasons {
 
   private static String times(Map<String, Integer> errors) {
     return errors.entrySet().stream()
-        .map(
-            entry ->
-                "%s (%s)"
-                    .formatted(
-                        entry.getKey(),
-                        entry.getValue() == 1 ? "once" : entry.getValue() + " times"))
+        .map(entry ->
+            "%s (%s)"
+                .formatted(
+                    entry.getKey(), entry.getValue() == 1 ? "once" : entry.getValue() + " times"))
         .collect(Collectors.joining(" and "));
   }
 
@@ -238,14 +234,13 @@ public final class Reasons {
     Set<Long> known = new LinkedHashSet<>();
     history.stream()
         .filter(Operation::byClient)
-        .forEach(
-            operation -> {
-              if (operation.isBroadcast() && operation.type() == Type.OK) {
-                known.add(operation.broadcastValue());
-              } else if (operation.isOkRead()) {
-                known.addAll(operation.reading().values());
-              }
-            });
+        .forEach(operation -> {
+          if (operation.isBroadcast() && operation.type() == Type.OK) {
+            known.add(operation.broadcastValue());
+          } else if (operation.isOkRead()) {
+            known.addAll(operation.reading().values());
+          }
+        });
     List<Long> unknown = values.stream().filter(value -> !known.contains(value)).toList();
     List<Long> early = values.stream().filter(known::contains).toList();
     List<String> parts = new ArrayList<>();

@@ -71,9 +71,8 @@ public final class DiagnosedCluster implements Cluster {
   public Optional<Finding> death() {
     return processes
         .death()
-        .map(
-            it ->
-                new Finding(it.what(), it.node(), withLog(it.node().orElseThrow(), it.message())));
+        .map(it ->
+            new Finding(it.what(), it.node(), withLog(it.node().orElseThrow(), it.message())));
   }
 
   private String withLog(String node, String text) {

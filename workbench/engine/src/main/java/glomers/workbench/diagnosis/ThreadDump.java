@@ -77,9 +77,8 @@ final class ThreadDump {
     boolean anyNonMain = summaries.stream().anyMatch(summary -> !summary.isMain);
     List<ThreadSummary> shown =
         summaries.stream()
-            .filter(
-                summary ->
-                    anyBusy ? summary.isBusy : !summary.isMain || summary.awaitsLock || !anyNonMain)
+            .filter(summary ->
+                anyBusy ? summary.isBusy : !summary.isMain || summary.awaitsLock || !anyNonMain)
             .toList();
     // A node that still reads may have forgotten to reply, and its other threads may just be idle.
     boolean mayBeIdle =

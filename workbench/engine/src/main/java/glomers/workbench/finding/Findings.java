@@ -29,12 +29,11 @@ public final class Findings {
 
   public List<Finding> list() {
     List<Finding> list = new ArrayList<>();
-    first.forEach(
-        (key, finding) -> {
-          int count = counts.get(key);
-          String times = count == 1 ? "" : " (" + finding.what().times(count) + ")";
-          list.add(finding.withMessage(finding.message() + times));
-        });
+    first.forEach((key, finding) -> {
+      int count = counts.get(key);
+      String times = count == 1 ? "" : " (" + finding.what().times(count) + ")";
+      list.add(finding.withMessage(finding.message() + times));
+    });
     if (left > 0) {
       String text = "this list omits " + Phrases.count(left, "more finding");
       list.add(new Finding(FindingKind.MORE_FINDINGS, text));

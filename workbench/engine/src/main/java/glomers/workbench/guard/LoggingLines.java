@@ -30,10 +30,8 @@ public final class LoggingLines extends Handler {
       Logger root = Logger.getLogger("");
       for (Handler other : root.getHandlers()) {
         Filter existing = other.getFilter();
-        other.setFilter(
-            entry ->
-                ProgramGuard.running().isEmpty()
-                    && (existing == null || existing.isLoggable(entry)));
+        other.setFilter(entry ->
+            ProgramGuard.running().isEmpty() && (existing == null || existing.isLoggable(entry)));
       }
       root.addHandler(new LoggingLines());
     }

@@ -122,13 +122,12 @@ public final class JournalWriter implements Journal, AutoCloseable {
   private String earlier(String line) {
     return TIMES
             .matcher(line)
-            .replaceFirst(
-                times ->
-                    Matcher.quoteReplacement(
-                        times.group(1)
-                            + (Long.parseLong(times.group(2)) - begin)
-                            + times.group(3)
-                            + (Long.parseLong(times.group(4)) - begin)))
+            .replaceFirst(times ->
+                Matcher.quoteReplacement(
+                    times.group(1)
+                        + (Long.parseLong(times.group(2)) - begin)
+                        + times.group(3)
+                        + (Long.parseLong(times.group(4)) - begin)))
         + "\n";
   }
 

@@ -65,15 +65,14 @@ public final class LoggedRun implements Journal {
             .map(entry -> List.<Object>of(entry.node, micros(entry.time), entry.line))
             .toList(),
         messages.stream()
-            .map(
-                entry ->
-                    List.<Object>of(
-                        entry.src,
-                        entry.dest,
-                        micros(entry.sent),
-                        micros(entry.arrived),
-                        entry.isLost,
-                        entry.body))
+            .map(entry ->
+                List.<Object>of(
+                    entry.src,
+                    entry.dest,
+                    micros(entry.sent),
+                    micros(entry.arrived),
+                    entry.isLost,
+                    entry.body))
             .toList(),
         messages.size() == MAX_ENTRIES || lines.size() > MAX_ENTRIES);
   }

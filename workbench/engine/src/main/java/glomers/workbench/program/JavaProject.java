@@ -183,10 +183,9 @@ public record JavaProject(Path directory) {
     int java = Runtime.version().feature();
     return release()
         .filter(release -> release > java)
-        .map(
-            release ->
-                "pom.xml requires Java %s, but you are running Java %s. To build with Maven, lower maven.compiler.release"
-                    .formatted(release, java));
+        .map(release ->
+            "pom.xml requires Java %s, but you are running Java %s. To build with Maven, lower maven.compiler.release"
+                .formatted(release, java));
   }
 
   /** Whether it has a POM and its own copy of the workbench's library. */

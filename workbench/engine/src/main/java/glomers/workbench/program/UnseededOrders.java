@@ -71,9 +71,8 @@ final class UnseededOrders extends TreePathScanner<Void, Void> {
     UnseededOrders orders = new UnseededOrders(task);
     units.forEach(unit -> orders.scan(new TreePath(unit), null));
     return orders.found.stream()
-        .filter(
-            table ->
-                orders.iterated.contains(table.creation) || orders.iterated.contains(table.keyType))
+        .filter(table ->
+            orders.iterated.contains(table.creation) || orders.iterated.contains(table.keyType))
         .map(Table::warning)
         .distinct()
         .toList();

@@ -83,15 +83,14 @@ public record Outcome(
   public Optional<TargetsResult> targets() {
     return scenario
         .targets()
-        .map(
-            targets ->
-                TargetsCheck.check(
-                    targets,
-                    scenario,
-                    messagesPerOperation(),
-                    net.servers().replies() / (double) Math.max(1, stats.invoked()),
-                    workload,
-                    latenciesInDoubt()));
+        .map(targets ->
+            TargetsCheck.check(
+                targets,
+                scenario,
+                messagesPerOperation(),
+                net.servers().replies() / (double) Math.max(1, stats.invoked()),
+                workload,
+                latenciesInDoubt()));
   }
 
   /** The verdict on the targets of a valid run. Valid if there are none, or none is judged. */

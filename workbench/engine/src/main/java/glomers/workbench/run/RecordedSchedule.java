@@ -24,12 +24,11 @@ public final class RecordedSchedule {
     List<ScheduledOperation> invocations =
         operations.stream()
             .filter(operation -> operation.byClient() && operation.type() == Type.INVOKE)
-            .map(
-                invocation ->
-                    new ScheduledOperation(
-                        invocation.time(),
-                        nodeOf.apply(invocation.process()),
-                        invocation.value().map(value -> (Long) value)))
+            .map(invocation ->
+                new ScheduledOperation(
+                    invocation.time(),
+                    nodeOf.apply(invocation.process()),
+                    invocation.value().map(value -> (Long) value)))
             .toList();
     return Schedule.of(invocations, faults);
   }

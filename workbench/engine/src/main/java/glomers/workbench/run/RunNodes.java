@@ -38,9 +38,8 @@ final class RunNodes implements Nemesis.Nodes {
   Set<String> start() {
     cluster
         .start(watchers)
-        .forEach(
-            (id, endpoint) ->
-                members.put(id, new Member(id, new Incarnation(endpoint, Optional.empty()))));
+        .forEach((id, endpoint) ->
+            members.put(id, new Member(id, new Incarnation(endpoint, Optional.empty()))));
     return members.keySet();
   }
 

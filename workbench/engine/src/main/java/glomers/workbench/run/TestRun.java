@@ -271,16 +271,15 @@ public final class TestRun {
     watchers.inThisPhase(recovery);
     coverage
         .filter(any -> !readsAdvanceNodes())
-        .ifPresent(
-            values ->
-                new EarlyEnd(
-                        loop,
-                        recovery,
-                        values,
-                        clients.observer(),
-                        scenario.nodeIds(),
-                        history.operations())
-                    .watch());
+        .ifPresent(values ->
+            new EarlyEnd(
+                    loop,
+                    recovery,
+                    values,
+                    clients.observer(),
+                    scenario.nodeIds(),
+                    history.operations())
+                .watch());
   }
 
   private void endRecovery(Recovery.Quiescence decided) {

@@ -127,16 +127,15 @@ final class Watchers implements Cluster.Listener {
   void endWhenFailed(LongSupplier historyStart) {
     endsWhenFailed = true;
     add(new Refusals(loop, this::abort));
-    answers.whenMissing(
-        () -> {
-          // A message storm can crowd out replies, so check for a storm first.
-          Optional<Storm> storm = storms.suspected(loop.now());
-          if (storm.isPresent()) {
-            abort(storm.get().on(answers.silent().get(0)));
-          } else if (abortedBy.isEmpty() && !isExamining) {
-            conclude(historyStart.getAsLong());
-          }
-        });
+    answers.whenMissing(() -> {
+      // A message storm can crowd out replies, so check for a storm first.
+      Optional<Storm> storm = storms.suspected(loop.now());
+      if (storm.isPresent()) {
+        abort(storm.get().on(answers.silent().get(0)));
+      } else if (abortedBy.isEmpty() && !isExamining) {
+        conclude(historyStart.getAsLong());
+      }
+    });
   }
 
   /**

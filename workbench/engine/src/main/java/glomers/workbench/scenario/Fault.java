@@ -208,11 +208,10 @@ public record Fault(
   /** A new effect. It draws from the fault's own seed, so equal faults have equal effects. */
   public Effect effect() {
     Map<String, Set<String>> sendersByReceiver = new LinkedHashMap<>();
-    links.forEach(
-        link ->
-            sendersByReceiver
-                .computeIfAbsent(link.to(), receiver -> new LinkedHashSet<>())
-                .add(link.from()));
+    links.forEach(link ->
+        sendersByReceiver
+            .computeIfAbsent(link.to(), receiver -> new LinkedHashSet<>())
+            .add(link.from()));
     RandomGenerator random = new SplittableRandom(seed);
     return new Effect() {
       @Override
@@ -258,9 +257,8 @@ public record Fault(
     List<String> nodes = parts.stream().flatMap(part -> part.nodes.stream()).toList();
     return parts.stream()
         .findFirst()
-        .map(
-            first ->
-                links.isEmpty() ? stop(first.kind, nodes, first.atOutput) : cut(first.kind, links));
+        .map(first ->
+            links.isEmpty() ? stop(first.kind, nodes, first.atOutput) : cut(first.kind, links));
   }
 
   /** The fault among nodes with new names, by their old ones; empty if it affects none of them. */

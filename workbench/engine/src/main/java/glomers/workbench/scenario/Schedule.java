@@ -77,13 +77,12 @@ public record Schedule(
     Stream.concat(
             invocations().stream().map(ScheduledOperation::atNanos),
             scheduledFaults().stream().map(ScheduledFault::fromNanos))
-        .forEach(
-            time ->
-                require(
-                    time <= timeLimitNanos,
-                    "an operation or fault is scheduled at %s ms, after the time limit of %s ms",
-                    TimeUnit.NANOSECONDS.toMillis(time),
-                    TimeUnit.NANOSECONDS.toMillis(timeLimitNanos)));
+        .forEach(time ->
+            require(
+                time <= timeLimitNanos,
+                "an operation or fault is scheduled at %s ms, after the time limit of %s ms",
+                TimeUnit.NANOSECONDS.toMillis(time),
+                TimeUnit.NANOSECONDS.toMillis(timeLimitNanos)));
   }
 
   private static Stream<String> names(Fault fault) {

@@ -60,10 +60,9 @@ public final class Settings {
       setting("time-limit", SIZE, Format.SECONDS)
           .value(Scenario::timeLimitNanos, ScenarioBuilder::timeLimit)
           .help("How long clients run (default: see below).")
-          .defaultIf(
-              it ->
-                  it.schedule().operations().isPresent()
-                      && it.timeLimitNanos() == it.schedule().endNanos())
+          .defaultIf(it ->
+              it.schedule().operations().isPresent()
+                  && it.timeLimitNanos() == it.schedule().endNanos())
           .simplest(it -> it.schedule().endNanos())
           .text(it -> seconds(it.timeLimitNanos()))
           .forTargets()
@@ -83,12 +82,11 @@ public final class Settings {
                   .inFiles("a number", Format::number, rate -> rate))
           .value(Scenario::rate, ScenarioBuilder::rate)
           .help("Total operations per second (default: see below).")
-          .text(
-              it ->
-                  it.schedule()
-                      .operations()
-                      .map(written -> count(written.size(), "scheduled operation"))
-                      .orElseGet(() -> "rate " + plain(it.rate())))
+          .text(it ->
+              it.schedule()
+                  .operations()
+                  .map(written -> count(written.size(), "scheduled operation"))
+                  .orElseGet(() -> "rate " + plain(it.rate())))
           .forTargets();
 
   public static final Setting<Clients> CONCURRENCY =
@@ -152,12 +150,11 @@ public final class Settings {
                   + ", or none (default: see below). kill means crash,blackout.")
           .defaultIf(it -> it.faults().isEmpty() && it.schedule().faults().isEmpty())
           .explicit()
-          .text(
-              it ->
-                  it.schedule()
-                      .faults()
-                      .map(written -> count(written.size(), "scheduled fault"))
-                      .orElseGet(() -> faults(it)))
+          .text(it ->
+              it.schedule()
+                  .faults()
+                  .map(written -> count(written.size(), "scheduled fault"))
+                  .orElseGet(() -> faults(it)))
           .maelstromLacks(
               // Maelstrom's kill includes a blackout, but can't be limited to it.
               it ->
@@ -173,10 +170,8 @@ public final class Settings {
           .help(
               "The mean duration of faults, and of the gaps between them (default: 10)."
                   + " Crashes are shorter.")
-          .defaultIf(
-              it ->
-                  it.faults().isEmpty()
-                      && it.nemesisIntervalNanos() == Scenario.DEFAULT_INTERVAL_NANOS)
+          .defaultIf(it ->
+              it.faults().isEmpty() && it.nemesisIntervalNanos() == Scenario.DEFAULT_INTERVAL_NANOS)
           .idleIf(it -> it.faults().isEmpty(), "there are no faults");
 
   public static final Setting<Double> AVAILABILITY =

@@ -93,14 +93,13 @@ public final class BroadcastWorkload {
    * @param whenDone called when the time limit is reached and no operation is pending
    */
   public void play(List<ScheduledOperation> schedule, long timeLimitNanos, Runnable whenDone) {
-    schedule.forEach(
-        operation ->
-            loop.after(
-                operation.atNanos(),
-                () -> {
-                  due.add(operation);
-                  beginDue();
-                }));
+    schedule.forEach(operation ->
+        loop.after(
+            operation.atNanos(),
+            () -> {
+              due.add(operation);
+              beginDue();
+            }));
     loop.after(timeLimitNanos, () -> finish(whenDone));
   }
 

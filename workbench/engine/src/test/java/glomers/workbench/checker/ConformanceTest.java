@@ -50,10 +50,8 @@ class ConformanceTest {
     Map<Integer, ReadRecorder> byProcess = new TreeMap<>();
     assertAgrees(
         SetFull.check(
-            given.history(
-                line ->
-                    byProcess.computeIfAbsent(
-                        line.get("process").asInt(), p -> new ReadRecorder()))),
+            given.history(line ->
+                byProcess.computeIfAbsent(line.get("process").asInt(), p -> new ReadRecorder()))),
         expected);
     ReadRecorder one = new ReadRecorder();
     assertAgrees(SetFull.check(given.history(line -> one)), expected);

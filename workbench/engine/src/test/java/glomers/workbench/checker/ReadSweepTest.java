@@ -71,12 +71,11 @@ class ReadSweepTest {
       } else {
         long value = next++;
         add(history, process, Type.INVOKE, Operation.BROADCAST, Optional.of(value));
-        nodes.forEach(
-            other -> {
-              if (random.nextInt(4) > 0) {
-                other.add(value);
-              }
-            });
+        nodes.forEach(other -> {
+          if (random.nextInt(4) > 0) {
+            other.add(value);
+          }
+        });
         if (random.nextBoolean()) {
           add(history, process, Type.OK, Operation.BROADCAST, Optional.of(value));
         }

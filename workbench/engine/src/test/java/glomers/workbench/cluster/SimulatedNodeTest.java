@@ -75,16 +75,14 @@ class SimulatedNodeTest {
 
   @Test
   void an_exception_in_a_callback_is_logged_with_its_time_and_stack_trace() throws Exception {
-    start(
-        node ->
-            node.on(
-                Body.Read.class,
-                request ->
-                    node.rpc("n1", new Body.Read(), Body.ReadOk.class, Duration.ofMillis(5))
-                        .exceptionally(
-                            error -> {
-                              throw new IllegalStateException("boom");
-                            })));
+    start(node ->
+        node.on(
+            Body.Read.class,
+            request ->
+                node.rpc("n1", new Body.Read(), Body.ReadOk.class, Duration.ofMillis(5))
+                    .exceptionally(error -> {
+                      throw new IllegalStateException("boom");
+                    })));
     node.deliver(0, read());
     loop.run();
     assertThat(logged).hasSize(1);
@@ -114,13 +112,12 @@ class SimulatedNodeTest {
 
   @Test
   void an_invalid_delay_or_timeout_is_refused() {
-    start(
-        node -> {
-          node.on(Body.Read.class, request -> node.runLater(Duration.ofNanos(-1), () -> {}));
-          node.on(
-              Body.Broadcast.class,
-              request -> node.rpc("n1", request.body(), Body.BroadcastOk.class, Duration.ZERO));
-        });
+    start(node -> {
+      node.on(Body.Read.class, request -> node.runLater(Duration.ofNanos(-1), () -> {}));
+      node.on(
+          Body.Broadcast.class,
+          request -> node.rpc("n1", request.body(), Body.BroadcastOk.class, Duration.ZERO));
+    });
     node.deliver(0, read());
     node.deliver(0, Packet.of(Message.request("c1", "n0", 3, new Body.Broadcast(7))));
     String exception = "java.lang.IllegalArgumentException: ";
@@ -156,12 +153,10 @@ class SimulatedNodeTest {
   @Test
   void a_task_may_start_a_timer_for_each_peer_and_then_for_each_value() throws Exception {
     Duration second = Duration.ofSeconds(1);
-    start(
-        node -> {
-          Runnable ofPeer = () -> IntStream.range(0, 200).forEach(value -> again(node, second));
-          node.every(
-              second, () -> IntStream.range(0, 24).forEach(p -> node.runLater(second, ofPeer)));
-        });
+    start(node -> {
+      Runnable ofPeer = () -> IntStream.range(0, 200).forEach(value -> again(node, second));
+      node.every(second, () -> IntStream.range(0, 24).forEach(p -> node.runLater(second, ofPeer)));
+    });
     loop.at(Duration.ofSeconds(12).toNanos(), loop::stop);
     loop.run();
     assertThat(failures).isEmpty();
@@ -179,12 +174,10 @@ class SimulatedNodeTest {
 
   @Test
   void a_timer_with_the_maximum_delay_never_fires() throws Exception {
-    start(
-        node ->
-            node.on(
-                Body.Read.class,
-                request ->
-                    node.runLater(Duration.ofNanos(Long.MAX_VALUE), () -> node.log("fired"))));
+    start(node ->
+        node.on(
+            Body.Read.class,
+            request -> node.runLater(Duration.ofNanos(Long.MAX_VALUE), () -> node.log("fired"))));
     loop.at(1, () -> node.deliver(0, read()));
     loop.at(Duration.ofDays(100_000).toNanos(), loop::stop);
     loop.run();
@@ -194,11 +187,10 @@ class SimulatedNodeTest {
   @Test
   void a_due_timer_that_a_queued_message_cancels_after_a_pause_does_not_fire() throws Exception {
     List<Environment.Timer> timers = new ArrayList<>();
-    start(
-        node -> {
-          timers.add(node.runLater(Duration.ofMillis(5), () -> node.log("fired")));
-          node.on(Body.Read.class, request -> timers.get(0).cancel());
-        });
+    start(node -> {
+      timers.add(node.runLater(Duration.ofMillis(5), () -> node.log("fired")));
+      node.on(Body.Read.class, request -> timers.get(0).cancel());
+    });
     node.pause();
     node.deliver(0, read());
     loop.at(Duration.ofMillis(6).toNanos(), node::resume);

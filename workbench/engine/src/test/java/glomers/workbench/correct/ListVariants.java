@@ -104,11 +104,10 @@ final class ListVariants {
         }
         if (!batch.isEmpty()) {
           node.rpc(peer, new ReadOk(batch), BroadcastOk.class, RPC_TIMEOUT)
-              .exceptionally(
-                  timeout -> {
-                    enqueue(peer, batch);
-                    return null;
-                  });
+              .exceptionally(timeout -> {
+                enqueue(peer, batch);
+                return null;
+              });
         }
       }
       node.runLater(INTERVAL, this::flush);

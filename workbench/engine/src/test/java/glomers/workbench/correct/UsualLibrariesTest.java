@@ -47,12 +47,11 @@ class UsualLibrariesTest {
         .isNotEmpty()
         .allSatisfy(finding -> assertThat(finding.kind()).isEqualTo("sends-as-another"))
         .first()
-        .satisfies(
-            finding ->
-                assertThat(finding.message())
-                    .contains(
-                        "is not counted as a message between nodes",
-                        "it bypasses latency and partitions"));
+        .satisfies(finding ->
+            assertThat(finding.message())
+                .contains(
+                    "is not counted as a message between nodes",
+                    "it bypasses latency and partitions"));
   }
 
   @Test

@@ -80,11 +80,10 @@ final class DiskNode implements SampleProgram {
 
   private void offer(String peer, long value) {
     node.rpc(peer, new Broadcast(value), BroadcastOk.class, Duration.ofMillis(500))
-        .whenComplete(
-            (ok, failure) -> {
-              if (failure != null) {
-                offer(peer, value);
-              }
-            });
+        .whenComplete((ok, failure) -> {
+          if (failure != null) {
+            offer(peer, value);
+          }
+        });
   }
 }

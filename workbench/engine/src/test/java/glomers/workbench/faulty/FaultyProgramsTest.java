@@ -226,10 +226,9 @@ class FaultyProgramsTest {
         .filteredOn(finding -> finding.kind().equals(kind))
         .allSatisfy(finding -> assertThat(finding.message()).contains(words));
     assertThat(outcome.findings())
-        .allSatisfy(
-            finding ->
-                assertThat(finding.message())
-                    .doesNotContainPattern("[A-Za-z]\\[[a-z]*=|Timeout|REDACTED|UNKNOWN|Optional"));
+        .allSatisfy(finding ->
+            assertThat(finding.message())
+                .doesNotContainPattern("[A-Za-z]\\[[a-z]*=|Timeout|REDACTED|UNKNOWN|Optional"));
     assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
   }
 

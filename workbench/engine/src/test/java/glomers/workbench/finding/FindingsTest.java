@@ -42,11 +42,10 @@ class FindingsTest {
   @Test
   void a_kind_that_speaks_against_a_program_says_what_was_due() {
     assertThat(FindingKind.values())
-        .allSatisfy(
-            kind ->
-                assertThat(kind.due().isEmpty())
-                    .as(kind.toString())
-                    .isEqualTo(
-                        kind.has(Trait.NOTE) || kind.has(Trait.UNKNOWN) || kind.has(Trait.STRICT)));
+        .allSatisfy(kind ->
+            assertThat(kind.due().isEmpty())
+                .as(kind.toString())
+                .isEqualTo(
+                    kind.has(Trait.NOTE) || kind.has(Trait.UNKNOWN) || kind.has(Trait.STRICT)));
   }
 }

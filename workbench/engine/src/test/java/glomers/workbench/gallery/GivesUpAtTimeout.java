@@ -31,15 +31,14 @@ final class GivesUpAtTimeout implements SampleProgram {
 
   private static void send(Node node, String peer, Body.Broadcast value) {
     node.rpc(peer, value, Body.BroadcastOk.class, Duration.ofSeconds(1))
-        .whenComplete(
-            (ok, error) -> {
-              boolean timeout =
-                  error != null
-                      && error.getCause() instanceof RpcException rpc
-                      && rpc.code() == ErrorCode.TIMEOUT.code();
-              if (error != null && !timeout) { // WRONG: a timeout is the most common error
-                send(node, peer, value);
-              }
-            });
+        .whenComplete((ok, error) -> {
+          boolean timeout =
+              error != null
+                  && error.getCause() instanceof RpcException rpc
+                  && rpc.code() == ErrorCode.TIMEOUT.code();
+          if (error != null && !timeout) { // WRONG: a timeout is the most common error
+            send(node, peer, value);
+          }
+        });
   }
 }

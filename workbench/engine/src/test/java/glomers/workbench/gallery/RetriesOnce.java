@@ -30,11 +30,10 @@ final class RetriesOnce implements SampleProgram {
 
   private static void send(Node node, String peer, Body.Broadcast value, int tries) {
     node.rpc(peer, value, Body.BroadcastOk.class, Duration.ofMillis(500))
-        .whenComplete(
-            (ok, timeout) -> {
-              if (timeout != null && tries > 1) {
-                send(node, peer, value, tries - 1);
-              }
-            });
+        .whenComplete((ok, timeout) -> {
+          if (timeout != null && tries > 1) {
+            send(node, peer, value, tries - 1);
+          }
+        });
   }
 }

@@ -53,11 +53,10 @@ final class TakesAnyAcknowledgement implements SampleProgram {
     if (!queue.isEmpty()) {
       Body.Broadcast first = new Body.Broadcast(queue.peek());
       node.rpc(peer, first, Body.BroadcastOk.class, Duration.ofSeconds(5))
-          .thenAccept(
-              ok -> {
-                queue.poll(); // WRONG: it may be an earlier attempt, for the value before
-                sendFirst(node, peer, queue);
-              });
+          .thenAccept(ok -> {
+            queue.poll(); // WRONG: it may be an earlier attempt, for the value before
+            sendFirst(node, peer, queue);
+          });
     }
   }
 }

@@ -34,12 +34,11 @@ final class WaitsForPeers implements SampleProgram {
       Node node, String peer, Request<Body.Broadcast> request, Set<String> unacked) {
     if (unacked.contains(peer)) {
       node.rpc(peer, request.body(), Body.BroadcastOk.class, Duration.ofSeconds(10))
-          .thenAccept(
-              ok -> {
-                if (unacked.remove(peer) && unacked.isEmpty()) {
-                  node.reply(request, new Body.BroadcastOk()); // WRONG: the client may be gone
-                }
-              });
+          .thenAccept(ok -> {
+            if (unacked.remove(peer) && unacked.isEmpty()) {
+              node.reply(request, new Body.BroadcastOk()); // WRONG: the client may be gone
+            }
+          });
       node.runLater(Duration.ofMillis(500), () -> sendUntilAcked(node, peer, request, unacked));
     }
   }

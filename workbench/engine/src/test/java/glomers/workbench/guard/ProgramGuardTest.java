@@ -33,11 +33,10 @@ class ProgramGuardTest {
   @Test
   void a_node_that_starts_inside_another_call_prints_to_its_own_log() {
     StandardStreams.guard();
-    simulate(
-        () -> {
-          guard.call(node, () -> "starting", () -> System.err.println("starting"));
-          System.err.println("handling");
-        });
+    simulate(() -> {
+      guard.call(node, () -> "starting", () -> System.err.println("starting"));
+      System.err.println("handling");
+    });
     assertThat(log).containsExactly("starting", "handling");
   }
 
@@ -92,9 +91,8 @@ class ProgramGuardTest {
           throw new OutOfMemoryError();
         };
 
-    assertThatThrownBy(
-            () ->
-                guard.run(() -> guard.call(node, () -> "handling", endsOnceAwaited), findsHeapFull))
+    assertThatThrownBy(() ->
+            guard.run(() -> guard.call(node, () -> "handling", endsOnceAwaited), findsHeapFull))
         .isInstanceOf(OutOfMemoryError.class);
     assertThat(log).containsExactly("ended");
   }
@@ -120,12 +118,11 @@ class ProgramGuardTest {
     isHeld.get();
 
     assertThat(
-            simulate(
-                () -> {
-                  synchronized (lock) {
-                    log.add("got the lock");
-                  }
-                }))
+            simulate(() -> {
+              synchronized (lock) {
+                log.add("got the lock");
+              }
+            }))
         .isEmpty();
   }
 

@@ -26,14 +26,13 @@ class JournalWriterTest {
   void times_count_from_the_beginning_of_the_operations_and_earlier_ones_are_negative()
       throws Exception {
     List<JsonNode> lines =
-        written(
-            journal -> {
-              journal.add(entry(1, 100, 120, BODY, false));
-              journal.add(entry(2, 130, 950, BODY, true));
-              journal.begin(1000);
-              journal.add(entry(3, 990, 1000, BODY, false));
-              journal.add(entry(4, 1010, 1030, BODY, true));
-            });
+        written(journal -> {
+          journal.add(entry(1, 100, 120, BODY, false));
+          journal.add(entry(2, 130, 950, BODY, true));
+          journal.begin(1000);
+          journal.add(entry(3, 990, 1000, BODY, false));
+          journal.add(entry(4, 1010, 1030, BODY, true));
+        });
     assertThat(lines)
         .extracting(line -> line.get("id") + ": " + line.get("sent") + " to " + end(line))
         .containsExactly("1: -900 to -880", "2: -870 to -50", "3: -10 to 0", "4: 10 to 30");
@@ -54,11 +53,10 @@ class JournalWriterTest {
   @Test
   void a_carriage_return_in_a_body_does_not_break_its_line() throws Exception {
     assertThat(
-            written(
-                journal -> {
-                  journal.add(entry(1, 5, 6, "{\"a\":\r1}", false));
-                  journal.begin(9);
-                }))
+            written(journal -> {
+              journal.add(entry(1, 5, 6, "{\"a\":\r1}", false));
+              journal.begin(9);
+            }))
         .singleElement()
         .matches(line -> line.get("body").get("a").asLong() == 1);
   }

@@ -39,12 +39,11 @@ public final class LineProcess {
           @Override
           public void later(long millis, Runnable task) {
             CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
-                .execute(
-                    () -> {
-                      synchronized (turn) {
-                        task.run();
-                      }
-                    });
+                .execute(() -> {
+                  synchronized (turn) {
+                    task.run();
+                  }
+                });
           }
         };
     BufferedReader in =

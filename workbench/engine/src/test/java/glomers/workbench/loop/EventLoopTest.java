@@ -123,18 +123,17 @@ class EventLoopTest {
     EventLoop loop = EventLoop.realTime();
     int count = 20_000; // more than the inbox holds
     Thread poster =
-        new Thread(
-            () -> {
-              try {
-                for (int i = 0; i < count; i++) {
-                  String number = String.valueOf(i);
-                  loop.post(() -> ran.add(number));
-                }
-                loop.post(loop::stop);
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        new Thread(() -> {
+          try {
+            for (int i = 0; i < count; i++) {
+              String number = String.valueOf(i);
+              loop.post(() -> ran.add(number));
+            }
+            loop.post(loop::stop);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
     poster.start();
     loop.run();
     poster.join();
@@ -224,12 +223,11 @@ class EventLoopTest {
   }
 
   private Thread poster(EventLoop loop, int actions, long bytes) {
-    return start(
-        () -> {
-          for (int i = 0; i < actions; i++) {
-            loop.post(() -> ran.add("posted"), bytes);
-          }
-        });
+    return start(() -> {
+      for (int i = 0; i < actions; i++) {
+        loop.post(() -> ran.add("posted"), bytes);
+      }
+    });
   }
 
   private static void join(Thread thread) throws InterruptedException {
@@ -240,11 +238,10 @@ class EventLoopTest {
   @Test
   void due_events_run_before_posted_actions() throws InterruptedException {
     EventLoop loop = EventLoop.realTime();
-    loop.post(
-        () -> {
-          loop.after(0, () -> ran.add("due"));
-          loop.after(0, () -> ran.add("due too"));
-        });
+    loop.post(() -> {
+      loop.after(0, () -> ran.add("due"));
+      loop.after(0, () -> ran.add("due too"));
+    });
     for (int i = 0; i < 1000; i++) { // more than a turn has
       loop.post(() -> {});
     }

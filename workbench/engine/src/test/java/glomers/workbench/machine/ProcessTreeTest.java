@@ -38,10 +38,9 @@ class ProcessTreeTest {
   void a_scan_that_fails_finds_no_processes() {
     assertThat(ProcessTree.scan(() -> Stream.of(SELF))).containsExactly(SELF);
     assertThat(
-            ProcessTree.scan(
-                () -> {
-                  throw new RuntimeException("Cannot allocate memory");
-                }))
+            ProcessTree.scan(() -> {
+              throw new RuntimeException("Cannot allocate memory");
+            }))
         .isEmpty();
   }
 

@@ -58,10 +58,9 @@ class NemesisTest {
   @EnumSource
   void a_fault_does_not_miss_a_short_test(FaultKind fault) {
     assertThat(LongStream.range(0, 30).mapToObj(seed -> weather(fault, seed).seconds(2)))
-        .allSatisfy(
-            weather ->
-                assertThat(Simulation.run(weather.build(), RelayNode::new).affected(fault))
-                    .isPositive());
+        .allSatisfy(weather ->
+            assertThat(Simulation.run(weather.build(), RelayNode::new).affected(fault))
+                .isPositive());
   }
 
   /** The program sends something every 300 ms, so it often misses a fault of 100 ms on average. */

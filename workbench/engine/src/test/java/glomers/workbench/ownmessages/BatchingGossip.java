@@ -113,11 +113,10 @@ public final class BatchingGossip implements NodeProgram {
   private void send(String peer, Set<Long> values) {
     List<Long> batch = List.copyOf(values);
     node.rpc(peer, new Batch(batch), BatchOk.class, RPC_TIMEOUT)
-        .whenComplete(
-            (ok, failure) -> {
-              if (failure != null) {
-                enqueue(peer, batch);
-              }
-            });
+        .whenComplete((ok, failure) -> {
+          if (failure != null) {
+            enqueue(peer, batch);
+          }
+        });
   }
 }

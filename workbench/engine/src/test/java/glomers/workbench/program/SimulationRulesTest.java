@@ -58,11 +58,10 @@ class SimulationRulesTest {
     Compiled compiled = (Compiled) Source.compile(directory, Source.program(code, ""));
     assertThat(compiled.notSimulated())
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.message()).startsWith(problem);
-              assertThat(found.sourceLine()).isEqualTo("    " + code);
-            });
+        .satisfies(found -> {
+          assertThat(found.message()).startsWith(problem);
+          assertThat(found.sourceLine()).isEqualTo("    " + code);
+        });
   }
 
   @Test

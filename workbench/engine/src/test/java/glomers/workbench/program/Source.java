@@ -12,30 +12,30 @@ public final class Source {
   /** A program for challenge 3a, with code in its handler of broadcasts and members of its own. */
   public static String program(String inBroadcast, String members) {
     return """
-        import glomers.common.node.*;
-        import glomers.common.protocol.Body.*;
-        import java.util.*;
-        import java.util.concurrent.*;
+    import glomers.common.node.*;
+    import glomers.common.protocol.Body.*;
+    import java.util.*;
+    import java.util.concurrent.*;
 
-        public final class Mine implements NodeProgram {
-          private final List<Long> values = new ArrayList<>();
-          private Node node;
-          %s
-          @Override public String name() { return "mine"; }
-          @Override public void start(Node node, List<String> args) {
-            this.node = node;
-            node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
-            node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
-            node.on(Broadcast.class, this::broadcast);
-          }
-          private void broadcast(Request<Broadcast> request) {
-            long value = request.body().message();
-            values.add(value);
-            %s
-            node.reply(request, new BroadcastOk());
-          }
-        }
-        """
+    public final class Mine implements NodeProgram {
+      private final List<Long> values = new ArrayList<>();
+      private Node node;
+      %s
+      @Override public String name() { return "mine"; }
+      @Override public void start(Node node, List<String> args) {
+        this.node = node;
+        node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
+        node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
+        node.on(Broadcast.class, this::broadcast);
+      }
+      private void broadcast(Request<Broadcast> request) {
+        long value = request.body().message();
+        values.add(value);
+        %s
+        node.reply(request, new BroadcastOk());
+      }
+    }
+    """
         .formatted(members, inBroadcast);
   }
 

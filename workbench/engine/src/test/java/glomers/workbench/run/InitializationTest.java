@@ -157,24 +157,19 @@ class InitializationTest {
               Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
               scenario
                   .nodeIds()
-                  .forEach(
-                      node ->
-                          endpoints.put(
-                              node,
-                              (id, request) -> {
-                                replies
-                                    .apply(request)
-                                    .map(
-                                        body ->
-                                            Message.reply(
-                                                node,
-                                                request.src(),
-                                                request.msgId().orElseThrow(),
-                                                body))
-                                    .ifPresent(
-                                        reply -> listener.sent(node, Packet.of(reply), loop.now()));
-                                return true;
-                              }));
+                  .forEach(node ->
+                      endpoints.put(
+                          node,
+                          (id, request) -> {
+                            replies
+                                .apply(request)
+                                .map(body ->
+                                    Message.reply(
+                                        node, request.src(), request.msgId().orElseThrow(), body))
+                                .ifPresent(
+                                    reply -> listener.sent(node, Packet.of(reply), loop.now()));
+                            return true;
+                          }));
               return endpoints;
             },
             Map.of("n0", silence));

@@ -170,12 +170,11 @@ class SilencedNodesTest {
     private void send(String peer, Broadcast value) {
       if (again) {
         node.rpc(peer, value, BroadcastOk.class, Duration.ofMillis(500))
-            .whenComplete(
-                (ok, timeout) -> {
-                  if (timeout != null) {
-                    send(peer, value);
-                  }
-                });
+            .whenComplete((ok, timeout) -> {
+              if (timeout != null) {
+                send(peer, value);
+              }
+            });
       } else {
         node.send(peer, value);
       }

@@ -46,17 +46,16 @@ class SweepTest {
   @Test
   void a_failing_run_is_reported_with_its_seed() {
     assertThatIllegalStateException()
-        .isThrownBy(
-            () ->
-                Sweep.runWhile(
-                    SeedRange.count(10),
-                    seed -> {
-                      if (seed == 7) {
-                        throw new StackOverflowError("too deep");
-                      }
-                      return seed;
-                    },
-                    seed -> true))
+        .isThrownBy(() ->
+            Sweep.runWhile(
+                SeedRange.count(10),
+                seed -> {
+                  if (seed == 7) {
+                    throw new StackOverflowError("too deep");
+                  }
+                  return seed;
+                },
+                seed -> true))
         .withMessageContaining("seed 7")
         .withMessageContaining("too deep");
   }

@@ -53,11 +53,10 @@ class PartitionShapeTest {
   @Test
   void in_a_ring_of_five_the_links_of_each_node_to_two_neighbours_work_in_both_directions() {
     Map<String, Set<String>> heard = heard(cuts(PartitionShape.MAJORITIES_RING, 5), 5);
-    heard.forEach(
-        (node, nodes) -> {
-          assertThat(nodes).hasSize(3).contains(node);
-          nodes.forEach(other -> assertThat(heard.get(other)).contains(node));
-        });
+    heard.forEach((node, nodes) -> {
+      assertThat(nodes).hasSize(3).contains(node);
+      nodes.forEach(other -> assertThat(heard.get(other)).contains(node));
+    });
   }
 
   @ParameterizedTest

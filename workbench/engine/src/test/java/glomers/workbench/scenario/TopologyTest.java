@@ -23,11 +23,10 @@ class TopologyTest {
     String name = topology == Topology.TREE ? "tree2" : topology.name().toLowerCase(Locale.ROOT);
     Map<Integer, Map<String, List<String>>> expected = expected(name);
     assertThat(expected).hasSize(12);
-    expected.forEach(
-        (size, neighbours) ->
-            assertThat(topology.neighbours(nodes(size)))
-                .as("%s of %d", topology, size)
-                .isEqualTo(neighbours));
+    expected.forEach((size, neighbours) ->
+        assertThat(topology.neighbours(nodes(size)))
+            .as("%s of %d", topology, size)
+            .isEqualTo(neighbours));
   }
 
   private static List<String> nodes(int count) {
@@ -48,12 +47,11 @@ class TopologyTest {
 
   private static Map<String, List<String>> neighbours(JsonNode nodes) {
     Map<String, List<String>> neighbours = new HashMap<>();
-    nodes.forEachEntry(
-        (node, names) -> {
-          List<String> list = new ArrayList<>();
-          names.forEach(neighbour -> list.add(neighbour.asString()));
-          neighbours.put(node, list);
-        });
+    nodes.forEachEntry((node, names) -> {
+      List<String> list = new ArrayList<>();
+      names.forEach(neighbour -> list.add(neighbour.asString()));
+      neighbours.put(node, list);
+    });
     return neighbours;
   }
 }

@@ -105,9 +105,8 @@ final class Attempts {
 
   private Fact again(int more, Map<String, Integer> stopped, String byThen) {
     List<String> parts = new ArrayList<>();
-    stopped.forEach(
-        (name, times) ->
-            parts.add(name + " stopped " + (times == more ? "them all" : times + " of them")));
+    stopped.forEach((name, times) ->
+        parts.add(name + " stopped " + (times == more ? "them all" : times + " of them")));
     int rest = more - stopped.values().stream().mapToInt(Integer::intValue).sum();
     if (rest > 0) {
       String deadline = byThen.isEmpty() ? " by the end" : byThen;

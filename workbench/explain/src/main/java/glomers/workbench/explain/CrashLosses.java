@@ -44,36 +44,34 @@ final class CrashLosses {
     Map<InjectedFault, List<String>> byCrash = new LinkedHashMap<>();
     nodes.stream()
         .sorted(Comparator.comparingLong(node -> dissemination.takenBy(node).orElseThrow().begin()))
-        .forEach(
-            node ->
-                byCrash
-                    .computeIfAbsent(
-                        dissemination.takenBy(node).orElseThrow(), crash -> new ArrayList<>())
-                    .add(node));
+        .forEach(node ->
+            byCrash
+                .computeIfAbsent(
+                    dissemination.takenBy(node).orElseThrow(), crash -> new ArrayList<>())
+                .add(node));
     List<Fact> facts = new ArrayList<>();
-    byCrash.forEach(
-        (crash, crashed) -> {
-          lastTo(crashed)
-              .filter(last -> arrivedAtCrash(last, crash))
-              .map(Fact::sent)
-              .forEach(facts::add);
-          passedOn(crash, crashed, allNodes).ifPresent(facts::add);
-          facts.add(Fact.of(describeCrash(crash, crashed)));
-          shownBeforeCrash(crash, crashed).ifPresent(facts::add);
-          crashed.stream().flatMap(node -> unsynced(crash, node).stream()).forEach(facts::add);
-          List<String> others = allNodes.stream().filter(node -> !crashed.contains(node)).toList();
-          List<String> holders =
-              others.stream().filter(node -> dissemination.holds(node, crash.begin())).toList();
-          // A node that crashed earlier may still have the value on disk, so past holders count.
-          boolean noOtherHadIt =
-              others.stream().allMatch(node -> dissemination.hadAt(node) > crash.begin());
-          if (!mayArriveUnseen && !holders.isEmpty()) {
-            facts.add(Fact.of(names(holders) + " had the value at the time of the crash."));
-          } else if (!mayArriveUnseen && noOtherHadIt && !others.isEmpty()) {
-            facts.add(Fact.of("No other node had the value at the time of the crash."));
-          }
-          facts.addAll(sentAgain(crash, crashed, mayArriveUnseen || noOtherHadIt));
-        });
+    byCrash.forEach((crash, crashed) -> {
+      lastTo(crashed)
+          .filter(last -> arrivedAtCrash(last, crash))
+          .map(Fact::sent)
+          .forEach(facts::add);
+      passedOn(crash, crashed, allNodes).ifPresent(facts::add);
+      facts.add(Fact.of(describeCrash(crash, crashed)));
+      shownBeforeCrash(crash, crashed).ifPresent(facts::add);
+      crashed.stream().flatMap(node -> unsynced(crash, node).stream()).forEach(facts::add);
+      List<String> others = allNodes.stream().filter(node -> !crashed.contains(node)).toList();
+      List<String> holders =
+          others.stream().filter(node -> dissemination.holds(node, crash.begin())).toList();
+      // A node that crashed earlier may still have the value on disk, so past holders count.
+      boolean noOtherHadIt =
+          others.stream().allMatch(node -> dissemination.hadAt(node) > crash.begin());
+      if (!mayArriveUnseen && !holders.isEmpty()) {
+        facts.add(Fact.of(names(holders) + " had the value at the time of the crash."));
+      } else if (!mayArriveUnseen && noOtherHadIt && !others.isEmpty()) {
+        facts.add(Fact.of("No other node had the value at the time of the crash."));
+      }
+      facts.addAll(sentAgain(crash, crashed, mayArriveUnseen || noOtherHadIt));
+    });
     return facts;
   }
 
@@ -104,11 +102,10 @@ final class CrashLosses {
         .filter(read -> nodes.contains(read.node()) && read.begin().time() <= crash.begin())
         .filter(read -> read.shows(question.value()))
         .findFirst()
-        .map(
-            read ->
-                Fact.of(
-                    "%s had shown it in the read at %s. Once a client has seen a value, the nodes must keep it, even if they never acknowledged it."
-                        .formatted(read.node(), read.began())));
+        .map(read ->
+            Fact.of(
+                "%s had shown it in the read at %s. Once a client has seen a value, the nodes must keep it, even if they never acknowledged it."
+                    .formatted(read.node(), read.began())));
   }
 
   private static Optional<Fact> unsynced(InjectedFault crash, String node) {
@@ -173,10 +170,9 @@ final class CrashLosses {
         : crashes
             .afterSending(node, time)
             .filter(crash -> crash.begin() < question.before())
-            .map(
-                crash ->
-                    Fact.of(
-                        "%s crashed at %s (%s)."
-                            .formatted(node, seconds(crash.begin()), crash.name())));
+            .map(crash ->
+                Fact.of(
+                    "%s crashed at %s (%s)."
+                        .formatted(node, seconds(crash.begin()), crash.name())));
   }
 }

@@ -125,11 +125,10 @@ final class Diagnosis {
           .flatMap(node -> dissemination.pathTo(node).stream())
           .filter(hop -> hop.sent() > question.before())
           .min(Comparator.comparingLong(Transmission::id))
-          .ifPresent(
-              first ->
-                  say(
-                      "%s did not send it to %s until %s, after the final reads had begun."
-                          .formatted(first.src(), first.dest(), seconds(first.sent()))));
+          .ifPresent(first ->
+              say(
+                  "%s did not send it to %s until %s, after the final reads had begun."
+                      .formatted(first.src(), first.dest(), seconds(first.sent()))));
     }
     return facts;
   }
@@ -154,11 +153,10 @@ final class Diagnosis {
         .filter(hop -> dissemination.had(hop.dest()))
         .flatMap(hop -> dissemination.stoppedBefore(hop).stream())
         .limit(LINKS_REPORTED)
-        .forEach(
-            stopped -> {
-              List<Fact> all = stopped.facts("");
-              facts.addAll(stopped.last().dest().equals(node) ? all : all.subList(0, 1));
-            });
+        .forEach(stopped -> {
+          List<Fact> all = stopped.facts("");
+          facts.addAll(stopped.last().dest().equals(node) ? all : all.subList(0, 1));
+        });
   }
 
   /** Reports a node that got the value, but whose read did not contain it. */

@@ -196,12 +196,11 @@ final class Dissemination {
    */
   List<Attempts> attemptsBesides(Set<String> nodes) {
     List<Attempts> others = new ArrayList<>();
-    attempts.forEach(
-        (node, bySender) -> {
-          if (!nodes.contains(node)) {
-            others.addAll(bySender.values());
-          }
-        });
+    attempts.forEach((node, bySender) -> {
+      if (!nodes.contains(node)) {
+        others.addAll(bySender.values());
+      }
+    });
     others.sort(Comparator.comparingLong(some -> some.first().get(0).id()));
     return others;
   }

@@ -147,13 +147,11 @@ public final class Explainer {
     List<Fact> why = new ArrayList<>();
     calls
         .lastWithout(question.value())
-        .ifPresent(
-            read -> {
-              seen.add(
-                  "%s still did not show it in the read at %s."
-                      .formatted(read.node(), read.began()));
-              why.addAll(diagnosis.whyStale(read.node()));
-            });
+        .ifPresent(read -> {
+          seen.add(
+              "%s still did not show it in the read at %s.".formatted(read.node(), read.began()));
+          why.addAll(diagnosis.whyStale(read.node()));
+        });
     return new Explanation(question.value(), "stale", seen, sentences(why));
   }
 

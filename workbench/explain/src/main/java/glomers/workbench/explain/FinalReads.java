@@ -26,12 +26,11 @@ public final class FinalReads {
     calls.all().stream()
         .skip(outcome.schedule().invocations().size())
         .filter(call -> !call.begin().isBroadcast()) // an exploration records no schedule
-        .forEach(
-            read ->
-                found.merge(
-                    read.node(),
-                    read,
-                    (before, next) -> before.worked() && !next.worked() ? before : next));
+        .forEach(read ->
+            found.merge(
+                read.node(),
+                read,
+                (before, next) -> before.worked() && !next.worked() ? before : next));
     for (String node : outcome.scenario().nodeIds()) {
       if (found.containsKey(node)) {
         last.put(node, found.get(node));

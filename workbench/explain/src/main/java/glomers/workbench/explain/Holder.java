@@ -93,11 +93,10 @@ final class Holder {
     lacking.stream()
         .filter(read -> read.begin().index() > with.begin().index())
         .reduce((before, last) -> last)
-        .ifPresent(
-            read ->
-                addFact(
-                    "%s showed it in the read at %s. The read at %s did not show it, but the two reads overlapped, so %s may have handled them in reverse order."
-                        .formatted(node, with.began(), read.began(), node)));
+        .ifPresent(read ->
+            addFact(
+                "%s showed it in the read at %s. The read at %s did not show it, but the two reads overlapped, so %s may have handled them in reverse order."
+                    .formatted(node, with.began(), read.began(), node)));
   }
 
   private void reportNeverShown() {

@@ -29,10 +29,8 @@ final class Seen {
     seen.add(
         calls
             .lastWith(value)
-            .map(
-                read ->
-                    "It was last seen in a read from %s at %s."
-                        .formatted(read.node(), read.began()))
+            .map(read ->
+                "It was last seen in a read from %s at %s.".formatted(read.node(), read.began()))
             .orElse("No read ever showed it."));
     lastWithout(value, calls).ifPresent(seen::add);
     calls
@@ -90,21 +88,17 @@ final class Seen {
   private static List<String> failures(FinalReads end) {
     Map<String, List<String>> nodes = new LinkedHashMap<>();
     end.failed()
-        .forEach(
-            node ->
-                nodes
-                    .computeIfAbsent(end.failure(List.of(node)), same -> new ArrayList<>())
-                    .add(node));
+        .forEach(node ->
+            nodes.computeIfAbsent(end.failure(List.of(node)), same -> new ArrayList<>()).add(node));
     return nodes.values().stream().map(same -> names(same) + " " + end.failure(same)).toList();
   }
 
   private static Optional<String> lastWithout(long value, Calls calls) {
     return calls
         .lastWithout(value)
-        .map(
-            read ->
-                "The last successful read, from %s at %s, did not show it."
-                    .formatted(read.node(), read.began()));
+        .map(read ->
+            "The last successful read, from %s at %s, did not show it."
+                .formatted(read.node(), read.began()));
   }
 
   /** A read without it that shows what nobody had broadcast, or a value more than once. */

@@ -88,10 +88,9 @@ final class SharedMsgId {
             .map(Fact::of)
         : both.stream()
             .findFirst()
-            .map(
-                other ->
-                    Fact.of(
-                        "%s's messages to %s and %s had the same msg_id, %s, and %3$s replied."
-                            .formatted(lost.src(), lost.dest(), other, id)));
+            .map(other ->
+                Fact.of(
+                    "%s's messages to %s and %s had the same msg_id, %s, and %3$s replied."
+                        .formatted(lost.src(), lost.dest(), other, id)));
   }
 }

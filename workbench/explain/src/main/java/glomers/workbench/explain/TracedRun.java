@@ -109,15 +109,13 @@ public record TracedRun(
   /** Returns the broadcasts that began at the instant of their node's crash, but came too late. */
   public List<ClientCall> broadcastsBehindCrashes() {
     return calls.all().stream()
-        .filter(
-            call ->
-                call.begin().isBroadcast()
-                    && !call.worked()
-                    && !possession.handling.arrivedAtOnce(call))
-        .filter(
-            call ->
-                crashes.of(call.node()).stream()
-                    .anyMatch(crash -> crash.begin() == call.begin().time()))
+        .filter(call ->
+            call.begin().isBroadcast()
+                && !call.worked()
+                && !possession.handling.arrivedAtOnce(call))
+        .filter(call ->
+            crashes.of(call.node()).stream()
+                .anyMatch(crash -> crash.begin() == call.begin().time()))
         .toList();
   }
 

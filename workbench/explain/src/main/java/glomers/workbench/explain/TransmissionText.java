@@ -165,9 +165,8 @@ public final class TransmissionText {
 
   private String slowed(Transmission message) {
     return faults.values().stream()
-        .filter(
-            slow ->
-                slow.fault().kind().target() == FaultKind.Target.ALL && isIn(slow, message.sent()))
+        .filter(slow ->
+            slow.fault().kind().target() == FaultKind.Target.ALL && isIn(slow, message.sent()))
         .map(slow -> ", delayed by a slow network (" + slow.name() + ", " + times(slow) + ")")
         .findFirst()
         .orElse("");

@@ -126,13 +126,12 @@ public record ValueSpread(
     return MissingValues.of(outcome).stream()
         .findFirst()
         .or(() -> mostStale(outcome))
-        .or(
-            () ->
-                outcome.history().stream()
-                    .filter(operation -> operation.type() == Type.INVOKE)
-                    .filter(operation -> operation.byClient() && operation.isBroadcast())
-                    .map(Operation::broadcastValue)
-                    .findFirst());
+        .or(() ->
+            outcome.history().stream()
+                .filter(operation -> operation.type() == Type.INVOKE)
+                .filter(operation -> operation.byClient() && operation.isBroadcast())
+                .map(Operation::broadcastValue)
+                .findFirst());
   }
 
   private static Optional<Long> mostStale(Outcome outcome) {

@@ -70,10 +70,9 @@ public final class Game {
   }
 
   private void readIfOverLimit() {
-    table.readIfOverLimit(
-        halted ->
-            new Judge(rules, table.clients.values(), List.of(), table.clients::read, crashes, "")
-                .decideEarly(halted));
+    table.readIfOverLimit(halted ->
+        new Judge(rules, table.clients.values(), List.of(), table.clients::read, crashes, "")
+            .decideEarly(halted));
   }
 
   /** Returns how the game has ended; empty if it goes on. */

@@ -68,10 +68,9 @@ final class Links {
       String content = content(packet);
       packet
           .msgId()
-          .ifPresent(
-              id ->
-                  requests.put(
-                      List.of(packet.src(), id), new Request(content, Clients.valuesIn(packet))));
+          .ifPresent(id ->
+              requests.put(
+                  List.of(packet.src(), id), new Request(content, Clients.valuesIn(packet))));
       String what = (packet.isReply() ? "replies " : "sends ") + content;
       if (isCut) {
         timeline.add(

@@ -183,11 +183,10 @@ public final class HappensBefore {
       if (stageOrigin.stages.isEmpty()) {
         // Use handle(), whose result completes normally. The result of whenComplete() would inherit
         // an RPC's failure, which the node's runtime would then log as unhandled.
-        stage.handle(
-            (value, error) -> {
-              stageOrigin.clock.join(release());
-              return null;
-            });
+        stage.handle((value, error) -> {
+          stageOrigin.clock.join(release());
+          return null;
+        });
       }
     }
     if (name.equals("newUpdater") && result != null) {

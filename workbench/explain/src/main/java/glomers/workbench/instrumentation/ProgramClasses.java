@@ -89,10 +89,9 @@ final class ProgramClasses {
    */
   Optional<String> observedOwner(Handle called) {
     return externalOwner(called.getOwner(), called.getName() + called.getDesc())
-        .filter(
-            owner ->
-                OBSERVED_CLASSES.matcher(owner).matches()
-                    || OBSERVED_METHODS.matcher(owner + "." + called.getName()).matches());
+        .filter(owner ->
+            OBSERVED_CLASSES.matcher(owner).matches()
+                || OBSERVED_METHODS.matcher(owner + "." + called.getName()).matches());
   }
 
   /**

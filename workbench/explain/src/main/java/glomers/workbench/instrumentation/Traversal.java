@@ -57,12 +57,11 @@ public enum Traversal {
       return List.of(); // the call itself will fail in the same way
     }
     // Only encoding reads a nested array's elements.
-    parts.removeIf(
-        part ->
-            part == null
-                || part instanceof Long
-                || part instanceof String
-                || (this != ENCODING && part.getClass().isArray()));
+    parts.removeIf(part ->
+        part == null
+            || part instanceof Long
+            || part instanceof String
+            || (this != ENCODING && part.getClass().isArray()));
     return parts;
   }
 

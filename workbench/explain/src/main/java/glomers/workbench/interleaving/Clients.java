@@ -166,13 +166,12 @@ final class Clients implements SmallCluster.Surroundings {
   /** The values that each node has acknowledged to clients. */
   Map<String, Set<Long>> acknowledged() {
     Map<String, Set<Long>> values = new HashMap<>();
-    replies.forEach(
-        (id, reply) -> {
-          if (reply.body() instanceof Body.BroadcastOk
-              && requests.get(id).body() instanceof Body.Broadcast broadcast) {
-            values.computeIfAbsent(reply.src(), any -> new TreeSet<>()).add(broadcast.message());
-          }
-        });
+    replies.forEach((id, reply) -> {
+      if (reply.body() instanceof Body.BroadcastOk
+          && requests.get(id).body() instanceof Body.Broadcast broadcast) {
+        values.computeIfAbsent(reply.src(), any -> new TreeSet<>()).add(broadcast.message());
+      }
+    });
     return values;
   }
 
@@ -227,11 +226,10 @@ final class Clients implements SmallCluster.Surroundings {
   @Override
   public Runnable wrapDeferred(Runnable code) {
     VectorClock before = scheduler.happensBefore().release();
-    return chains.link(
-        () -> {
-          scheduler.happensBefore().acquire(before);
-          code.run();
-        });
+    return chains.link(() -> {
+      scheduler.happensBefore().acquire(before);
+      code.run();
+    });
   }
 
   @Override

@@ -67,21 +67,18 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
   static final List<ConcurrentCalls> ALL =
       List.of(
           singleNode(ConcurrentCalls::twoBroadcasts),
-          singleNode(
-              clients ->
-                  List.of(
-                      broadcast(clients, "c1", DISTANT_VALUE),
-                      broadcast(clients, "c2", FIRST_VALUE))),
+          singleNode(clients ->
+              List.of(
+                  broadcast(clients, "c1", DISTANT_VALUE), broadcast(clients, "c2", FIRST_VALUE))),
           singleNode(ConcurrentCalls::broadcastAndRead),
           singleNode(settled(clients -> List.of(read(clients, "c1"), read(clients, "c2")))),
           singleNode(settled(ConcurrentCalls::twoBroadcasts)),
           singleNode(settled(ConcurrentCalls::broadcastAndRead)),
-          singleNode(
-              clients ->
-                  List.of(
-                      broadcast(clients, "c1", FIRST_VALUE),
-                      broadcast(clients, "c2", SECOND_VALUE),
-                      broadcast(clients, "c3", THIRD_VALUE))),
+          singleNode(clients ->
+              List.of(
+                  broadcast(clients, "c1", FIRST_VALUE),
+                  broadcast(clients, "c2", SECOND_VALUE),
+                  broadcast(clients, "c3", THIRD_VALUE))),
           TWO_TIMERS,
           peers(3, ConcurrentCalls::twoBroadcasts),
           peers(2, settled(clients -> withMessage(clients, broadcast(clients, "c2", FIRST_VALUE)))),
@@ -92,9 +89,8 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
           peers(3, settled(ConcurrentCalls::twoReplies)),
           timers(settled(clients -> withTimer(clients, 0, broadcast(clients, "c2", SECOND_VALUE)))),
           timers(
-              settled(
-                  clients ->
-                      withTimer(clients, REPLIED_MILLIS, broadcast(clients, "c2", SECOND_VALUE)))),
+              settled(clients ->
+                  withTimer(clients, REPLIED_MILLIS, broadcast(clients, "c2", SECOND_VALUE)))),
           timers(settled(clients -> withTimer(clients, 0, read(clients, "c2")))),
           timers(settled(ConcurrentCalls::replyAndTimer)),
           timers(settled(ConcurrentCalls::broadcastAndConsequences)));
@@ -111,9 +107,8 @@ record ConcurrentCalls(Sharing sharing, int nodes, Function<Clients, List<Call>>
           timers(settled(clients -> withMessage(clients, broadcast(clients, "c2", SECOND_VALUE)))),
           timers(settled(clients -> withTimer(clients, 0, broadcast(clients, "c2", SECOND_VALUE)))),
           timers(
-              settled(
-                  clients ->
-                      withTimer(clients, REPLIED_MILLIS, broadcast(clients, "c2", SECOND_VALUE)))));
+              settled(clients ->
+                  withTimer(clients, REPLIED_MILLIS, broadcast(clients, "c2", SECOND_VALUE)))));
 
   /**
    * The sets whose replies are checked against the disk. The node has no peers, so nothing else can

@@ -44,12 +44,11 @@ final class CrashJudge {
     Set<InterleavingFailure> failures = new LinkedHashSet<>();
     clients
         .syncedAtReply()
-        .forEach(
-            (reply, records) -> {
-              for (long value : promisedBy(reply, clients)) {
-                findLoss(value, reply, restart.apply(records)).ifPresent(failures::add);
-              }
-            });
+        .forEach((reply, records) -> {
+          for (long value : promisedBy(reply, clients)) {
+            findLoss(value, reply, restart.apply(records)).ifPresent(failures::add);
+          }
+        });
     return failures;
   }
 

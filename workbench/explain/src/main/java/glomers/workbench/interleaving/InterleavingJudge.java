@@ -82,13 +82,12 @@ final class InterleavingJudge {
     clients.requests().entrySet().stream()
         .filter(request -> !clients.replies().containsKey(request.getKey()))
         .map(request -> request.getValue())
-        .forEach(
-            request -> {
-              String description = Clients.describe(request.body());
-              add(
-                  FindingKind.NO_ANSWER,
-                  request.dest() + " does not reply to the request `" + description + "`");
-            });
+        .forEach(request -> {
+          String description = Clients.describe(request.body());
+          add(
+              FindingKind.NO_ANSWER,
+              request.dest() + " does not reply to the request `" + description + "`");
+        });
   }
 
   private void judge(Message request, Message reply, Set<Long> sent) {

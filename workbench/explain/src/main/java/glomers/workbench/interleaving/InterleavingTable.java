@@ -92,11 +92,10 @@ record InterleavingTable(
   /** If the failure is an {@link OverlappingAccess}, returns the lines of its two accesses. */
   private List<TableLine> overlapLines() {
     return overlap().stream()
-        .flatMap(
-            overlap ->
-                Stream.of(
-                    lineOf(overlap.waitingThread(), overlap.waitingSite()),
-                    lineOf(overlap.runningThread(), overlap.runningSite())))
+        .flatMap(overlap ->
+            Stream.of(
+                lineOf(overlap.waitingThread(), overlap.waitingSite()),
+                lineOf(overlap.runningThread(), overlap.runningSite())))
         .toList();
   }
 
@@ -154,10 +153,9 @@ record InterleavingTable(
     return run.lines().stream()
         .filter(line -> !line.publishingField.isEmpty())
         .findFirst()
-        .map(
-            line ->
-                ". `%s` isn't volatile, so a thread may see the new object before its fields are set"
-                    .formatted(line.publishingField))
+        .map(line ->
+            ". `%s` isn't volatile, so a thread may see the new object before its fields are set"
+                .formatted(line.publishingField))
         .orElse("");
   }
 }

@@ -164,15 +164,14 @@ final class Scheduler {
     turns.throwIfStopped(); // an aborted call skips its unlocking
     thread.held.values().stream()
         .min(Comparator.comparingInt(lock -> lock.site))
-        .ifPresent(
-            lock -> {
-              failures.add(
-                  new InterleavingFailure(
-                      FindingKind.HANDLER_TIMEOUT,
-                      "a thread finishes handling %s without releasing the lock taken at %s, so the next thread that needs the lock will wait forever"
-                          .formatted(thread.name(), site(lock.site).location()),
-                      site(lock.site).location()));
-              turns.stop();
-            });
+        .ifPresent(lock -> {
+          failures.add(
+              new InterleavingFailure(
+                  FindingKind.HANDLER_TIMEOUT,
+                  "a thread finishes handling %s without releasing the lock taken at %s, so the next thread that needs the lock will wait forever"
+                      .formatted(thread.name(), site(lock.site).location()),
+                  site(lock.site).location()));
+          turns.stop();
+        });
   }
 }

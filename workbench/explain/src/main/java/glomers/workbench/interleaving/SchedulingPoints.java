@@ -193,16 +193,15 @@ final class SchedulingPoints {
               && access.conflictsWith(otherAccess)
               && !isLocked) {
             overlap =
-                overlap.or(
-                    () ->
-                        Optional.of(
-                            new OverlappingAccess(
-                                ThreadSafety.typeName(access.state()),
-                                lines.size(),
-                                other.number(),
-                                other.pending.site(),
-                                current.number(),
-                                point.site())));
+                overlap.or(() ->
+                    Optional.of(
+                        new OverlappingAccess(
+                            ThreadSafety.typeName(access.state()),
+                            lines.size(),
+                            other.number(),
+                            other.pending.site(),
+                            current.number(),
+                            point.site())));
           }
         }
       }

@@ -211,13 +211,12 @@ final class SharedAccesses {
   private void reach(ControlledThread current, LibraryCall call, int site) {
     List<PendingAccess> accesses =
         call.operands().stream()
-            .filter(
-                operand ->
-                    operand.use() != Use.UNKNOWN
-                        || !ThreadSafety.of(operand.state()).needsLock()
-                        // Views of a part of an array are not tracked, so making one counts as the
-                        // read.
-                        || (call.effects().returnsView() && operand.state().getClass().isArray()))
+            .filter(operand ->
+                operand.use() != Use.UNKNOWN
+                    || !ThreadSafety.of(operand.state()).needsLock()
+                    // Views of a part of an array are not tracked, so making one counts as the
+                    // read.
+                    || (call.effects().returnsView() && operand.state().getClass().isArray()))
             .flatMap(operand -> accessesTo(operand, call))
             .toList();
     if (!accesses.isEmpty() || call.effects().isConstructor()) {

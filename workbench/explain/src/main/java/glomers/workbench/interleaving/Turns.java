@@ -135,12 +135,11 @@ final class Turns {
       throw abort(); // the JVM would block each thread that uses the class, without a trace
     }
     current.lastSwitch = ++switches;
-    happensBefore.pauseFor(
-        () -> {
-          giveTurn(to);
-          current.awaitTurn(this);
-          throwIfStopped();
-        });
+    happensBefore.pauseFor(() -> {
+      giveTurn(to);
+      current.awaitTurn(this);
+      throwIfStopped();
+    });
   }
 
   /** Switches to another thread, if any is runnable. */

@@ -90,9 +90,8 @@ public final class MaelstromStore {
     return Optional.of(Stderr.end(nodeLog(crash.node())))
         .filter(stderr -> !stderr.lines().isEmpty())
         .map(stderr -> (text + LastWords.of(stderr)).stripTrailing())
-        .map(
-            description ->
-                new Finding(FindingKind.NODE_DIED, Optional.of(crash.node()), description));
+        .map(description ->
+            new Finding(FindingKind.NODE_DIED, Optional.of(crash.node()), description));
   }
 
   private Path nodeLog(String node) {
@@ -153,11 +152,8 @@ public final class MaelstromStore {
   public String lastErrors(Predicate<String> isSilent) {
     Optional<String> crashed = crashFinding.flatMap(Finding::node);
     List<String> nodes = new ArrayList<>(nodesWithLogs);
-    nodes.removeIf(
-        node ->
-            !isSilent.test(node)
-                || unread().contains(node)
-                || !Stderr.end(nodeLog(node)).hasError());
+    nodes.removeIf(node ->
+        !isSilent.test(node) || unread().contains(node) || !Stderr.end(nodeLog(node)).hasError());
     if (nodes.isEmpty()) {
       return "";
     }

@@ -147,12 +147,11 @@ public final class RunData {
     scenario
         .topology()
         .neighbours(nodes)
-        .forEach(
-            (node, others) ->
-                others.stream()
-                    .filter(other -> nodes.indexOf(node) < nodes.indexOf(other))
-                    .forEach(
-                        other -> links.add(new int[] {nodes.indexOf(node), nodes.indexOf(other)})));
+        .forEach((node, others) ->
+            others.stream()
+                .filter(other -> nodes.indexOf(node) < nodes.indexOf(other))
+                .forEach(
+                    other -> links.add(new int[] {nodes.indexOf(node), nodes.indexOf(other)})));
     return links;
   }
 

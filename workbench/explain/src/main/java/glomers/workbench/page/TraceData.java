@@ -39,11 +39,8 @@ public final class TraceData {
     Map<String, List<Integer>> executedLines = new LinkedHashMap<>();
     event
         .lines()
-        .forEach(
-            line ->
-                executedLines
-                    .computeIfAbsent(line.file(), any -> new ArrayList<>())
-                    .add(line.line()));
+        .forEach(line ->
+            executedLines.computeIfAbsent(line.file(), any -> new ArrayList<>()).add(line.line()));
     List<List<Object>> rows = event.rows().stream().map(TraceData::row).toList();
     return List.of(event.node(), event.seconds(), event.title(), isShown, rows, executedLines);
   }

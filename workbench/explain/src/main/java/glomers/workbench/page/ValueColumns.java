@@ -109,13 +109,12 @@ public final class ValueColumns {
       map.put(
           "tooLate",
           run.get().broadcastsBehindCrashes().stream()
-              .map(
-                  call ->
-                      new long[] {
-                        nodes.indexOf(call.node()),
-                        call.begin().broadcastValue(),
-                        RunData.micros(call.begin().time())
-                      })
+              .map(call ->
+                  new long[] {
+                    nodes.indexOf(call.node()),
+                    call.begin().broadcastValue(),
+                    RunData.micros(call.begin().time())
+                  })
               .toList());
       if (!held.isEmpty()) {
         map.put("held", held);

@@ -49,11 +49,10 @@ public final class EdnPrinter {
   private static Object typed(Object value) {
     if (value instanceof Map<?, ?> map) {
       Map<Object, Object> typed = new LinkedHashMap<>();
-      map.forEach(
-          (key, entry) -> {
-            boolean isKeyword = ENUMERATIONS.contains(key) && entry instanceof String;
-            typed.put(name(key), isKeyword ? name(entry) : typed(entry));
-          });
+      map.forEach((key, entry) -> {
+        boolean isKeyword = ENUMERATIONS.contains(key) && entry instanceof String;
+        typed.put(name(key), isKeyword ? name(entry) : typed(entry));
+      });
       return typed;
     }
     if (value instanceof Collection<?> list) {

@@ -119,10 +119,9 @@ public final class FailureNarrative {
     lines.add(Line.of(title));
     scenario.faults().stream()
         .filter(kind -> !shrunk.faults().contains(kind))
-        .map(
-            kind ->
-                "The workbench replaced one of the test's faults with a simpler one (%s) that causes the same failure."
-                    .formatted(kind))
+        .map(kind ->
+            "The workbench replaced one of the test's faults with a simpler one (%s) that causes the same failure."
+                .formatted(kind))
         .forEach(this::sentence);
   }
 

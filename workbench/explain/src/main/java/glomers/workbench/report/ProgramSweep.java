@@ -90,9 +90,8 @@ public final class ProgramSweep {
 
   /** Says how many runs were valid and met the targets; empty if there are no targets. */
   public Optional<String> targetsMet() {
-    return targets.map(
-        any ->
-            hasTargets(TargetsResult.Status.NOT_JUDGED) ? "not judged" : Long.toString(targetsMet));
+    return targets.map(any ->
+        hasTargets(TargetsResult.Status.NOT_JUDGED) ? "not judged" : Long.toString(targetsMet));
   }
 
   private boolean hasTargets(TargetsResult.Status status) {

@@ -223,15 +223,14 @@ public final class SpaceTimeDiagram {
     long first = spread.calls().stream().mapToLong(call -> call.begin().time()).min().orElse(0);
     long last = messages.stream().mapToLong(Transmission::sent).max().orElse(first);
     return spread.faults().stream()
-        .filter(
-            fault ->
-                fault.begin() <= last && fault.end().orElse(Long.MAX_VALUE) >= first
-                    || fault.fault().paused().stream()
-                        .flatMap(node -> held(node).stream())
-                        .anyMatch(held -> held.from() == fault.end().orElse(-1))
-                    || replies.stream()
-                        .anyMatch(reply -> reply.lostBy().equals(Optional.of(fault.name())))
-                    || fault.fault().crashed().stream().anyMatch(node -> tookFrom(node, fault)))
+        .filter(fault ->
+            fault.begin() <= last && fault.end().orElse(Long.MAX_VALUE) >= first
+                || fault.fault().paused().stream()
+                    .flatMap(node -> held(node).stream())
+                    .anyMatch(held -> held.from() == fault.end().orElse(-1))
+                || replies.stream()
+                    .anyMatch(reply -> reply.lostBy().equals(Optional.of(fault.name())))
+                || fault.fault().crashed().stream().anyMatch(node -> tookFrom(node, fault)))
         .sorted(Comparator.comparingLong(InjectedFault::begin))
         .toList();
   }

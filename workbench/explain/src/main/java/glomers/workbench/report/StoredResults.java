@@ -49,18 +49,17 @@ public record StoredResults(
       return Stream.of(Verdict.values())
           .filter(verdict -> verdict.toJson().toString().equals(results.path("valid?").asString()))
           .findFirst()
-          .map(
-              verdict ->
-                  new StoredResults(
-                      verdict,
-                      findings(results),
-                      results
-                          .path("explanations")
-                          .valueStream()
-                          .map(StoredResults::explanation)
-                          .toList(),
-                      results.optional(Results.MISSING_COUNT).map(JsonNode::asInt),
-                      unmetTargets(results.path("targets"))));
+          .map(verdict ->
+              new StoredResults(
+                  verdict,
+                  findings(results),
+                  results
+                      .path("explanations")
+                      .valueStream()
+                      .map(StoredResults::explanation)
+                      .toList(),
+                  results.optional(Results.MISSING_COUNT).map(JsonNode::asInt),
+                  unmetTargets(results.path("targets"))));
     } catch (IOException | JacksonException e) {
       return Optional.empty(); // the history can be judged without them
     }
@@ -109,12 +108,11 @@ public record StoredResults(
     return Stream.of(FindingKind.values())
         .filter(kind -> kind.toString().equals(id))
         .findFirst()
-        .map(
-            kind ->
-                new Finding(
-                    kind,
-                    stored.optional("node").map(StoredResults::text),
-                    text(stored.path("message"))));
+        .map(kind ->
+            new Finding(
+                kind,
+                stored.optional("node").map(StoredResults::text),
+                text(stored.path("message"))));
   }
 
   private static Explanation explanation(JsonNode stored) {

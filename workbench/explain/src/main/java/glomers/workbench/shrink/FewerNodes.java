@@ -80,10 +80,9 @@ final class FewerNodes implements Reduction {
     List<ScheduledOperation> operations =
         scenario.schedule().invocations().stream()
             .filter(operation -> names.containsKey(operation.node()))
-            .map(
-                operation ->
-                    new ScheduledOperation(
-                        operation.atNanos(), names.get(operation.node()), operation.broadcast()))
+            .map(operation ->
+                new ScheduledOperation(
+                    operation.atNanos(), names.get(operation.node()), operation.broadcast()))
             .toList();
     return ScenarioBuilder.of(scenario)
         .nodes(left)

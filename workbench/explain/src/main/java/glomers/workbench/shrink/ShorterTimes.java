@@ -116,17 +116,15 @@ final class ShorterTimes implements Reduction {
   private static Scenario at(Scenario scenario, NavigableMap<Long, Long> times) {
     List<ScheduledOperation> invocations =
         scenario.schedule().invocations().stream()
-            .map(
-                operation ->
-                    new ScheduledOperation(
-                        times.get(operation.atNanos()), operation.node(), operation.broadcast()))
+            .map(operation ->
+                new ScheduledOperation(
+                    times.get(operation.atNanos()), operation.node(), operation.broadcast()))
             .toList();
     List<ScheduledFault> faults =
         scenario.schedule().scheduledFaults().stream()
-            .map(
-                timed ->
-                    new ScheduledFault(
-                        times.get(timed.fromNanos()), times.get(timed.toNanos()), timed.fault()))
+            .map(timed ->
+                new ScheduledFault(
+                    times.get(timed.fromNanos()), times.get(timed.toNanos()), timed.fault()))
             .toList();
     return with(scenario, Schedule.of(invocations, faults));
   }

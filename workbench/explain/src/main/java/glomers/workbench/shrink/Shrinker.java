@@ -141,12 +141,11 @@ public final class Shrinker {
     }
     List<ScheduledOperation> raised =
         operations.stream()
-            .map(
-                old ->
-                    new ScheduledOperation(
-                        old.atNanos(),
-                        old.node(),
-                        old.broadcast().map(value -> value + LEAST_PLAIN_VALUE)))
+            .map(old ->
+                new ScheduledOperation(
+                    old.atNanos(),
+                    old.node(),
+                    old.broadcast().map(value -> value + LEAST_PLAIN_VALUE)))
             .toList();
     return ScenarioBuilder.of(scenario)
         .schedule(Schedule.of(raised, scenario.schedule().scheduledFaults()))

@@ -47,13 +47,11 @@ final class DecisiveLineFinder {
     return findException(
             false, effect -> true, "This line threw the run's first uncaught exception.")
         .or(this::findBlockingCall)
-        .or(
-            () ->
-                loss.flatMap(
-                    lost ->
-                        findDiskLoss(lost)
-                            .or(() -> findByReplay(lost))
-                            .or(() -> findCaughtException(lost))));
+        .or(() ->
+            loss.flatMap(lost ->
+                findDiskLoss(lost)
+                    .or(() -> findByReplay(lost))
+                    .or(() -> findCaughtException(lost))));
   }
 
   /**
@@ -80,11 +78,10 @@ final class DecisiveLineFinder {
 
   private Optional<DecisiveEffect> findException(
       boolean isCaught, Predicate<Effect> predicate, String sentence) {
-    return first(
-            effect ->
-                effect.action() instanceof Action.Throw thrown
-                    && thrown.isCaught() == isCaught
-                    && predicate.test(effect))
+    return first(effect ->
+            effect.action() instanceof Action.Throw thrown
+                && thrown.isCaught() == isCaught
+                && predicate.test(effect))
         .filter(effect -> effect.location().isKnown())
         .map(effect -> new DecisiveEffect(effect, Trace.Rule.EXCEPTION, sentence));
   }
@@ -136,11 +133,10 @@ final class DecisiveLineFinder {
     long value = lost.value();
     String record = ((Action.Append) append.action()).record();
     Optional<Effect> read =
-        first(
-            effect ->
-                effect.follows(append)
-                    && effect.event().id() > append.event().id()
-                    && effect.action() instanceof Action.ReadDisk);
+        first(effect ->
+            effect.follows(append)
+                && effect.event().id() > append.event().id()
+                && effect.action() instanceof Action.ReadDisk);
     if (read.isEmpty()) {
       return Optional.empty();
     }
@@ -157,9 +153,8 @@ final class DecisiveLineFinder {
     List<Effect> filling =
         effects.stream()
             .filter(effect -> effect.event().equals(read.get().event()))
-            .filter(
-                effect ->
-                    effect.action() instanceof Action.Change change && change.name().equals(field))
+            .filter(effect ->
+                effect.action() instanceof Action.Change change && change.name().equals(field))
             .toList();
     if (filling.stream().map(Effect::location).distinct().count() != 1) {
       return Optional.empty();
@@ -256,10 +251,9 @@ final class DecisiveLineFinder {
     Stream<String> origins =
         run.executions().stream()
             .map(execution -> execution.event)
-            .filter(
-                event ->
-                    Descriptions.isClient(event.peer())
-                        && event.packet().filter(lost::isIn).isPresent())
+            .filter(event ->
+                Descriptions.isClient(event.peer())
+                    && event.packet().filter(lost::isIn).isPresent())
             .map(Event::node);
     Stream<String> senders = effects.stream().filter(lost::isDeliveryAttempt).map(Effect::node);
     return Stream.concat(origins, senders);

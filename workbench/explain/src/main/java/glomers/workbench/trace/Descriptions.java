@@ -110,14 +110,13 @@ public final class Descriptions {
   Optional<String> of(Action.Condition condition) {
     return operands
         .computeIfAbsent(condition.point(), this::operand)
-        .map(
-            operand ->
-                isTrue(condition)
-                    + ": "
-                    + operand.text()
-                    + (operand.isComparison() || condition.point().isInstanceOf()
-                        ? condition.sides()
-                        : ""));
+        .map(operand ->
+            isTrue(condition)
+                + ": "
+                + operand.text()
+                + (operand.isComparison() || condition.point().isInstanceOf()
+                    ? condition.sides()
+                    : ""));
   }
 
   /** Whether the condition's source expression was true. Returns false if the source is unknown. */
@@ -130,11 +129,10 @@ public final class Descriptions {
     List<Integer> jumps = jump.method().jumps();
     List<Integer> lines = jumps.stream().map(id -> points.get(id).location().line()).toList();
     return sourceOf(jump.location())
-        .flatMap(
-            source ->
-                jumps.contains(jump.id())
-                    ? source.operand(lines, jumps.indexOf(jump.id()), jump.method().isLambda())
-                    : source.result(jump.tested(), jump.location().line()));
+        .flatMap(source ->
+            jumps.contains(jump.id())
+                ? source.operand(lines, jumps.indexOf(jump.id()), jump.method().isLambda())
+                : source.result(jump.tested(), jump.location().line()));
   }
 
   /** Returns the parsed source file of a location; empty unless exactly one file matches. */

@@ -17,9 +17,8 @@ public final class Flow {
 
   public static void parameter(Object value, int slot, int point) {
     Replay.current()
-        .ifPresent(
-            replay ->
-                replay.observer().onParameter(value, slot, replay.countProbe(point).method()));
+        .ifPresent(replay ->
+            replay.observer().onParameter(value, slot, replay.countProbe(point).method()));
   }
 
   public static void returns(int point) {
@@ -70,11 +69,10 @@ public final class Flow {
   private static boolean reportJump(
       int point, boolean wouldJump, int comparison, Object left, Object right) {
     return Replay.current()
-        .map(
-            replay ->
-                replay
-                    .observer()
-                    .shouldJump(replay.countProbe(point), wouldJump, comparison, left, right))
+        .map(replay ->
+            replay
+                .observer()
+                .shouldJump(replay.countProbe(point), wouldJump, comparison, left, right))
         .orElse(wouldJump);
   }
 }

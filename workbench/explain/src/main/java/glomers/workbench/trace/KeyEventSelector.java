@@ -130,10 +130,9 @@ final class KeyEventSelector {
   private void addReceipt(Execution execution, String titleSuffix) {
     add(execution, true, titleSuffix);
     execution.effects.stream()
-        .filter(
-            effect ->
-                effect.is(Action.Decision.class)
-                    || (effect.is(Action.Log.class) && !effect.location().isKnown()))
+        .filter(effect ->
+            effect.is(Action.Decision.class)
+                || (effect.is(Action.Log.class) && !effect.location().isKnown()))
         .forEach(effect -> add(effect, true));
   }
 
@@ -190,10 +189,9 @@ final class KeyEventSelector {
   /** Selects the timeout of the given RPC, if it helps to show how the sender reacted. */
   private void addTimeout(Effect attempt) {
     timeoutOf(attempt)
-        .filter(
-            candidate ->
-                candidate.method != null
-                    || (!isMarked && nextTimer(attempt.node(), candidate.event.id()).isEmpty()))
+        .filter(candidate ->
+            candidate.method != null
+                || (!isMarked && nextTimer(attempt.node(), candidate.event.id()).isEmpty()))
         .ifPresent(candidate -> add(candidate, true, ""));
   }
 
@@ -240,12 +238,11 @@ final class KeyEventSelector {
         .filter(candidate -> timer.isEmpty() || !isMarked)
         .ifPresent(candidate -> add(candidate, true, describeOmission(candidate, lost)));
     last(run.executions(), candidate -> timer.isEmpty() && isOnNode(candidate, node, Kind.TIMER))
-        .ifPresent(
-            candidate ->
-                add(
-                    candidate,
-                    true,
-                    isFollowedByTimer(candidate) ? "" : "; no more timers fire on this node"));
+        .ifPresent(candidate ->
+            add(
+                candidate,
+                true,
+                isFollowedByTimer(candidate) ? "" : "; no more timers fire on this node"));
   }
 
   /**
@@ -284,16 +281,13 @@ final class KeyEventSelector {
     Optional<Effect> read =
         last(
                 run.effects(),
-                isLater.and(
-                    effect ->
-                        effect.action() instanceof Action.Send send
-                            && Descriptions.isClient(send.packet().dest())))
-            .filter(
-                reply ->
-                    isOnLackingNode(from)
-                        && lost.isStoredIn(from)
-                        && reply.state().values().stream()
-                            .anyMatch(field -> field.has(lost.value())));
+                isLater.and(effect ->
+                    effect.action() instanceof Action.Send send
+                        && Descriptions.isClient(send.packet().dest())))
+            .filter(reply ->
+                isOnLackingNode(from)
+                    && lost.isStoredIn(from)
+                    && reply.state().values().stream().anyMatch(field -> field.has(lost.value())));
     last(run.effects(), isLater.and(effect -> lost.gainBy(effect) < 0))
         .or(() -> read)
         .ifPresent(effect -> add(effect, true));
@@ -318,10 +312,9 @@ final class KeyEventSelector {
             .toList();
     run.effects().stream()
         .filter(effect -> effect.node().equals(node))
-        .filter(
-            effect ->
-                effect.action() instanceof Action.Alias alias
-                    && fields.stream().anyMatch(alias.first()::startsWith))
+        .filter(effect ->
+            effect.action() instanceof Action.Alias alias
+                && fields.stream().anyMatch(alias.first()::startsWith))
         .findFirst()
         .ifPresent(effect -> add(effect, false));
   }

@@ -31,12 +31,11 @@ record LostValue(long value, List<String> nodes, SortedSet<Long> expected) {
     List<String> readNodes =
         reads.nodes().stream().filter(node -> reads.shown(node).isPresent()).toList();
     return expected.stream()
-        .map(
-            value ->
-                new LostValue(
-                    value,
-                    readNodes.stream().filter(node -> !shows(reads, node, value)).toList(),
-                    expected))
+        .map(value ->
+            new LostValue(
+                value,
+                readNodes.stream().filter(node -> !shows(reads, node, value)).toList(),
+                expected))
         .filter(loss -> !loss.nodes.isEmpty())
         .findFirst();
   }
@@ -87,11 +86,10 @@ record LostValue(long value, List<String> nodes, SortedSet<Long> expected) {
     return replies.stream()
         .filter(it -> requests.stream().anyMatch(request -> acknowledges(it.packet(), request)))
         .findFirst()
-        .or(
-            () ->
-                replies.stream()
-                    .filter(it -> it.packet().type().equals("read_ok") && isIn(it.packet()))
-                    .findFirst());
+        .or(() ->
+            replies.stream()
+                .filter(it -> it.packet().type().equals("read_ok") && isIn(it.packet()))
+                .findFirst());
   }
 
   private static boolean acknowledges(Packet reply, Packet request) {

@@ -71,16 +71,15 @@ public final class NodeFields {
     Map<String, String> texts = new LinkedHashMap<>();
     state
         .fields()
-        .forEach(
-            (name, field) -> {
-              boolean isConstant =
-                  field.form() == Snapshot.Form.LEAF
-                      && name.matches("[A-Z_\\d]+")
-                      && !changed.contains(name);
-              if (!isConstant && !field.text().equals("Object")) {
-                texts.put(name, Printable.text(field.text(Integer.MAX_VALUE), MAX_CHARS));
-              }
-            });
+        .forEach((name, field) -> {
+          boolean isConstant =
+              field.form() == Snapshot.Form.LEAF
+                  && name.matches("[A-Z_\\d]+")
+                  && !changed.contains(name);
+          if (!isConstant && !field.text().equals("Object")) {
+            texts.put(name, Printable.text(field.text(Integer.MAX_VALUE), MAX_CHARS));
+          }
+        });
     return texts;
   }
 }

@@ -90,13 +90,12 @@ final class NodeState {
     }
     List<Action.Alias> newAliases =
         lastCopier.aliases().stream().filter(knownAliases::add).toList();
-    captured.forEach(
-        (name, object) -> {
-          if (lastCopier.pathOf(object).isEmpty()) {
-            // The trailing space avoids a clash with a field of the same name.
-            fields.put(name + " ", lastCopier.copy(object, name));
-          }
-        });
+    captured.forEach((name, object) -> {
+      if (lastCopier.pathOf(object).isEmpty()) {
+        // The trailing space avoids a clash with a field of the same name.
+        fields.put(name + " ", lastCopier.copy(object, name));
+      }
+    });
     copied += lastCopier.copied();
     List<Action> changes = new ArrayList<>();
     for (Map.Entry<String, Snapshot> field : fields.entrySet()) {

@@ -43,26 +43,21 @@ final class PassageBuilder {
       repeats.put(execution, 0);
     }
     List<Passage> passages = new ArrayList<>();
-    repeats.forEach(
-        (execution, repeatCount) -> {
-          Optional<Selection> selection = selector.selectionOf(execution);
-          passages.add(
-              new Passage(
-                  execution.event.node(),
-                  descriptions.seconds(execution.event.time()),
-                  descriptions.title(execution)
-                      + (repeatCount > 0 ? " (" + (repeatCount + 1) + " times)" : "")
-                      + selection.map(Selection::titleSuffix).orElse(""),
-                  new RowBuilder(
-                          execution,
-                          descriptions,
-                          selector,
-                          loss,
-                          marked.map(Effect::id).orElse(-1))
-                      .build(),
-                  List.copyOf(execution.executedLines),
-                  selection.map(Selection::order).orElse(Passage.NOT_SELECTED)));
-        });
+    repeats.forEach((execution, repeatCount) -> {
+      Optional<Selection> selection = selector.selectionOf(execution);
+      passages.add(
+          new Passage(
+              execution.event.node(),
+              descriptions.seconds(execution.event.time()),
+              descriptions.title(execution)
+                  + (repeatCount > 0 ? " (" + (repeatCount + 1) + " times)" : "")
+                  + selection.map(Selection::titleSuffix).orElse(""),
+              new RowBuilder(
+                      execution, descriptions, selector, loss, marked.map(Effect::id).orElse(-1))
+                  .build(),
+              List.copyOf(execution.executedLines),
+              selection.map(Selection::order).orElse(Passage.NOT_SELECTED)));
+    });
     return passages;
   }
 
@@ -85,9 +80,8 @@ final class PassageBuilder {
 
   private static boolean changesState(Execution execution) {
     return execution.effects.stream()
-        .anyMatch(
-            effect ->
-                effect.action() instanceof Action.Change change
-                    && !change.onlyUpdatesCounters(execution.event));
+        .anyMatch(effect ->
+            effect.action() instanceof Action.Change change
+                && !change.onlyUpdatesCounters(execution.event));
   }
 }

@@ -44,10 +44,8 @@ record RetryRound(
     Packet repeated = failure.quiescence().orElseThrow().repeated().orElseThrow().messages().get(0);
     List<Effect> copies =
         sends(run, repeated.src(), repeated.dest())
-            .filter(
-                send ->
-                    !send.packet().isReply()
-                        && send.packet().fingerprint() == repeated.fingerprint())
+            .filter(send ->
+                !send.packet().isReply() && send.packet().fingerprint() == repeated.fingerprint())
             .toList();
     return copies.stream()
         .filter(copy -> hasNoFaultLeft(failure, copy.event().time() - run.startNanos()))

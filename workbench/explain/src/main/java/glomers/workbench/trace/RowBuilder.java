@@ -222,11 +222,10 @@ final class RowBuilder {
         && execution.effects.stream()
             .filter(next -> next.id() > lookup.id() && !next.is(Action.Lookup.class))
             .findFirst()
-            .filter(
-                next ->
-                    isSameEffect(decidingCondition, next)
-                        || isSameEffect(key, next)
-                        || next.is(Action.Throw.class))
+            .filter(next ->
+                isSameEffect(decidingCondition, next)
+                    || isSameEffect(key, next)
+                    || next.is(Action.Throw.class))
             .isPresent();
   }
 

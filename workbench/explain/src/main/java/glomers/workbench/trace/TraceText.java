@@ -150,25 +150,23 @@ final class TraceText {
           .filter(row -> row.event.order() == event.order() && row.row >= 0)
           .sorted(Comparator.comparing(CandidateRow::row))
           .map(CandidateRow::get)
-          .forEach(
-              row ->
-                  wrap(
-                      ("%" + column + "s  ").formatted(label(row, file)),
-                      row.text(),
-                      row.describeCallers(file),
-                      lines));
+          .forEach(row ->
+              wrap(
+                  ("%" + column + "s  ").formatted(label(row, file)),
+                  row.text(),
+                  row.describeCallers(file),
+                  lines));
     }
     trace
         .mark()
-        .ifPresent(
-            mark -> {
-              String location =
-                  new SourceLocation(mark.file().getFileName().toString(), mark.line()).label(file);
-              lines.add(Descriptions.truncate("> " + location + "  " + mark.code(), width));
-              String caveat = " The bug may be here, in earlier code, or in code that is missing.";
-              lines.addAll(
-                  Lines.wrapped(mark.sentence() + caveat, 2, width).indent(2).lines().toList());
-            });
+        .ifPresent(mark -> {
+          String location =
+              new SourceLocation(mark.file().getFileName().toString(), mark.line()).label(file);
+          lines.add(Descriptions.truncate("> " + location + "  " + mark.code(), width));
+          String caveat = " The bug may be here, in earlier code, or in code that is missing.";
+          lines.addAll(
+              Lines.wrapped(mark.sentence() + caveat, 2, width).indent(2).lines().toList());
+        });
     if (trace.lap().isPresent()) {
       lines.addAll(Lines.wrapped(trace.lap().get().conclusion(), 0, width).lines().toList());
       Stream<Row> all = keyEvents.stream().flatMap(event -> event.rows().stream());

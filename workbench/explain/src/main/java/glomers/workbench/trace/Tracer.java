@@ -116,9 +116,8 @@ public final class Tracer {
       boolean isWhole = storm.isEmpty() || stormIn(rerun).isPresent();
       return Optional.of(trace)
           .filter(any -> isWhole || trace.lap().isPresent() || trace.mark().isPresent())
-          .filter(
-              any ->
-                  !trace.problem().isEmpty() || !trace.shownPassages(Lines.TABLE_WIDTH).isEmpty());
+          .filter(any ->
+              !trace.problem().isEmpty() || !trace.shownPassages(Lines.TABLE_WIDTH).isEmpty());
     } catch (ProgramException e) {
       throw new IllegalStateException(e);
     }
@@ -197,14 +196,13 @@ public final class Tracer {
         .filter(file -> files.size() == 1)
         .flatMap(file -> file.text().lines().skip(location.line() - 1L))
         .findFirst()
-        .map(
-            code ->
-                new Trace.Mark(
-                    files.get(0).path(),
-                    location.line(),
-                    printable(code.strip()),
-                    found.rule(),
-                    printable(found.sentence())));
+        .map(code ->
+            new Trace.Mark(
+                files.get(0).path(),
+                location.line(),
+                printable(code.strip()),
+                found.rule(),
+                printable(found.sentence())));
   }
 
   private static String printable(String text) {

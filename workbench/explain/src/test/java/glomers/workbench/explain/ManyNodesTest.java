@@ -43,21 +43,20 @@ class ManyNodesTest {
     Path file = Files.writeString(directory.resolve("scenario.json"), SCENARIO.formatted(faults));
     Scenario scenario = ScenarioFile.read(file).scenario();
     var program =
-        SampleProgram.stateless(
-            (node, args) -> {
-              node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-              node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(List.of())));
-              node.on(Gossip.class, request -> {});
-              node.on(
-                  Body.Broadcast.class,
-                  request -> {
-                    node.reply(request, new Body.BroadcastOk());
-                    for (String peer : node.peers()) {
-                      node.send(peer, new Gossip(request.body().message()));
-                      node.send(peer, new Gossip(request.body().message()));
-                    }
-                  });
-            });
+        SampleProgram.stateless((node, args) -> {
+          node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
+          node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(List.of())));
+          node.on(Gossip.class, request -> {});
+          node.on(
+              Body.Broadcast.class,
+              request -> {
+                node.reply(request, new Body.BroadcastOk());
+                for (String peer : node.peers()) {
+                  node.send(peer, new Gossip(request.body().message()));
+                  node.send(peer, new Gossip(request.body().message()));
+                }
+              });
+        });
     Recording run =
         Recording.of(
             directory.resolve("messages.jsonl"),

@@ -80,15 +80,13 @@ class ThrownExceptionTest {
     assertThat(explanations).extracting(Explanation::outcome).contains("lost");
     assertThat(explanations)
         .filteredOn(explanation -> explanation.outcome().equals("lost"))
-        .allSatisfy(
-            explanation ->
-                assertThat(explanation.why())
-                    .anyMatch(
-                        text ->
-                            text.matches(
-                                "At [\\d.]+ s, n\\d's timer task threw"
-                                    + " ConcurrentModificationException at"
-                                    + " ThrownExceptionTest\\.java:\\d+, and never ran again\\.")));
+        .allSatisfy(explanation ->
+            assertThat(explanation.why())
+                .anyMatch(text ->
+                    text.matches(
+                        "At [\\d.]+ s, n\\d's timer task threw"
+                            + " ConcurrentModificationException at"
+                            + " ThrownExceptionTest\\.java:\\d+, and never ran again\\.")));
   }
 
   @Test
@@ -116,14 +114,13 @@ class ThrownExceptionTest {
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
     assertThat(outcome.findings())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.kind()).isEqualTo("exception");
-              assertThat(finding.message())
-                  .matches(
-                      "n0's timer task threw UnsupportedOperationException at"
-                          + " ThrownExceptionTest\\.java:\\d+, and never ran again");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.kind()).isEqualTo("exception");
+          assertThat(finding.message())
+              .matches(
+                  "n0's timer task threw UnsupportedOperationException at"
+                      + " ThrownExceptionTest\\.java:\\d+, and never ran again");
+        });
   }
 
   /** Wrong: its timer task removes values from the map that it walks through. */

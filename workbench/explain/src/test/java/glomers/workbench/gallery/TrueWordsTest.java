@@ -115,40 +115,35 @@ class TrueWordsTest {
     programs.put("forgets on duplicate", ForgetsOnDuplicate::new);
     programs.put("acknowledges before storing", AcknowledgesBeforeStoring::new);
     List<Run> runs = new ArrayList<>();
-    programs.forEach(
-        (name, program) -> {
-          for (Topology topology : List.of(Topology.LINE, Topology.GRID)) {
-            for (long seed = 0; seed < 4; seed++) {
-              ScenarioBuilder scenario =
-                  ScenarioBuilder.of(Challenge.C3B)
-                      .nodes(6)
-                      .topology(topology)
-                      .latency(30)
-                      .interval(4)
-                      .repeatValues(seed % 2 == 0 ? 0 : 0.2)
-                      .faults(FaultKind.values())
-                      .seed(seed);
-              String title = name + ", " + topology + ", seed " + seed;
-              runs.add(new Run(title, scenario, program, List.of()));
-            }
-          }
-        });
+    programs.forEach((name, program) -> {
+      for (Topology topology : List.of(Topology.LINE, Topology.GRID)) {
+        for (long seed = 0; seed < 4; seed++) {
+          ScenarioBuilder scenario =
+              ScenarioBuilder.of(Challenge.C3B)
+                  .nodes(6)
+                  .topology(topology)
+                  .latency(30)
+                  .interval(4)
+                  .repeatValues(seed % 2 == 0 ? 0 : 0.2)
+                  .faults(FaultKind.values())
+                  .seed(seed);
+          String title = name + ", " + topology + ", seed " + seed;
+          runs.add(new Run(title, scenario, program, List.of()));
+        }
+      }
+    });
     return Stream.concat(runs.stream(), correct());
   }
 
   /** Correct programs of other designs: with lists of values, pulls, leaders, batches. */
   private static Stream<Run> correct() {
     return CorrectProgram.all().stream()
-        .map(
-            program ->
-                new Run(
-                    program.toString(),
-                    ScenarioBuilder.of(Challenge.C3B)
-                        .faults(FaultKind.values())
-                        .interval(4)
-                        .seed(3),
-                    program.program(),
-                    program.args()));
+        .map(program ->
+            new Run(
+                program.toString(),
+                ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.values()).interval(4).seed(3),
+                program.program(),
+                program.args()));
   }
 
   @Tag("slow")
@@ -211,11 +206,10 @@ class TrueWordsTest {
     for (Explanation explanation : explanations) {
       assertThat(explanation.why())
           .as(explanation.toString())
-          .anyMatch(
-              text ->
-                  text.matches(
-                      "n\\d sent it to n\\d at .* s \\(message \\d+, type broadcast\\), but"
-                          + " partition \\d stopped it \\(.*, from .* s to .* s\\)\\."));
+          .anyMatch(text ->
+              text.matches(
+                  "n\\d sent it to n\\d at .* s \\(message \\d+, type broadcast\\), but"
+                      + " partition \\d stopped it \\(.*, from .* s to .* s\\)\\."));
       new Check(explanation, journal(file, explanation.value())).all();
     }
   }
@@ -382,9 +376,8 @@ class TrueWordsTest {
     private void got(String src, String dest, String time) {
       assertThat(journal)
           .as(explanation.toString())
-          .anyMatch(
-              entry ->
-                  entry.src.equals(src) && entry.dest.equals(dest) && entry.arrived.equals(time));
+          .anyMatch(entry ->
+              entry.src.equals(src) && entry.dest.equals(dest) && entry.arrived.equals(time));
     }
 
     private List<Entry> attemptsTo(Set<String> nodes) {

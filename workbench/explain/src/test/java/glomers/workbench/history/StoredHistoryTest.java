@@ -93,13 +93,12 @@ class StoredHistoryTest {
       Set<String> keys = new TreeSet<>(Set.of("worst-stale"));
       given
           .get("set-full")
-          .forEachEntry(
-              (key, value) -> {
-                if (!value.isNull()) { // the real results leave it out
-                  keys.add(key);
-                  assertThat(workload.get(key)).as(name + key).isEqualTo(value);
-                }
-              });
+          .forEachEntry((key, value) -> {
+            if (!value.isNull()) { // the real results leave it out
+              keys.add(key);
+              assertThat(workload.get(key)).as(name + key).isEqualTo(value);
+            }
+          });
       assertThat(new TreeSet<>(workload.propertyNames())).as(name).isEqualTo(keys);
       judged++;
     }

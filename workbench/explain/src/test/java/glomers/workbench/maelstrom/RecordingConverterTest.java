@@ -100,26 +100,25 @@ class RecordingConverterTest {
   void endless_retries_count_only_if_their_receiver_is_still_heard(boolean isHeard, String found)
       throws Exception {
     Supplier<NodeProgram> program =
-        SampleProgram.stateless(
-            (node, args) -> {
-              node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-              node.on(Gossip.class, request -> {});
-              node.on(
-                  Body.Read.class,
-                  request -> {
-                    if (isHeard || node.id().equals("n0")) {
-                      node.reply(request, new Body.ReadOk(List.of()));
-                    }
-                  });
-              node.on(
-                  Body.Broadcast.class,
-                  request -> {
-                    if (node.id().equals("n0")) {
-                      node.reply(request, new Body.BroadcastOk());
-                      sendForEver(node, new Gossip(request.body().message()));
-                    }
-                  });
-            });
+        SampleProgram.stateless((node, args) -> {
+          node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
+          node.on(Gossip.class, request -> {});
+          node.on(
+              Body.Read.class,
+              request -> {
+                if (isHeard || node.id().equals("n0")) {
+                  node.reply(request, new Body.ReadOk(List.of()));
+                }
+              });
+          node.on(
+              Body.Broadcast.class,
+              request -> {
+                if (node.id().equals("n0")) {
+                  node.reply(request, new Body.BroadcastOk());
+                  sendForEver(node, new Gossip(request.body().message()));
+                }
+              });
+        });
     convert(small(), program, false);
     assertThat(String.join(" ", kinds(converted))).isEqualTo(found);
   }
@@ -135,18 +134,17 @@ class RecordingConverterTest {
 
   private static Supplier<NodeProgram> answering(
       int times, BiConsumer<Node, Request<Body.Broadcast>> more) {
-    return SampleProgram.stateless(
-        (node, args) -> {
-          node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-          node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(List.of())));
-          node.on(Gossip.class, request -> node.send(request.src(), request.body()));
-          node.on(
-              Body.Broadcast.class,
-              request -> {
-                IntStream.range(0, times).forEach(i -> node.reply(request, new Body.BroadcastOk()));
-                more.accept(node, request);
-              });
-        });
+    return SampleProgram.stateless((node, args) -> {
+      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
+      node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(List.of())));
+      node.on(Gossip.class, request -> node.send(request.src(), request.body()));
+      node.on(
+          Body.Broadcast.class,
+          request -> {
+            IntStream.range(0, times).forEach(i -> node.reply(request, new Body.BroadcastOk()));
+            more.accept(node, request);
+          });
+    });
   }
 
   private static ScenarioBuilder small() {

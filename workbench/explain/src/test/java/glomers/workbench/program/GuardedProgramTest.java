@@ -63,16 +63,9 @@ class GuardedProgramTest {
           throw full;
         };
     Supplier<NodeProgram> program = load("node.log(\"got \" + value);", "");
-    assertThatThrownBy(
-            () ->
-                Simulation.run(
-                    SCENARIO,
-                    program,
-                    List.of(),
-                    each -> {},
-                    Journal.NONE,
-                    log,
-                    EventLoop.virtual()))
+    assertThatThrownBy(() ->
+            Simulation.run(
+                SCENARIO, program, List.of(), each -> {}, Journal.NONE, log, EventLoop.virtual()))
         .isSameAs(full);
   }
 
@@ -275,11 +268,10 @@ class GuardedProgramTest {
   void a_program_whose_start_does_not_end_is_named_before_the_test() throws Exception {
     Supplier<NodeProgram> program = load("", "static { for (int i = 0; i >= 0; i = i) { } }");
     assertThat(TrialStart.of(program, List.of()))
-        .hasValueSatisfying(
-            problem ->
-                assertThat(problem.text())
-                    .startsWith("the program did not finish starting within 2 s")
-                    .contains("Mine.java:9"));
+        .hasValueSatisfying(problem ->
+            assertThat(problem.text())
+                .startsWith("the program did not finish starting within 2 s")
+                .contains("Mine.java:9"));
   }
 
   @Test

@@ -84,13 +84,8 @@ public record RacingProgram(String state, String broadcast, String read, String 
         Stream.concat(races.races().stream().map(Race::text), races.problem().stream()),
         Arrays.stream(Sharing.values())
             .map(sharing -> Interleavings.find(program, sharing))
-            .flatMap(
-                report ->
-                    report
-                        .found()
-                        .map(found -> found.failure().text())
-                        .or(report::problem)
-                        .stream()));
+            .flatMap(report ->
+                report.found().map(found -> found.failure().text()).or(report::problem).stream()));
   }
 
   /** The rewritten program, after a check that it sends the same messages as the plain one. */

@@ -121,12 +121,11 @@ record Spelling(Kind kind, String type, String add, Reading reading, Home home) 
     List<Reading> readings = deal(READINGS, count, random);
     List<Home> homes = deal(HOMES, count, random);
     return IntStream.range(0, count)
-        .mapToObj(
-            i -> {
-              String[] types = ("Collection " + kinds.get(i).types).split(" ", -1);
-              String type = types[random.nextInt(types.length)];
-              return new Spelling(kinds.get(i), type, adds.get(i), readings.get(i), homes.get(i));
-            })
+        .mapToObj(i -> {
+          String[] types = ("Collection " + kinds.get(i).types).split(" ", -1);
+          String type = types[random.nextInt(types.length)];
+          return new Spelling(kinds.get(i), type, adds.get(i), readings.get(i), homes.get(i));
+        })
         .toList();
   }
 

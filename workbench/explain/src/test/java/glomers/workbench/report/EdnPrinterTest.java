@@ -36,7 +36,8 @@ class EdnPrinterTest {
               }
               :ok-fraction 0.98
               :stale [7 8]
-            }""");
+            }\
+            """);
   }
 
   @Test

@@ -59,15 +59,14 @@ class BusyMachineTest {
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
     assertThat(outcome.findings())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.kind()).isEqualTo("rate-not-reached");
-              assertThat(finding.message())
-                  .matches(
-                      "the test started only [0-9]+ of the 100 operations that --rate asks for,"
-                          + " because all clients were waiting for replies\\. An"
-                          + " operation took 200 ms on average\\..*raise --concurrency");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.kind()).isEqualTo("rate-not-reached");
+          assertThat(finding.message())
+              .matches(
+                  "the test started only [0-9]+ of the 100 operations that --rate asks for,"
+                      + " because all clients were waiting for replies\\. An"
+                      + " operation took 200 ms on average\\..*raise --concurrency");
+        });
   }
 
   @Test

@@ -34,11 +34,10 @@ class DeltaDebuggingTest {
   @Test
   void one_cause_among_many_is_found_in_few_steps() {
     int[] steps = {0};
-    minimize(
-        list -> {
-          steps[0]++;
-          return list.contains(63);
-        });
+    minimize(list -> {
+      steps[0]++;
+      return list.contains(63);
+    });
     assertThat(steps[0]).isLessThan(30);
   }
 

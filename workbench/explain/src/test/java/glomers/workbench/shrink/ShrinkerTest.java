@@ -100,12 +100,11 @@ class ShrinkerTest {
     Shrunk shrunk =
         shrink(settings(8).topology(Topology.LINE).strict().faults(fault)).orElseThrow();
     assertThat(FailureNarrative.of(shrunk, List.of()))
-        .filteredOn(
-            line ->
-                line.text()
-                    .contains(
-                        "The workbench replaced one of the test's faults with a simpler one"
-                            + " (partition)"))
+        .filteredOn(line ->
+            line.text()
+                .contains(
+                    "The workbench replaced one of the test's faults with a simpler one"
+                        + " (partition)"))
         .hasSize(lines);
   }
 

@@ -119,9 +119,8 @@ public final class FixedSource implements Source {
   public Optional<String> raceAdvice() {
     return executable()
         .filter(file -> ProgramFile.isCompiled(file) && !ProgramFile.reportsRaces(file))
-        .map(
-            any ->
-                "These steps can miss races between threads. To detect them, build with go build -race, or in C and C++ with -fsanitize=thread.");
+        .map(any ->
+            "These steps can miss races between threads. To detect them, build with go build -race, or in C and C++ with -fsanitize=thread.");
   }
 
   @Override

@@ -145,24 +145,20 @@ public final class LadderText {
     named(lines, "expected", failure.expected());
     named(lines, "got", failure.got().text());
     step.whyOptional(failure)
-        .ifPresent(
-            sentence -> {
-              lines.add("");
-              add(lines, Line.of(sentence));
-            });
+        .ifPresent(sentence -> {
+          lines.add("");
+          add(lines, Line.of(sentence));
+        });
     if (!failure.told().isEmpty()) {
       lines.add("");
       failure.told().forEach(line -> add(lines, line));
     }
     failure
         .trace()
-        .ifPresent(
-            trace -> {
-              lines.add("");
-              trace
-                  .lines(Lines.width() - indent.length())
-                  .forEach(line -> lines.add(indent + line));
-            });
+        .ifPresent(trace -> {
+          lines.add("");
+          trace.lines(Lines.width() - indent.length()).forEach(line -> lines.add(indent + line));
+        });
     if (!failure.command().isEmpty()) {
       lines.addAll(List.of("", indent + "to repeat it:", indent + failure.command()));
     }
@@ -188,11 +184,9 @@ public final class LadderText {
   /** How to continue without the check that failed; empty if it can't be skipped. */
   public List<String> skip(StepReport report) {
     return report.stepToSkip().stream()
-        .map(
-            id ->
-                indent
-                    + "to skip %s: press s, or use --skip %s"
-                        .formatted(report.skipDescription(), id))
+        .map(id ->
+            indent
+                + "to skip %s: press s, or use --skip %s".formatted(report.skipDescription(), id))
         .toList();
   }
 

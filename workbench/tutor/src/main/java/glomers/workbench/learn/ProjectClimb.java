@@ -182,9 +182,8 @@ public final class ProjectClimb {
     lines.addAll(text.explanation(last));
     lines.addAll(text.debug(last, source));
     last.stepToSkip()
-        .map(
-            id ->
-                "To skip %s, pass \"%s\" to ProjectClimb.of.".formatted(last.skipDescription(), id))
+        .map(id ->
+            "To skip %s, pass \"%s\" to ProjectClimb.of.".formatted(last.skipDescription(), id))
         .ifPresent(lines::add);
     return withCommand(lines, false);
   }

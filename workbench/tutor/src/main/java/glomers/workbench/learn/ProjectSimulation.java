@@ -86,11 +86,10 @@ public final class ProjectSimulation {
     lines.addAll(system.warnings());
     SmallestFailure.of(
             system, outcome, Budget.ample(this::run), Shrinker.Progress.NONE, run.journal())
-        .ifPresent(
-            small -> {
-              small.narrative().forEach(line -> lines.add(line.whole()));
-              small.trace().ifPresent(trace -> lines.addAll(trace.lines(Lines.width())));
-            });
+        .ifPresent(small -> {
+          small.narrative().forEach(line -> lines.add(line.whole()));
+          small.trace().ifPresent(trace -> lines.addAll(trace.lines(Lines.width())));
+        });
     return lines;
   }
 

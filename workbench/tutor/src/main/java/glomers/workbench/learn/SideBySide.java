@@ -119,11 +119,10 @@ final class SideBySide implements AutoCloseable {
   private void submitAll() {
     List<PlannedRun> first = runs.stream().filter(next -> next.step < FIRST_STEPS).toList();
     first.forEach(next -> threads.executeParallel(next.task()));
-    threads.executeReserved(
-        () -> {
-          first.stream().filter(next -> next.run.until().isPresent()).forEach(PlannedRun::awaitEnd);
-          submit(runs.stream().filter(next -> next.step >= FIRST_STEPS).toList());
-        });
+    threads.executeReserved(() -> {
+      first.stream().filter(next -> next.run.until().isPresent()).forEach(PlannedRun::awaitEnd);
+      submit(runs.stream().filter(next -> next.step >= FIRST_STEPS).toList());
+    });
   }
 
   /**
@@ -140,11 +139,10 @@ final class SideBySide implements AutoCloseable {
         .forEach(next -> threads.executeParallel(next.task()));
     List<FutureTask<RealRun.Completed>> alone =
         batch.stream().filter(next -> next.run.has(Trait.ALONE)).map(next -> next.task()).toList();
-    threads.executeReserved(
-        () -> {
-          runs.stream().filter(PlannedRun::competesForProcessors).forEach(PlannedRun::awaitEnd);
-          alone.forEach(FutureTask::run);
-        });
+    threads.executeReserved(() -> {
+      runs.stream().filter(PlannedRun::competesForProcessors).forEach(PlannedRun::awaitEnd);
+      alone.forEach(FutureTask::run);
+    });
   }
 
   private RealRun.Completed perform(PlannedRun planned) throws IOException, InterruptedException {

@@ -75,10 +75,8 @@ public record SourceExcerpt(String file, List<Line> lines) {
     List<Path> all = files.stream().filter(new SourceLocation(name, 0)::isIn).toList();
     List<Path> exact =
         all.stream()
-            .filter(
-                file ->
-                    text.contains(
-                        file.toAbsolutePath().getParent().getFileName() + "/" + name + ":"))
+            .filter(file ->
+                text.contains(file.toAbsolutePath().getParent().getFileName() + "/" + name + ":"))
             .toList();
     return exact.isEmpty() ? all : exact;
   }

@@ -271,9 +271,8 @@ public final class NewProject {
         Files.exists(directory) ? Files.list(directory) : Stream.<Path>empty()) {
       Optional<Path> entry =
           entries
-              .filter(
-                  path ->
-                      !path.getFileName().toString().matches(IGNORED_ENTRIES + "|" + Draft.NAME))
+              .filter(path ->
+                  !path.getFileName().toString().matches(IGNORED_ENTRIES + "|" + Draft.NAME))
               .sorted()
               .findFirst();
       if (entry.isPresent()) {
@@ -309,10 +308,9 @@ public final class NewProject {
   private String nextStep() {
     return challenge.next().stream()
         .findFirst()
-        .map(
-            next ->
-                "\nTo start the next challenge with a copy of this program, run `%s new %s ../my-%2$s --from .`\n"
-                    .formatted(RepeatCommand.quoted(launcher()), next.id()))
+        .map(next ->
+            "\nTo start the next challenge with a copy of this program, run `%s new %s ../my-%2$s --from .`\n"
+                .formatted(RepeatCommand.quoted(launcher()), next.id()))
         .orElse("");
   }
 

@@ -104,14 +104,13 @@ public final class CrashingNode implements SampleProgram {
 
   private void ask(String peer) {
     node.rpc(peer, new Read(), ReadOk.class, Duration.ofSeconds(2))
-        .whenComplete(
-            (theirs, failure) -> {
-              if (failure == null) {
-                theirs.messages().forEach(value -> take(value, false, () -> {}));
-              } else {
-                ask(peer);
-              }
-            });
+        .whenComplete((theirs, failure) -> {
+          if (failure == null) {
+            theirs.messages().forEach(value -> take(value, false, () -> {}));
+          } else {
+            ask(peer);
+          }
+        });
   }
 
   private void take(long value, boolean fromClient, Runnable reply) {

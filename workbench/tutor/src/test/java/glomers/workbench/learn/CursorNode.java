@@ -102,11 +102,10 @@ final class CursorNode implements SampleProgram {
     for (String peer : node.peers()) {
       int cursor = cursors.getOrDefault(peer, 0);
       node.rpc(peer, new Pull(cursor), PullOk.class, TIMEOUT)
-          .thenAccept(
-              reply -> {
-                store(reply.values());
-                cursors.merge(peer, cursor + reply.values().size(), Math::max);
-              });
+          .thenAccept(reply -> {
+            store(reply.values());
+            cursors.merge(peer, cursor + reply.values().size(), Math::max);
+          });
     }
   }
 }

@@ -151,11 +151,10 @@ class EdgesTest {
     List<Step> steps = Ladder.ofProcesses(challenge).steps();
     assertThat(steps.stream().flatMap(step -> step.check().real().stream()))
         .filteredOn(run -> run.unusual().isPresent() && run.has(RealRun.Trait.ALONE))
-        .allSatisfy(
-            run -> {
-              assertThat(run.unusual().orElseThrow()).startsWith("25 nodes and a partition");
-              assertThat(run.scenario().targets()).isEmpty();
-            })
+        .allSatisfy(run -> {
+          assertThat(run.unusual().orElseThrow()).startsWith("25 nodes and a partition");
+          assertThat(run.scenario().targets()).isEmpty();
+        })
         .extracting(run -> run.scenario().schedule().scheduledFaults().get(0).fault().detail())
         .containsExactly(
             "n0 n1 n2 n3 n4 n5 n6 n7 n8 n9 n10 n11 | n12 n13 n14 n15 n16 n17 n18 n19 n20 n21 n22 n23 n24",

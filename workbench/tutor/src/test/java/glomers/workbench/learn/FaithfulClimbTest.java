@@ -88,14 +88,13 @@ class FaithfulClimbTest {
         .filteredOn(report -> !report.remarks().isEmpty())
         .singleElement()
         .satisfies(report -> assertThat(report.step().id()).isEqualTo("concurrent"))
-        .satisfies(
-            report ->
-                assertThat(report.remarks())
-                    .map(Finding::message)
-                    .singleElement()
-                    .asString()
-                    .startsWith("the concurrency checks are incomplete because n")
-                    .contains(words));
+        .satisfies(report ->
+            assertThat(report.remarks())
+                .map(Finding::message)
+                .singleElement()
+                .asString()
+                .startsWith("the concurrency checks are incomplete because n")
+                .contains(words));
   }
 
   /** Only the search for an interleaving has such a large value. */

@@ -90,14 +90,13 @@ final class GossipingNode implements SampleProgram {
   }
 
   private void send() {
-    unacked.forEach(
-        (peer, own) -> {
-          List<Long> batch = List.copyOf(own);
-          if (!batch.isEmpty()) {
-            node.rpc(peer, new Gossip(batch), GossipOk.class, Duration.ofSeconds(5))
-                .thenAccept(ok -> batch.forEach(own::remove));
-          }
-        });
+    unacked.forEach((peer, own) -> {
+      List<Long> batch = List.copyOf(own);
+      if (!batch.isEmpty()) {
+        node.rpc(peer, new Gossip(batch), GossipOk.class, Duration.ofSeconds(5))
+            .thenAccept(ok -> batch.forEach(own::remove));
+      }
+    });
     node.runLater(Duration.ofMillis(200), this::send);
   }
 }

@@ -220,9 +220,8 @@ class LadderTest {
     assertThat(steps).extracting(Step::id).doesNotHaveDuplicates();
     assertThat(steps)
         .allSatisfy(step -> assertThat(Hints.of(step, false).texts()).isNotEmpty())
-        .allSatisfy(
-            step ->
-                assertThat(step.guide().taskFor(Optional.empty())).contains(". ").endsWith("."));
+        .allSatisfy(step ->
+            assertThat(step.guide().taskFor(Optional.empty())).contains(". ").endsWith("."));
   }
 
   @Test

@@ -219,12 +219,11 @@ public final class MistakenNode implements SampleProgram {
   /** Sends a peer what it has not acknowledged, and forgets it. */
   private void onceMore(String peer) {
     List<Long> missing = new ArrayList<>();
-    unacked.forEach(
-        (value, peers) -> {
-          if (peers.remove(peer)) {
-            missing.add(value);
-          }
-        });
+    unacked.forEach((value, peers) -> {
+      if (peers.remove(peer)) {
+        missing.add(value);
+      }
+    });
     missing.forEach(value -> send(peer, value));
   }
 

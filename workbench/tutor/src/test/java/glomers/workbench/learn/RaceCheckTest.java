@@ -177,7 +177,8 @@ class RaceCheckTest {
         final java.util.concurrent.locks.Lock lock = new java.util.concurrent.locks.ReentrantLock();
         final List<Long> values = new ArrayList<>();
         void add(long value) { lock.lock(); values.add(value); if (!(%s)) lock.unlock(); }
-        List<Long> copy() { lock.lock(); try { return List.copyOf(values); } finally { lock.unlock(); } }""";
+        List<Long> copy() { lock.lock(); try { return List.copyOf(values); } finally { lock.unlock(); } }\
+        """;
     StepFailure failure = failureOf(members.formatted(keeps), "copy()");
     assertThat(failure.got().text()).contains("without releasing the lock taken at Mine.java:5");
     assertThat(failure.kind()).hasToString(kind);
@@ -234,7 +235,8 @@ class RaceCheckTest {
           List<Long> copy = new ArrayList<>(values);
           copy.add(value);
           values = copy;
-        }""";
+        }\
+        """;
     assertThat(markedLines(failureOf(members, "values")))
         .containsExactly("Mine.java:5", "Mine.java:6", "Mine.java:7", "Mine.java:13");
   }
@@ -251,7 +253,8 @@ class RaceCheckTest {
             node.on(Read.class, r -> node.reply(r, new ReadOk(%s)));
             node.on(Broadcast.class, r -> { add(r.body().message()); node.reply(r, new BroadcastOk()); });
           }
-        }""";
+        }\
+        """;
     return ((StepResult.Failed) climb("Mine", source.formatted(members, read)).result()).failure();
   }
 

@@ -140,10 +140,8 @@ final class NodeOutput {
   private void receiveEmpty() throws InterruptedException {
     arrivals.handOver();
     String text = malformed.emptyLine().orElseThrow();
-    loop.post(
-        () ->
-            loop.after(
-                NEXT_LINE_WAIT_NANOS, () -> listener.add(id, FindingKind.MALFORMED_LINE, text)));
+    loop.post(() ->
+        loop.after(NEXT_LINE_WAIT_NANOS, () -> listener.add(id, FindingKind.MALFORMED_LINE, text)));
   }
 
   /**

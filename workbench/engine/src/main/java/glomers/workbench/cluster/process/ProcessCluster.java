@@ -92,11 +92,10 @@ public final class ProcessCluster implements Cluster {
       Optional<ProcessNode> started =
           processes
               .start(command, log(id), restarts)
-              .map(
-                  child -> {
-                    stamped.add(Map.entry(id, child.stderrLines()));
-                    return new ProcessNode(id, child, loop, listener, limits, writers).start();
-                  });
+              .map(child -> {
+                stamped.add(Map.entry(id, child.stderrLines()));
+                return new ProcessNode(id, child, loop, listener, limits, writers).start();
+              });
       started.ifPresent(node -> nodes.put(id, node));
       return () -> started.ifPresent(whenStarted);
     } catch (IOException e) {

@@ -63,11 +63,10 @@ public record NodeArchive(Path directory, List<Path> jars) {
     List<String> command = new ArrayList<>(system.command());
     ofJava(command)
         .filter(NodeArchive::isCurrent)
-        .filter(
-            any ->
-                system.compiled().stream()
-                    .flatMap(it -> it.sources().stream())
-                    .noneMatch(file -> NEEDS_CLASS_PATH.matcher(file.text()).find()))
+        .filter(any ->
+            system.compiled().stream()
+                .flatMap(it -> it.sources().stream())
+                .noneMatch(file -> NEEDS_CLASS_PATH.matcher(file.text()).find()))
         .ifPresent(it -> command.addAll(1, List.of(it.bootClassPath(), option(it.directory))));
     return command;
   }

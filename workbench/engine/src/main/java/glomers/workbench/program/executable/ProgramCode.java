@@ -77,9 +77,8 @@ public record ProgramCode(Path executable, List<Path> files) {
   public Optional<String> staleness() {
     return newer().stream()
         .findFirst()
-        .map(
-            source ->
-                "%s is older than %s, so you may need to rebuild it"
-                    .formatted(executable.getFileName(), source.getFileName()));
+        .map(source ->
+            "%s is older than %s, so you may need to rebuild it"
+                .formatted(executable.getFileName(), source.getFileName()));
   }
 }

@@ -118,10 +118,9 @@ public final class ProgramFile {
     return Language.of(program)
         .filter(language -> !language.hasInterpreter())
         .filter(language -> !firstLine(program).matches("(?s)#!.*|//+usr/.*"))
-        .map(
-            language ->
-                "%s is %s source code: compile it, and pass the executable instead"
-                    .formatted(program, language));
+        .map(language ->
+            "%s is %s source code: compile it, and pass the executable instead"
+                .formatted(program, language));
   }
 
   /** Describes why a command could not be started. */

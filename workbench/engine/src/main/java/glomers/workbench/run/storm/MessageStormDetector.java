@@ -234,17 +234,15 @@ public final class MessageStormDetector implements Watcher {
    * counts are below the threshold. Empty if no body is repeated around a cycle of links.
    */
   public Optional<Storm> suspected(long now) {
-    return storm.or(
-        () ->
-            repeated
-                .most()
-                .filter(RepeatedBody::hasLoop)
-                .filter(body -> acknowledged(body.most().message).isEmpty())
-                .map(
-                    body ->
-                        resent(body.most())
-                            .map(resent -> text.ofResent(resent, seconds(resent, now)))
-                            .orElseGet(() -> text.ofLoop(body, seconds(body.most(), now)))));
+    return storm.or(() ->
+        repeated
+            .most()
+            .filter(RepeatedBody::hasLoop)
+            .filter(body -> acknowledged(body.most().message).isEmpty())
+            .map(body ->
+                resent(body.most())
+                    .map(resent -> text.ofResent(resent, seconds(resent, now)))
+                    .orElseGet(() -> text.ofLoop(body, seconds(body.most(), now)))));
   }
 
   /** The time that a storm has taken so far, in seconds, of which messages show tenths. */

@@ -232,13 +232,12 @@ public final class AnswerMonitor implements Answers, Watcher {
    * @param history all operations of the test
    */
   public void report(long began, Function<String, Silence> silences, List<Operation> history) {
-    nodes.forEach(
-        (name, node) -> {
-          if (node.hasMissed()) {
-            boolean onlyRepeats = RepeatedValues.aloneLackReplies(history);
-            findings.add(missing(name, node, began, silences.apply(name), onlyRepeats));
-          }
-        });
+    nodes.forEach((name, node) -> {
+      if (node.hasMissed()) {
+        boolean onlyRepeats = RepeatedValues.aloneLackReplies(history);
+        findings.add(missing(name, node, began, silences.apply(name), onlyRepeats));
+      }
+    });
   }
 
   /** Whatever the node does, a delay as long as the timeout may have kept the request from it. */

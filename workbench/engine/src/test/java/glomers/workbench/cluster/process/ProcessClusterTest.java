@@ -84,11 +84,10 @@ class ProcessClusterTest {
       String begin, String end, String command) throws Exception {
     Optional<Finding> left = run(begin + "\necho begun >&2\n" + end, "begun\n");
     assertThat(left.isPresent()).isEqualTo(command != null);
-    left.ifPresent(
-        found ->
-            assertThat(found.message())
-                .startsWith("the workbench stopped n0, but a process started by the node")
-                .contains(" still has the node's STDOUT or STDERR open", command));
+    left.ifPresent(found ->
+        assertThat(found.message())
+            .startsWith("the workbench stopped n0, but a process started by the node")
+            .contains(" still has the node's STDOUT or STDERR open", command));
   }
 
   @Test

@@ -196,13 +196,12 @@ class ProcessNodeTest {
     loop.after(
         0,
         () ->
-            stopWhen(
-                () -> {
-                  if (sent == 1) {
-                    process.kill();
-                  }
-                  return node.outputEnded();
-                }));
+            stopWhen(() -> {
+              if (sent == 1) {
+                process.kill();
+              }
+              return node.outputEnded();
+            }));
     loop.run();
     assertThat(failures).isEmpty();
   }

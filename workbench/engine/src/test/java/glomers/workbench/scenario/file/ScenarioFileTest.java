@@ -297,14 +297,13 @@ class ScenarioFileTest {
    */
   private static List<ScheduledFault> faults(ScenarioFile file) {
     return file.scenario().schedule().scheduledFaults().stream()
-        .map(
-            scheduled ->
-                !scheduled.fault().links().isEmpty()
-                    ? new ScheduledFault(
-                        scheduled.fromNanos(),
-                        scheduled.toNanos(),
-                        Fault.cut(scheduled.fault().kind(), scheduled.fault().links()))
-                    : scheduled)
+        .map(scheduled ->
+            !scheduled.fault().links().isEmpty()
+                ? new ScheduledFault(
+                    scheduled.fromNanos(),
+                    scheduled.toNanos(),
+                    Fault.cut(scheduled.fault().kind(), scheduled.fault().links()))
+                : scheduled)
         .toList();
   }
 

@@ -237,14 +237,13 @@ public record Counterexamples(
     return scenario
         .schedule()
         .operations()
-        .map(
-            requests ->
-                "%s, %s from clients, %s%s"
-                    .formatted(
-                        count(scenario.nodeCount(), "node"),
-                        count(requests.size(), "request"),
-                        count(scenario.schedule().scheduledFaults().size(), "fault"),
-                        ScenarioText.latencyAndTopology(scenario)))
+        .map(requests ->
+            "%s, %s from clients, %s%s"
+                .formatted(
+                    count(scenario.nodeCount(), "node"),
+                    count(requests.size(), "request"),
+                    count(scenario.schedule().scheduledFaults().size(), "fault"),
+                    ScenarioText.latencyAndTopology(scenario)))
         .orElseGet(() -> ScenarioText.runSettings(scenario));
   }
 }

@@ -43,12 +43,11 @@ final class EchoDetector implements HabitCheck.Detector {
           .filter(value -> carries(packet, value))
           .forEach(value -> first.putIfAbsent(value, packet));
     } else if (packet.src().equals(RECEIVER) && packet.dest().equals(SENDER)) {
-      first.forEach(
-          (value, got) -> {
-            if (packet.fingerprint() == got.fingerprint()) {
-              echoes.putIfAbsent(value, packet);
-            }
-          });
+      first.forEach((value, got) -> {
+        if (packet.fingerprint() == got.fingerprint()) {
+          echoes.putIfAbsent(value, packet);
+        }
+      });
     }
   }
 

@@ -59,9 +59,8 @@ record EdgeCase(String description, Scenario scenario) {
         FAULT
             .matcher(cells[5])
             .results()
-            .map(
-                match ->
-                    fault(match.group(1), Scenario.millis(Long.parseLong(match.group(2))), nodes))
+            .map(match ->
+                fault(match.group(1), Scenario.millis(Long.parseLong(match.group(2))), nodes))
             .toList();
     return new EdgeCase(cells[6], Scenarios.written(nodes, operations, faults).build());
   }

@@ -51,11 +51,10 @@ final class MessageTally implements Journal {
     List<List<String>> rows = new ArrayList<>(List.of(List.of("type", "messages per operation")));
     byType.entrySet().stream()
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-        .map(
-            type ->
-                List.of(
-                    Printable.text(type.getKey(), MAX_TYPE_CHARS),
-                    String.format(Locale.ROOT, "%.1f", type.getValue() / (double) operations)))
+        .map(type ->
+            List.of(
+                Printable.text(type.getKey(), MAX_TYPE_CHARS),
+                String.format(Locale.ROOT, "%.1f", type.getValue() / (double) operations)))
         .forEach(rows::add);
     return Columns.ofFigures(rows);
   }

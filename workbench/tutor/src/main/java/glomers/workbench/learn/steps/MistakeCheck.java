@@ -37,12 +37,11 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
    * @param sharing which races to report: those involving clients, peers or timers
    */
   static Check race(Sharing sharing) {
-    return ofThreads(
-        (subject, judge) ->
-            subject.races().stream()
-                .filter(race -> race.sharing() == sharing)
-                .findFirst()
-                .map(race -> raceFailure(race, subject)));
+    return ofThreads((subject, judge) ->
+        subject.races().stream()
+            .filter(race -> race.sharing() == sharing)
+            .findFirst()
+            .map(race -> raceFailure(race, subject)));
   }
 
   private static StepFailure raceFailure(Race race, Subject subject) {
@@ -51,15 +50,14 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
         .flatMap(sharing -> subject.interleaving(sharing).stream())
         .findFirst()
         .filter(found -> found.locations().stream().anyMatch(race.accesses()::contains))
-        .ifPresent(
-            found -> {
-              lines.add(Line.of(""));
-              lines.add(
-                  Line.of(
-                      "The thread interleaving shown below causes this failure: "
-                          + found.failure().text()));
-              lines.addAll(Line.exact(found.table()));
-            });
+        .ifPresent(found -> {
+          lines.add(Line.of(""));
+          lines.add(
+              Line.of(
+                  "The thread interleaving shown below causes this failure: "
+                      + found.failure().text()));
+          lines.addAll(Line.exact(found.table()));
+        });
     return failure(FindingKind.RACE, new Got(race.text(), race.locations()), lines, subject);
   }
 
@@ -70,33 +68,30 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
    * @param later the kinds of failure that a later step covers
    */
   static Check interleaving(Sharing sharing, FindingKind... later) {
-    return ofThreads(
-        (subject, judge) -> {
-          Set<FindingKind> ignored = new LinkedHashSet<>(judge.skipped());
-          ignored.addAll(List.of(later));
-          ThreadFindings threads = subject.threads().orElseThrow();
-          return either(
-              threads.interleavingExcept(ignored, sharing), () -> threads.thrown(sharing), subject);
-        });
+    return ofThreads((subject, judge) -> {
+      Set<FindingKind> ignored = new LinkedHashSet<>(judge.skipped());
+      ignored.addAll(List.of(later));
+      ThreadFindings threads = subject.threads().orElseThrow();
+      return either(
+          threads.interleavingExcept(ignored, sharing), () -> threads.thrown(sharing), subject);
+    });
   }
 
   /** Returns a check for an exception in the race detector's run, in which messages are lost. */
   static Check exceptionUnderFaults() {
-    return ofThreads(
-        (subject, judge) ->
-            subject
-                .threads()
-                .flatMap(ThreadFindings::thrownUnderFaults)
-                .map(text -> thrownFailure(text, subject)));
+    return ofThreads((subject, judge) ->
+        subject
+            .threads()
+            .flatMap(ThreadFindings::thrownUnderFaults)
+            .map(text -> thrownFailure(text, subject)));
   }
 
   /** Returns a check for a thread that promises a value while another is still writing it. */
   static Check earlyAcknowledgement() {
-    return ofThreads(
-        (subject, judge) -> {
-          Interleavings.Report report = subject.threads().orElseThrow().earlyAcknowledgement();
-          return either(report.found(), report::thrown, subject);
-        });
+    return ofThreads((subject, judge) -> {
+      Interleavings.Report report = subject.threads().orElseThrow().earlyAcknowledgement();
+      return either(report.found(), report::thrown, subject);
+    });
   }
 
   private static Optional<StepFailure> either(
@@ -141,9 +136,8 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
                 .map(
                     "a client sent value %s to both n1 and n2, and n0 listed it twice in a read"
                         ::formatted)
-                .map(
-                    got ->
-                        failure(FindingKind.DUPLICATE_IN_READ, new Got(got), List.of(), subject)),
+                .map(got ->
+                    failure(FindingKind.DUPLICATE_IN_READ, new Got(got), List.of(), subject)),
         /* isAboutThreads= */ false);
   }
 

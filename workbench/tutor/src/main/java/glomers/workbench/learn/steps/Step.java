@@ -100,8 +100,7 @@ public record Step(
   public Optional<String> whyOptional(StepFailure failure) {
     return extra
         .filter(any -> !isBeside(failure))
-        .map(
-            more ->
-                "This step goes beyond challenge %s, %s.".formatted(challenge.id(), more.contrast));
+        .map(more ->
+            "This step goes beyond challenge %s, %s.".formatted(challenge.id(), more.contrast));
   }
 }

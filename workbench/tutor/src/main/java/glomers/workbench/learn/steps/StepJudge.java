@@ -141,9 +141,8 @@ public record StepJudge(
         .filter(finding -> finding.isAgainstProgram() && !finding.has(Trait.STRICT))
         .filter(
             finding -> !others.contains(finding.what()) && !finding.is(FindingKind.NO_FINAL_READ))
-        .filter(
-            finding ->
-                !(waits && (LATE.contains(finding.what()) || finding.has(Trait.DEPENDS_ON_TIME))));
+        .filter(finding ->
+            !(waits && (LATE.contains(finding.what()) || finding.has(Trait.DEPENDS_ON_TIME))));
   }
 
   /**
@@ -164,15 +163,14 @@ public record StepJudge(
     return outcome.history().stream()
         .filter(operation -> operation.byClient() && isRefusal(operation))
         .findFirst()
-        .map(
-            operation -> {
-              List<?> error = List.copyOf((Collection<?>) operation.error().orElseThrow());
-              String node = outcome.scenario().nodeOf(operation.process());
-              return new Finding(
-                  FindingKind.REFUSED,
-                  Optional.of(node),
-                  Refusals.text(node, operation.function(), error.get(0), error.get(1)));
-            });
+        .map(operation -> {
+          List<?> error = List.copyOf((Collection<?>) operation.error().orElseThrow());
+          String node = outcome.scenario().nodeOf(operation.process());
+          return new Finding(
+              FindingKind.REFUSED,
+              Optional.of(node),
+              Refusals.text(node, operation.function(), error.get(0), error.get(1)));
+        });
   }
 
   private static boolean isRefusal(Operation operation) {
@@ -223,13 +221,11 @@ public record StepJudge(
     return outcome
         .targets()
         .filter(targets -> targets.status() == Status.MISSED || targets.status() == Status.IN_DOUBT)
-        .map(
-            targets ->
-                new Finding(
-                    FindingKind.TARGETS_MISSED,
-                    Optional.empty(),
-                    String.join("; ", targets.reasons()),
-                    Excuse.anyTime(
-                        targets.status() == Status.MISSED ? Excuse.NEVER : Excuse.UNSEEN)));
+        .map(targets ->
+            new Finding(
+                FindingKind.TARGETS_MISSED,
+                Optional.empty(),
+                String.join("; ", targets.reasons()),
+                Excuse.anyTime(targets.status() == Status.MISSED ? Excuse.NEVER : Excuse.UNSEEN)));
   }
 }

@@ -33,14 +33,13 @@ public final class ThreadFindings {
     program = RewrittenProgram.of(loaded.compiled(), args);
     original = new RewrittenProgram(loaded, args, program.sites(), program.source());
     races =
-        CompletableFuture.supplyAsync(
-            () -> {
-              Races.Report found = Races.find(program);
-              if (found.races().stream().noneMatch(race -> race.sharing() == Sharing.CLIENTS)) {
-                startSearch(Sharing.CLIENTS);
-              }
-              return found;
-            });
+        CompletableFuture.supplyAsync(() -> {
+          Races.Report found = Races.find(program);
+          if (found.races().stream().noneMatch(race -> race.sharing() == Sharing.CLIENTS)) {
+            startSearch(Sharing.CLIENTS);
+          }
+          return found;
+        });
   }
 
   /**
@@ -91,11 +90,10 @@ public final class ThreadFindings {
    */
   Optional<Interleaving> interleavingExcept(Set<FindingKind> ignored, Sharing sharing) {
     return interleaving(sharing)
-        .flatMap(
-            found ->
-                ignored.contains(found.failure().kind())
-                    ? Interleavings.find(program, sharing, kind -> !ignored.contains(kind)).found()
-                    : Optional.of(found));
+        .flatMap(found ->
+            ignored.contains(found.failure().kind())
+                ? Interleavings.find(program, sharing, kind -> !ignored.contains(kind)).found()
+                : Optional.of(found));
   }
 
   /**

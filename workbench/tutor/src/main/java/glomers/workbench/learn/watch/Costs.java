@@ -70,12 +70,11 @@ final class Costs {
     return known
         .map(Outcome::lenient)
         .filter(run -> run.scenario().equals(withoutFaults))
-        .or(
-            () ->
-                subject
-                    .inProcess()
-                    .filter(any -> withoutFaults.nodeCount() > 1)
-                    .map(nodes -> Simulation.run(withoutFaults, nodes, subject.program().args())));
+        .or(() ->
+            subject
+                .inProcess()
+                .filter(any -> withoutFaults.nodeCount() > 1)
+                .map(nodes -> Simulation.run(withoutFaults, nodes, subject.program().args())));
   }
 
   /** Returns the table for a {@linkplain #runOnce single run} of the learner's program. */

@@ -163,26 +163,24 @@ public final class Loop {
   /** Begins a climb, after the one before. */
   private Future<?> begin(Optional<Long> saved) {
     long begin = System.currentTimeMillis();
-    return climber.submit(
-        () -> {
-          try {
-            climb.clear();
-            if (saved.isEmpty()) {
-              out.println(Lines.wrapped(watched));
-              printAddress();
-            }
-            last = Optional.empty();
-            last = climb.run(saved.orElse(begin), saved.isPresent() ? " after the save" : "");
-            climb.showCostsAndNext();
-            climb.lookBeyond();
-          } catch (IOException e) {
-            if (!Thread.currentThread()
-                .isInterrupted()) { // otherwise the next climb writes the files
-              out.println(e.getMessage());
-            }
-          }
-          return null;
-        });
+    return climber.submit(() -> {
+      try {
+        climb.clear();
+        if (saved.isEmpty()) {
+          out.println(Lines.wrapped(watched));
+          printAddress();
+        }
+        last = Optional.empty();
+        last = climb.run(saved.orElse(begin), saved.isPresent() ? " after the save" : "");
+        climb.showCostsAndNext();
+        climb.lookBeyond();
+      } catch (IOException e) {
+        if (!Thread.currentThread().isInterrupted()) { // otherwise the next climb writes the files
+          out.println(e.getMessage());
+        }
+      }
+      return null;
+    });
   }
 
   /** Throws what a climb threw: a mistake of the workbench. */

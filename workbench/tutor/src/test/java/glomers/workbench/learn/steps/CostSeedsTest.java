@@ -30,10 +30,9 @@ class CostSeedsTest {
   @Test
   void only_the_last_step_to_a_challenge_with_faults_runs_the_seeds_of_the_table() {
     assertThat(Challenge.withTask().stream().flatMap(goal -> Ladder.to(goal).steps().stream()))
-        .filteredOn(
-            step ->
-                step.check() instanceof Check.All all
-                    && all.checks().stream().anyMatch(CostSeeds.class::isInstance))
+        .filteredOn(step ->
+            step.check() instanceof Check.All all
+                && all.checks().stream().anyMatch(CostSeeds.class::isInstance))
         .extracting(Step::id)
         .containsExactly("challenge-3c", "challenge-crash");
   }

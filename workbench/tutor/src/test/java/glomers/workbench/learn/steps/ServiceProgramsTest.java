@@ -73,11 +73,10 @@ class ServiceProgramsTest {
                     journal));
     assertThat(run.explanations().stream().filter(one -> one.outcome().equals("lost")))
         .isNotEmpty()
-        .allSatisfy(
-            lost ->
-                assertThat(String.join(" ", lost.why()))
-                    .contains("nodes may also have shared values through lin-kv")
-                    .doesNotContain("Nobody sent", "no further"));
+        .allSatisfy(lost ->
+            assertThat(String.join(" ", lost.why()))
+                .contains("nodes may also have shared values through lin-kv")
+                .doesNotContain("Nobody sent", "no further"));
     assertThat(run.outcome().findings())
         .anyMatch(finding -> finding.kind().equals("forgotten-value"))
         .noneMatch(finding -> finding.message().contains("lock"));
@@ -139,27 +138,25 @@ class ServiceProgramsTest {
             (adds == Adds.WITH_WRITE
                     ? node.rpc("lin-kv", new Write("all", more), WriteOk.class, TIMEOUT)
                     : node.rpc("lin-kv", new Cas("all", all, more, true), CasOk.class, TIMEOUT))
-                .whenComplete(
-                    (ok, failure) -> {
-                      if (failure != null) {
-                        broadcast(request);
-                      } else if (adds != Adds.WITHOUT_REPLY || all.size() != 2) {
-                        node.reply(request, new Body.BroadcastOk());
-                      }
-                    });
+                .whenComplete((ok, failure) -> {
+                  if (failure != null) {
+                    broadcast(request);
+                  } else if (adds != Adds.WITHOUT_REPLY || all.size() != 2) {
+                    node.reply(request, new Body.BroadcastOk());
+                  }
+                });
           });
     }
 
     private void read(int times, Consumer<List<Long>> then) {
       node.rpc("lin-kv", new Read("all"), ReadOk.class, TIMEOUT)
-          .whenComplete(
-              (reply, failure) -> {
-                if (times > 1) {
-                  read(times - 1, then);
-                } else {
-                  then.accept(failure == null ? reply.value() : List.of());
-                }
-              });
+          .whenComplete((reply, failure) -> {
+            if (times > 1) {
+              read(times - 1, then);
+            } else {
+              then.accept(failure == null ? reply.value() : List.of());
+            }
+          });
     }
   }
 }

@@ -103,18 +103,17 @@ class StepJudgeTest {
   private static Outcome validExceptFor(Source... sources) {
     List<LoggedException> thrown =
         Stream.of(sources)
-            .map(
-                it ->
-                    new LoggedException(
-                        "n0",
-                        OptionalLong.empty(),
-                        it,
-                        "",
-                        "Error",
-                        Optional.empty(),
-                        Optional.empty(),
-                        true,
-                        ""))
+            .map(it ->
+                new LoggedException(
+                    "n0",
+                    OptionalLong.empty(),
+                    it,
+                    "",
+                    "Error",
+                    Optional.empty(),
+                    Optional.empty(),
+                    true,
+                    ""))
             .toList();
     Findings findings = new Findings();
     Analysis.reportExceptions(thrown, findings);

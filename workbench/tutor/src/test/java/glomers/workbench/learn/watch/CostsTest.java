@@ -65,12 +65,11 @@ class CostsTest {
   @Test
   void a_full_heap_ends_only_the_measurement() throws Exception {
     Costs.Table table =
-        ofSeeds(
-            () -> {
-              OutOfMemoryError error = new OutOfMemoryError();
-              error.setStackTrace(new StackTraceElement[0]); // not thrown by the program's own code
-              throw error;
-            });
+        ofSeeds(() -> {
+          OutOfMemoryError error = new OutOfMemoryError();
+          error.setStackTrace(new StackTraceElement[0]); // not thrown by the program's own code
+          throw error;
+        });
     assertThat(table.notes()).anyMatch(it -> it.contains("ran out of memory before seed 0 ended"));
   }
 

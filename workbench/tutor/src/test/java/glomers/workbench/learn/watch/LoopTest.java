@@ -386,14 +386,13 @@ class LoopTest {
   }
 
   private static CompletableFuture<Loop.End> run(Loop loop) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return loop.run(false);
-          } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return loop.run(false);
+      } catch (IOException | InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+    });
   }
 
   /** Saves a program, later than the one before, even if the clock of the file system is coarse. */
