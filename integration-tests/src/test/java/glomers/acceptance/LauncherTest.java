@@ -75,6 +75,18 @@ class LauncherTest {
   }
 
   @Test
+  void an_old_java_is_refused_before_anything_is_built() throws Exception {
+    Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"21.0.8\"\n");
+
+    Run run = launch();
+
+    assertThat(run.output())
+        .endsWith("is Java 21: install JDK 25 or later, or set JAVA_HOME.\n")
+        .doesNotContain("building");
+    assertThat(run.status()).isEqualTo(255);
+  }
+
+  @Test
   void a_rebuild_names_the_file_that_has_changed() throws Exception {
     launch();
     letTimePass();
