@@ -62,7 +62,7 @@ class CostsAgreeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3a", "3b", "3c", "3c-batch --challenge 3e", "crash-disk"})
+  @ValueSource(strings = {"3a-queue", "3b", "3b-patient", "3c", "3e-batchtree", "crash-disk"})
   void our_solutions_keep_all_their_seeds(String program) throws Exception {
     assertThat(run("learn " + program + " --once").output())
         .contains("All steps pass")

@@ -5,13 +5,15 @@ import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 
 /**
- * Stops a simulation that schedules too many events or sends too many bytes. It does not measure
- * time, so every machine stops the same runs. Confined to the event-loop thread until the run ends.
+ * Stops a simulation that schedules too many events or sends too many bytes. The limit of events
+ * also applies to messages, because one event can deliver many. It does not measure time, so every
+ * machine stops the same runs. Confined to the event-loop thread until the run ends.
  */
 public final class WorkBudget implements Journal {
   private final EventLoop loop;
   private final long maxEvents;
   private final long maxBytes;
+  private long messages;
   private long bytes;
 
   public WorkBudget(EventLoop loop, long maxEvents, long maxBytes) {
@@ -22,7 +24,7 @@ public final class WorkBudget implements Journal {
   }
 
   public boolean isExceeded() {
-    return loop.events() > maxEvents || bytes > maxBytes;
+    return Math.max(loop.events(), messages) > maxEvents || bytes > maxBytes;
   }
 
   public long bytes() {
@@ -31,6 +33,7 @@ public final class WorkBudget implements Journal {
 
   @Override
   public void sent(long id, Packet packet, long now) {
+    messages++;
     // Encoding takes time. Of the messages that are not encoded yet, only read_ok can be large.
     bytes += packet.hasMessages() ? packet.measureBytes() : packet.heldBytes();
     if (isExceeded()) {

@@ -26,8 +26,7 @@ import java.util.stream.Stream;
  * @param description what is unusual about the scenario, worded to follow "a run with"
  */
 record EdgeCase(String description, Scenario scenario) {
-  // Each limit is about ten times what the most expensive of our solutions needs.
-  private static final long MAX_EVENTS = 500_000;
+  /** About ten times what the most expensive of our solutions needs. */
   private static final long MAX_BYTES = 5_000_000;
 
   private static final Pattern FAULT = Pattern.compile("(\\w+) (\\d+)");
@@ -66,13 +65,13 @@ record EdgeCase(String description, Scenario scenario) {
   }
 
   /** Simulates the scenario. Returns empty if the run is too large, or the nodes are processes. */
-  Optional<Outcome> simulate(Subject subject) throws InterruptedException {
+  Optional<Outcome> simulate(Subject subject, long maxEvents) throws InterruptedException {
     if (subject.inProcess().isEmpty()) {
       return Optional.empty();
     }
     try {
       EventLoop loop = subject.loop();
-      WorkBudget budget = new WorkBudget(loop, MAX_EVENTS, MAX_BYTES);
+      WorkBudget budget = new WorkBudget(loop, maxEvents, MAX_BYTES);
       return Optional.of(subject.run(scenario, budget, loop)).filter(any -> !budget.isExceeded());
     } catch (OutOfMemoryError e) {
       return Optional.empty();

@@ -23,9 +23,9 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
   /** The number of seeds of a ladder, all steps together. */
   public static final int SEEDS = 200;
 
-  // The work of a step, in short messages. The goal's own step also measures the costs.
-  private static final long STEP_SHARE = 130_000;
-  private static final long GOAL_SHARE = 350_000;
+  // The work of a step that solves no challenge, in short messages.
+  private static final long SHARE_PER_SEED = 800;
+  private static final long MIN_SHARE = 35_000;
 
   private static final List<Step> ALL =
       Stream.concat(GlomersSteps.ALL.stream(), CrashSteps.ALL.stream()).toList();
@@ -148,7 +148,17 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
 
   /** Returns a new share of work for a step. It is enough for all seeds of our solutions. */
   public WorkShare share(Step step) {
-    return new WorkShare(step.solves(challenge) ? GOAL_SHARE : STEP_SHARE);
+    if (!step.solves(step.challenge())) {
+      return new WorkShare(Math.max(MIN_SHARE, SHARE_PER_SEED * step.check().seeds()));
+    }
+    long share =
+        switch (step.challenge()) {
+          case CRASH -> 150_000;
+          case C3C -> 125_000;
+          default -> 72_000;
+        };
+    return new WorkShare(
+        step.solves(challenge) ? 2 * share : share); // the goal also measures costs
   }
 
   private static List<String> ids() {

@@ -17,12 +17,16 @@ record LongPartitions() implements Check {
   /** A late value gets this many times the run's length, because a backoff grows with the fault. */
   private static final int PATIENCE = 10;
 
+  /** Enough for two nodes whose timers fire every 10 ms for ten minutes. */
+  private static final long MAX_EVENTS = 200_000;
+
   @Override
   public StepResult run(
       Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share)
       throws IOException, InterruptedException {
     for (EdgeCase edge : Edges.longPartitions()) {
-      Optional<Outcome> run = edge.simulate(subject).filter(it -> losesValue(subject, it));
+      Optional<Outcome> run =
+          edge.simulate(subject, MAX_EVENTS).filter(it -> losesValue(subject, it));
       if (run.isPresent()) {
         Finding loss = Remark.JUDGE.against(run.get()).orElseThrow();
         return new StepResult.Failed(

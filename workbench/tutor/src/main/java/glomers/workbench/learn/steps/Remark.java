@@ -21,6 +21,8 @@ import java.util.Optional;
  * @param command the command that repeats the run
  */
 public record Remark(String message, String command) {
+  /** About twice what the most expensive of our solutions needs. */
+  private static final long MAX_EVENTS = 100_000;
 
   /**
    * A lenient judge, because an edge case's heavy load can cause harmless findings. It reports only
@@ -64,7 +66,7 @@ public record Remark(String message, String command) {
 
   private static Optional<String> findFailure(Subject subject, EdgeCase edge)
       throws IOException, InterruptedException {
-    Optional<Outcome> run = edge.simulate(subject);
+    Optional<Outcome> run = edge.simulate(subject, MAX_EVENTS);
     Optional<String> got =
         run.flatMap(JUDGE::against).map(found -> Got.of(found, run.get(), subject).text());
     return got.isEmpty() ? got : Optional.of(got.get() + firstLateValue(subject, run.get()));

@@ -68,7 +68,7 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
     AtomicReference<Judged> last = new AtomicReference<>();
     Sweep.runWhile(
         SeedRange.count(share.isSpent() ? 1 : runs),
-        subject.threads().filter(ThreadFindings::hangs).isEmpty(),
+        subject.threads().filter(ThreadFindings::hangs).isEmpty() && !share.isNearlySpent(),
         seed -> run(subject, judge, simulated.apply(seed)),
         run -> {
           last.set(run);

@@ -11,6 +11,7 @@ public final class WorkShare {
   private static final long BYTES_PER_MESSAGE = 100;
 
   private long left;
+  private long lastRun;
 
   /** Creates a share of so many short messages. */
   public WorkShare(long messages) {
@@ -24,6 +25,12 @@ public final class WorkShare {
 
   void spend(long work) {
     left -= work;
+    lastRun = work;
+  }
+
+  /** Whether only a few more runs fit, so that a run that starts early would probably be wasted. */
+  boolean isNearlySpent() {
+    return left < 4 * lastRun;
   }
 
   boolean isSpent() {
