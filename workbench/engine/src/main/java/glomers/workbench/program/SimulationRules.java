@@ -66,6 +66,7 @@ final class SimulationRules extends TreePathScanner<Void, Void> {
               THREAD),
           new Rule("java.util.Collection", "parallelStream", THREAD),
           new Rule("java.util.stream.BaseStream", "parallel", THREAD),
+          new Rule("java.util.stream.Gatherers", "mapConcurrent", THREAD),
           new Rule("java.lang.ProcessBuilder", "start", THREAD),
           new Rule("java.lang.Object", "wait", WAITING),
           new Rule("java.util.concurrent.TimeUnit", "sleep", WAITING),

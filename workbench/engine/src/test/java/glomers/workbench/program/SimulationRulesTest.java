@@ -26,6 +26,7 @@ class SimulationRulesTest {
         "new Timer(true);                                     | new Timer can use another thread",
         "CompletableFuture.runAsync(() -> {});                | CompletableFuture.runAsync can use"
             + " another thread",
+        "java.util.stream.Gatherers.mapConcurrent(2, it -> it); | Gatherers.mapConcurrent can use another thread",
         "values.parallelStream().count();                     | Collection.parallelStream can use"
             + " another thread",
         "values.stream().parallel().count();                  | BaseStream.parallel can use another"

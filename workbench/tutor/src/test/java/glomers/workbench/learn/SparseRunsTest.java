@@ -56,6 +56,13 @@ class SparseRunsTest {
 
   @Tag("slow")
   @Test
+  void a_long_partition_that_is_too_large_to_simulate_is_named() throws Exception {
+    assertThat(run("faults", () -> new EdgeNode("sets a million timers")).remarkTexts())
+        .anyMatch(it -> it.contains("skipped a run with a partition of ten minutes"));
+  }
+
+  @Tag("slow")
+  @Test
   void a_value_that_is_only_late_after_a_long_partition_passes() throws Exception {
     Supplier<NodeProgram> program = () -> new EdgeNode("backs off gently");
 

@@ -20,6 +20,8 @@ final class Edges {
    * <p>The rows named {@code faults} try several broadcast intervals, because two values can't be
    * reordered if the program batches them into one message.
    *
+   * <p>The partition of two minutes is for programs that send too much for the one of ten.
+   *
    * <p>Processes skip the partition of 15 s, which is longer than the other runs of its step. The
    * one of 8 s is for them.
    */
@@ -48,6 +50,7 @@ final class Edges {
       beyond 3a       | 2  | n0          | 20   | 0..1099         |                   | 1,100 values at 50 per second
       beyond 3b       | 25 | n0 n11 n24  | 50   | 0..30           |                   | 25 nodes
       beyond 3c       | 2  | n0 n1       | 1000 | 0 1             | partition 600000  | a partition of ten minutes
+      beyond 3c       | 2  | n0 n1       | 1000 | 0 1             | partition 120000  | a partition of two minutes
       beyond 3c       | 2  | n0          | 140  | 0..139          | partition 20000   | 140 values sent during a 20 s partition
       beyond 3c       | 25 | n0 n11 n24  | 50   | 0..11           | partition 1000    | 25 nodes and a partition
       """;
