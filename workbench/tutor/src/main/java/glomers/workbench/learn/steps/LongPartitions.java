@@ -31,9 +31,10 @@ record LongPartitions() implements Check {
     for (EdgeCase edge : Edges.longPartitions()) {
       Optional<Outcome> run = edge.simulate(subject, MAX_EVENTS);
       if (run.isEmpty()) {
-        String text =
-            "this step skipped a run with %s, because your nodes do too much to simulate it";
-        remarks.add(new Finding(FindingKind.UNFINISHED, text.formatted(edge.description())));
+        String text = "this step skipped a run with " + edge.description();
+        remarks.add(
+            new Finding(
+                FindingKind.UNFINISHED, text + ", because your nodes do too much to simulate it"));
       } else if (losesValue(subject, run.get())) {
         Finding loss = Remark.JUDGE.against(run.get()).orElseThrow();
         return new StepResult.Failed(

@@ -73,7 +73,7 @@ enum SparseRuns implements Check {
     List<ScheduledFault> faults = new ArrayList<>();
     for (int count = kinds.isEmpty() ? 0 : random.nextInt(1, 3); count > 0; count--) {
       long from = random.nextInt(3) == 0 ? 0 : random.nextLong(Math.min(last + 500, LAST_MILLIS));
-      long length = 1 + random.nextInt(maxFaultMillis / pick(List.of(1, 1, 4), random));
+      long length = 1L + random.nextInt(maxFaultMillis / pick(List.of(1, 1, 4), random));
       long to = Math.min(from + length, LAST_MILLIS);
       faults.add(new ScheduledFault(millis(from), millis(to), fault(nodes, random)));
     }
