@@ -440,8 +440,11 @@ class LearnCommandTest {
     CommandLineRun run =
         CommandLineRun.of(directory, "learn", "hops", "--challenge", "3b", "--once", "--json");
     Matcher ran = Pattern.compile("ran only (\\d+) of its (\\d+) seeds").matcher(run.out());
-    assertThat(ran.find()).as(run.out()).isTrue();
-    int omitted = Integer.parseInt(ran.group(2)) - Integer.parseInt(ran.group(1));
+    int omitted =
+        ran.results()
+            .mapToInt(it -> Integer.parseInt(it.group(2)) - Integer.parseInt(it.group(1)))
+            .sum();
+    assertThat(omitted).as(run.out()).isPositive();
     assertThat(run.out()).containsPattern("\"seeds\" ?: ?" + (200 - omitted) + ",");
     assertThat(run.status()).isZero();
   }
