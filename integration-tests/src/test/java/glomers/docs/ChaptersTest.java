@@ -25,7 +25,7 @@ class ChaptersTest {
 
   private static final Pattern MESSAGE = Pattern.compile("`glomers: ([^`]+)`");
 
-  private static final Pattern INSTALL = Pattern.compile("(sudo apt|brew) [^`\n]+");
+  private static final Pattern INSTALL = Pattern.compile("(sdk|brew) install [^`\n]+");
 
   private static final Pattern PUZZLE = Pattern.compile("--puzzle (\\d+)");
 

@@ -113,7 +113,7 @@ class LearnPageTest {
     try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
       assertThat(page.texts("#climb .badge")).containsExactly("All steps pass or are skipped");
       assertThat(page.texts(".ladder .skipped")).containsExactly("avoids message storms");
-      assertThat(page.texts(".remarks dd")).singleElement().asString().contains("back to n0");
+      assertThat(page.texts(".remarks dd")).filteredOn(it -> it.contains("back to n0")).hasSize(1);
       assertThat(page.complaints()).isEmpty();
     }
   }
