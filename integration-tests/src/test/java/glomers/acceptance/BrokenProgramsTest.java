@@ -60,7 +60,7 @@ class BrokenProgramsTest {
       throws Exception {
     write("java.util.stream.LongStream.range(0, 1000).boxed().toList()", "");
     CommandRun run = run(command + " --challenge 3b --no-report");
-    assertThat(run.output()).contains("Maelstrom's checker would have passed");
+    assertThat(run.output()).containsPattern("Maelstrom('s checker)? +would have passed");
     assertThat(run.status()).isOne();
   }
 
@@ -76,7 +76,7 @@ class BrokenProgramsTest {
 
     CommandRun run = run("simulate mine --challenge 3b --seed 1 --no-report");
 
-    assertThat(run.output()).contains("no-answer", "does not require a reply to every request");
+    assertThat(run.output()).contains("no-answer", "does not require every request to succeed");
     assertThat(run.status()).isOne();
   }
 

@@ -196,7 +196,7 @@ class CompareSeedsTest {
         .containsOnly(open.get(5));
     for (int seed = 0; seed < open.size(); seed++) {
       assertThat(run("simulate 3b --scenario open.json --seed " + seed).output())
-          .contains("affecting " + open.get(seed));
+          .contains(open.get(seed) == 0 ? "affecting 0" : "the network lost it");
     }
   }
 

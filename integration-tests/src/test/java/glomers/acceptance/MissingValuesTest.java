@@ -29,7 +29,7 @@ class MissingValuesTest {
 
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.output())
-        .contains("Maelstrom's checker would have passed this run")
+        .contains("Maelstrom     would have passed this run")
         .doesNotContain("ten seconds to recover");
     JsonNode results = JSON.readTree(stored("results.json"));
     assertThat(results.get("missing-count").asInt()).isEqualTo(7);
@@ -62,7 +62,7 @@ class MissingValuesTest {
     LearnerProgram.SKIPS_N1.writeTo(directory);
 
     assertThat(run("simulate mine --challenge 3b --seed 1 --no-report").output())
-        .contains("nodes quiet   unknown", "Maelstrom's checker would have passed")
+        .contains("Maelstrom     would have passed")
         .doesNotContain("perhaps");
   }
 
@@ -90,20 +90,20 @@ class MissingValuesTest {
     String cause = "n0's final read timed out";
 
     assertThat(run("simulate mine --brief --shrink" + flags).output())
-        .containsSubsequence(cause, "rate-not-reached", "failure (lost)")
+        .containsSubsequence(cause, "rate-not-reached", "failure (missing values")
         .doesNotContain("raise --concurrency");
     assertThat(run("analyze store/latest --no-report").output()).contains(cause);
     assertThat(run("compare mine 3c-origin" + flags).output())
         .contains(cause)
-        .doesNotContain("were dropped");
+        .doesNotContain("partition 1");
   }
 
   @Test
   void a_missing_value_stays_the_only_failure_to_shrink() throws Exception {
     assertThat(
             run("simulate 3a --node-count 2 --time-limit 2 --seed 1 --shrink --no-report").output())
-        .contains("with the same failure (not-everywhere), after")
-        .doesNotContainPattern("Maelstrom(?! counts| measures)");
+        .contains("with the same failure (missing values), after")
+        .doesNotContainPattern("would have passed");
   }
 
   @Test
@@ -111,13 +111,12 @@ class MissingValuesTest {
     assertThat(run("compare 3a 3b --challenge 3c --no-report").output())
         .containsPattern("3a +invalid +97 +0.0 +0.0 +for ever ")
         .containsPattern("3b +invalid +35 +1.8 +4.0 +for ever ")
-        .contains("35 values are missing: 53 messages were dropped");
+        .contains("35 values are missing: partition 1 kept value 1 from n0, n1, n3, n4");
   }
 
   @Test
   void a_run_and_its_analysis_begin_their_values_with_the_same_figure() throws Exception {
-    String row =
-        "values        35 missing\n                Maelstrom counts 97 broadcast: 91 stable";
+    String row = "but 35 of 97 are missing.\n";
     assertThat(run("simulate 3b --challenge 3c --seed 1 --no-report").output()).contains(row);
     assertThat(run("analyze store/latest --no-report").output()).contains(row);
   }
@@ -150,7 +149,7 @@ class MissingValuesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3c --nemesis crash, 1, 'not-everywhere in the read at 30.000 s, n0'",
+    "3c --nemesis crash, 1, 'not-everywhere, on n0, n2'",
     "3c --node-count 1, 2, vacuous",
     "3a --repeat-values --strict, 1, duplicate-in-read"
   })

@@ -35,7 +35,7 @@ class WrittenScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--json", "--shrink", "--seeds=2"})
+  @ValueSource(strings = {"--json", "--seeds=2"})
   void flags_with_their_own_output_leave_the_events_out(String flag) throws Exception {
     assertThat(simulate(SAMPLE, experiment("both-sides"), flag))
         .contains(SAMPLE)

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class YourTurnTest {
+  private static final String ALL_OK = "(?s)^(?!.*\n  operations )"; // that row is for failures
   private static final String ONE_UNKNOWN = "6 ok, 0 failed, 1 unknown";
   private static final String ALL_PEERS = "waiting.peers.isEmpty()";
   private static final String HALF_LEFT = "waiting.peers.size() == node.peers().size() / 2";
@@ -80,13 +81,9 @@ class YourTurnTest {
   static Stream<Mistake> mistakes() {
     return Stream.of(
         new Mistake(
-            Task.PATIENT, "counts replies", CROSS_OFF + ALL_PEERS, countsReplies(2), "0 unknown"),
+            Task.PATIENT, "counts replies", CROSS_OFF + ALL_PEERS, countsReplies(2), ALL_OK),
         new Mistake(
-            Task.PATIENT,
-            "waits for one peer",
-            ALL_PEERS,
-            "waiting.peers.size() == 1",
-            "0 unknown"),
+            Task.PATIENT, "waits for one peer", ALL_PEERS, "waiting.peers.size() == 1", ALL_OK),
         new Mistake(
             Task.BATCH,
             "clears the outbox",
@@ -99,21 +96,13 @@ class YourTurnTest {
         new Mistake(
             Task.DISK, "resends nothing", "copy().forEach(", "// ", "fails +resends values"),
         new Mistake(
-            Task.MAJORITY, "counts replies", CROSS_OFF + HALF_LEFT, countsReplies(2), "0 unknown"),
+            Task.MAJORITY, "counts replies", CROSS_OFF + HALF_LEFT, countsReplies(2), ALL_OK),
         new Mistake(
-            Task.MAJORITY,
-            "waits for one peer",
-            HALF_LEFT,
-            "waiting.peers.size() == 3",
-            "0 unknown"),
+            Task.MAJORITY, "waits for one peer", HALF_LEFT, "waiting.peers.size() == 3", ALL_OK),
         new Mistake(
             Task.MAJORITY, "forgets itself", HALF_LEFT, "waiting.peers.size() == 1", "2 unknown"),
         new Mistake(
-            Task.MAJORITY,
-            "counts three replies",
-            CROSS_OFF + HALF_LEFT,
-            countsReplies(3),
-            "0 unknown"),
+            Task.MAJORITY, "counts three replies", CROSS_OFF + HALF_LEFT, countsReplies(3), ALL_OK),
         new Mistake(
             Task.MAJORITY,
             "stops after its ok",

@@ -97,7 +97,7 @@ class AnswersTest {
     replace("acknowledged(String peer)", "acknowledged(String peer, List<Long> batch)");
     replace(".clear()", ".removeAll(batch)");
     replace("ofMillis(200)", "ofMillis(" + millis + ")");
-    assertThat(simulate("3d", "1")).containsPattern("targets +" + targets);
+    assertThat(simulate("3d", "1")).containsPattern("(targets +|target is )" + targets);
   }
 
   @Test
@@ -127,7 +127,7 @@ class AnswersTest {
     replace("ofMillis(250)", "ofMillis(" + millis + ")");
     assertThat(simulate("3e", seed))
         .contains("(" + cost + " per operation)")
-        .containsPattern("targets +" + targets);
+        .containsPattern("(targets +|target is )" + targets);
   }
 
   @ParameterizedTest
@@ -177,7 +177,7 @@ class AnswersTest {
       throws Exception {
     startFrom(EXERCISES.resolve("peers/PeersBroadcast.java"));
     assertThat(run("simulate . --challenge 3c --seeds 1000 --no-report --nemesis " + nemesis))
-        .contains("1000: " + (1000 - failures) + " valid, " + failures + " invalid");
+        .contains(failures == 0 ? "All 1000 runs are valid" : failures + " of 1000 are invalid");
   }
 
   @Test
@@ -199,7 +199,7 @@ class AnswersTest {
       throws Exception {
     assertThat(
             run("simulate 3b-topology --challenge 3d --seed 1 --no-report --topology " + topology))
-        .containsPattern("targets +" + targets);
+        .containsPattern("(targets +|target is )" + targets);
   }
 
   @ParameterizedTest
@@ -207,14 +207,16 @@ class AnswersTest {
   void two_programs_of_chapter_9_meet_the_targets_of_3e(String program, String targets)
       throws Exception {
     assertThat(run("simulate " + program + " --challenge 3e --seed 1 --brief --no-report"))
-        .containsPattern("targets +" + targets);
+        .containsPattern("(targets +|target is )" + targets);
   }
 
   @Test
   void a_patient_node_leaves_one_request_unanswered_while_a_peer_is_cut_off() throws Exception {
     Files.copy(Path.of("../docs/experiments/cut-off.json"), directory.resolve("cut-off.json"));
     assertThat(run("simulate 3b-patient --scenario cut-off.json")).contains("0 failed, 1 unknown");
-    assertThat(run("simulate 3c --scenario cut-off.json")).contains("0 failed, 0 unknown");
+    assertThat(run("simulate 3c --scenario cut-off.json"))
+        .contains("Everything looks good")
+        .doesNotContain("operations  ");
   }
 
   /** With several values in doubt, a node must not answer reads as soon as one is settled. */

@@ -16,6 +16,7 @@ import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.report.EdnPrinter;
+import glomers.workbench.report.Judgement;
 import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.VerdictText;
@@ -143,10 +144,15 @@ final class Histories {
     List<Explanation> explanations = Explainer.explain(history, result.workload());
     assertThat(
             VerdictText.block(
-                ResultRows.of(result, 0),
-                reasons,
-                result.verdict(),
+                Judgement.ofStored(
+                    result.verdict(),
+                    reasons,
+                    result.workload().lost().size(),
+                    result.workload().attempts(),
+                    Optional.empty()),
+                List.of(),
                 explanations,
+                ResultRows.of(result, 0),
                 VerdictText.STRICT))
         .isNotBlank();
     Map<String, Object> results = Results.of(result, reasons, explanations, "repeat");

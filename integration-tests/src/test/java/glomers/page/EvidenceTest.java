@@ -70,11 +70,9 @@ class EvidenceTest {
         "],\"faults\":[{\"fault\":\"crash\",\"from\":\"1s\",\"to\":\"2s\",\"nodes\":[\"n1\"]}]}";
 
     try (Browser page = open("simulate 3c --scenario " + ONE_VALUE + crash)) {
-      assertThat(page.texts("#diagram h3")).contains("Why was value 7 missing?");
-      assertThat(page.texts("#remark"))
-          .singleElement()
-          .asString()
-          .startsWith("Maelstrom's checker");
+      assertThat(page.texts("#diagram h3")).contains("Why is value 7 missing?");
+      assertThat(page.texts("#verdict dd"))
+          .anyMatch(it -> it.startsWith("would have passed this run"));
     }
   }
 

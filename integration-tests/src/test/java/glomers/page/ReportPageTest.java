@@ -83,17 +83,16 @@ class ReportPageTest {
       List<String> facts = first.get("text").valueStream().map(JsonNode::asString).toList();
       assertThat(page.texts("#diagram .panel .facts li")).isEqualTo(facts);
 
-      assertThat(String.join(" ", facts)).contains("partition 1 stopped them");
+      assertThat(String.join(" ", facts)).contains("partition 1 stopped both messages");
       assertThat(page.texts("#pick-value option"))
-          .filteredOn(text -> text.endsWith(": lost"))
-          .hasSize(results.at("/workload/lost-count").asInt());
-      assertThat(page.texts(".lines dd").get(7)).isEqualTo(everywhere(report));
-      assertThat(page.texts(".lines dd").get(1))
-          .matches(
-              results.get("missing-count")
-                  + " missing\nMaelstrom counts \\d+ broadcast: \\d+ stable"
-                  + " \\(\\d+ of them stale\\), \\d+ lost, 0 never read");
-      assertThat(page.texts("#diagram .panel h3")).containsExactly("Why was value 0 lost?");
+          .filteredOn(text -> text.endsWith(": missing"))
+          .hasSize(results.get("missing-count").asInt());
+      assertThat(page.texts(".lines dd")).last().isEqualTo(everywhere(report));
+      assertThat(page.texts(".lines dd").get(1)).startsWith(results.get("missing-count") + " of ");
+      assertThat(page.texts(".lines dd"))
+          .anyMatch(it ->
+              it.matches(".*: \\d+ stable \\(\\d+ of them stale\\), \\d+ lost, 0 never read"));
+      assertThat(page.texts("#diagram .panel h3")).containsExactly("Why is value 0 missing?");
       assertThat(page.texts("#timeline .hint").get(0))
           .contains("Clients are scheduled to stop at 20.000 s");
       assertThat(page.count("#knowledge rect.band"))
@@ -204,7 +203,7 @@ class ReportPageTest {
             Browser.open(files.filter(file -> file.endsWith("report.html")).findFirst().get())) {
       assertThat(run.status()).isEqualTo(1);
       assertThat(page.texts(".verdict .badge")).containsExactly("Invalid");
-      assertThat(page.texts("#why summary")).containsExactly("Why was value 4 lost?");
+      assertThat(page.texts("#why summary")).containsExactly("Why is value 4 missing?");
       assertThat(page.texts("#timeline .hint").get(0)).doesNotContain("scheduled to stop");
       assertThat(page.count("#stable-latency rect.band")).isEqualTo(1);
       assertThat(marks(page, "#operation-latency path.dots")).isEqualTo(4);

@@ -103,7 +103,7 @@ class SelectionTest {
     try (Browser page = open("simulate 3c --seed 1")) {
       assertThat(page.texts("#pick-value option"))
           .hasSize(1 + 97)
-          .startsWith("all values", "72: stable latency 2628 ms");
+          .startsWith("all values", "72: delay 2628 ms");
       page.one("#pick-value").sendKeys("8:7");
       assertThat(page.one(".panel h3").getText()).contains("value 7 ");
       page.one("#pick-value").sendKeys(":999");
@@ -119,7 +119,7 @@ class SelectionTest {
       assertThat(page.count("#pick-value [value='2211']")).isZero();
       page.one("#pick-value").sendKeys("2211");
       assertThat(page.texts("#pick-value :checked, .panel h3"))
-          .containsExactly("2211: stable", "How value 2211 spread");
+          .containsExactly("2211: no delay", "How value 2211 spread");
     }
   }
 

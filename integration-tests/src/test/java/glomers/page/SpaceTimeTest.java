@@ -27,7 +27,7 @@ class SpaceTimeTest {
     try (Browser page = Browser.open(report.page())) {
       page.select("pick-value", value);
       assertThat(page.texts("#diagram .panel h3"))
-          .containsExactly("Why was value " + value + " lost?");
+          .containsExactly("Why is value " + value + " missing?");
       assertThat(page.texts("#diagram .panel .facts li"))
           .isEqualTo(why.get("text").valueStream().map(JsonNode::asString).toList());
       assertThat(ids(page, "#diagram .message")).containsExactlyInAnyOrderElementsOf(ids(with));

@@ -28,7 +28,7 @@ class TimelineTest {
           .extracting(WebElement::getText)
           .containsExactly(
               "No node lagged behind the others for long enough to show in a chart.",
-              "No value was stale: every stable latency was under 1 ms.",
+              "Every delay was under 1 ms.",
               "No client waited for a reply: every operation took 0 ms.");
     }
     try (Browser page = Browser.open(Report.of("simulate", "3c", "--seed", "1").page())) {

@@ -47,11 +47,13 @@ class PackageIT {
         .contains("Each program passes the challenge that it is written for.");
     synchronized (FIVE_NODES) {
       assertThat(run("glomers", "test", "3c", "--time-limit", "4", "--seed", "1"))
-          .contains("  to repeat it  glomers test 3c ");
+          .contains("Everything looks good!");
     }
+    assertThat(run("glomers", "simulate", "3a", "--challenge", "3a", "--json", "--store", "other"))
+        .contains("\"glomers simulate 3a ");
     assertThat(run("glomers", "analyze", "store/latest/history.jsonl"))
         .contains("Everything looks good!");
-    assertThat(run("glomers", "simulate", "3c", "--seeds", "5")).contains("5 valid");
+    assertThat(run("glomers", "simulate", "3c", "--seeds", "5")).contains("All 5 runs are valid");
     assertThat(run(1, "glomers", "compare", "--challenge", "crash"))
         .containsPattern("\ncrash-disk +valid ");
     assertThat(run("glomers", "test", "3a-queue", "--time-limit", "1", "--seed", "1"))

@@ -13,6 +13,7 @@ import glomers.workbench.page.HistoryPage;
 import glomers.workbench.page.RunData;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.program.RepeatCommand;
+import glomers.workbench.report.Judgement;
 import glomers.workbench.report.Pictures;
 import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.Results;
@@ -21,6 +22,7 @@ import glomers.workbench.report.Store;
 import glomers.workbench.report.StoredResults;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.TargetsResult;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Paint;
 import glomers.workbench.runner.ProgressLine;
@@ -53,9 +55,6 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
   private static final String SLOW_START = "On a busy machine, nodes may start too slowly. ";
   private static final String LUCK =
       "By Maelstrom's rules this run is valid, but %s test would call it invalid (finding: %s).";
-
-  private static final String LAST_READ =
-      " Maelstrom overlooks the missing values because it relies only on the last read.";
 
   /** Analyzes the run, and returns the exit status. */
   public int run() throws UserException {
@@ -175,11 +174,11 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
   }
 
   private List<Row> rows(AnalyzedRun run) {
-    int missing = run.verdict() == Verdict.INVALID ? run.missing().orElse(0) : 0;
+
     List<Row> rows =
         run.recording()
-            .map(it -> ResultRows.of(it.outcome(), run.verdict()))
-            .orElseGet(() -> ResultRows.of(run.checked(), missing));
+            .map(it -> ResultRows.of(it.outcome()))
+            .orElseGet(() -> ResultRows.of(run.checked(), run.missingOrLost()));
     Optional<Row> targets =
         withTargets(run)
             .flatMap(ResultRows::targets)
@@ -191,16 +190,19 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
     List<Finding> findings = run.findings();
     Verdict verdict = run.verdict();
     List<Row> rows = run.history().isEmpty() && run.recording().isEmpty() ? List.of() : rows(run);
-    String block = VerdictText.block(rows, findings, verdict, run.explanations(), strictly);
+    Optional<TargetsResult> unmet =
+        withTargets(run).flatMap(it -> Judgement.of(it).unmet()).or(run::unmetTargets);
+    String block =
+        VerdictText.block(run.judgement(unmet), List.of(), run.explanations(), rows, strictly);
     Paint paint = Paint.stdout();
     System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
+    page.ifPresent(written -> System.out.println(Row.exact("report", written)));
     if (run.lacksCause()) {
       String none = run.quotesError() ? "" : "We found no cause for the missing replies. ";
       boolean isInit = findings.stream().anyMatch(it -> it.message().contains("an init message"));
-      System.out.println(new Row("", none + (isInit ? SLOW_START : "") + WATCH));
-      System.out.println(Row.exact("", test));
+      System.out.println(
+          new Row("next", none + (isInit ? SLOW_START : "") + WATCH) + "\n  " + test);
     }
-    page.ifPresent(written -> System.out.println(Row.exact("report", written)));
     Verdict targets = withTargets(run).map(Outcome::targetsVerdict).orElse(run.targetsVerdict());
     System.out.println(luck(run).map(Lines::wrapped).orElse(paint.lastLine(verdict, targets)));
   }
@@ -208,9 +210,8 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
   /** Says why the workbench would fail a run that Maelstrom passed; empty if it would not. */
   private static Optional<String> luck(AnalyzedRun run) {
     return run.objection()
-        .map(it ->
-            LUCK.formatted(RepeatCommand.launcher(), it.kind())
-                + (it.is(FindingKind.NOT_EVERYWHERE) ? LAST_READ : ""));
+        .map(it -> run.judgement(Optional.empty()).decisive().orElse(it))
+        .map(it -> LUCK.formatted(RepeatCommand.launcher(), it.kind()));
   }
 
   /**

@@ -6,6 +6,7 @@ import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.history.Operation;
+import glomers.workbench.report.Judgement;
 import glomers.workbench.run.TargetsResult;
 import java.util.List;
 import java.util.Optional;
@@ -37,5 +38,20 @@ record AnalyzedRun(
   /** The verdict on the stored targets. Valid if there are none. */
   Verdict targetsVerdict() {
     return unmetTargets.map(TargetsResult::verdict).orElse(Verdict.VALID);
+  }
+
+  /** The number of missing values, or of those that a history alone shows. */
+  int missingOrLost() {
+    return missing.orElse(checked.workload().lost().size());
+  }
+
+  /** Says what decided the verdict, or the objection to it. */
+  Judgement judgement(Optional<TargetsResult> unmet) {
+    return Judgement.ofStored(
+        objection.isPresent() ? Verdict.INVALID : verdict,
+        findings,
+        missingOrLost(),
+        checked.workload().attempts(),
+        unmet);
   }
 }

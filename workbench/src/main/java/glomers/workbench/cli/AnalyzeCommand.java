@@ -43,7 +43,7 @@ final class AnalyzeCommand implements Callable<Integer> {
 
   @Option(
       names = "--strict",
-      description = "Also fail on lesser problems, such as duplicates in a read.")
+      description = "Also fail on lesser problems, such as an exception in a handler.")
   private boolean strict;
 
   @Mixin private StoreFlags store;

@@ -8,8 +8,7 @@ import picocli.CommandLine.Option;
 final class BriefFlag {
   @Option(
       names = "--brief",
-      description =
-          "Print a short summary: the verdict, message counts, and either missing values or delays.")
+      description = "Print a shorter result, with fewer figures, and without paths and commands.")
   private boolean brief;
 
   /** Reports a usage error if {@code --brief} was given, citing a conflict with {@code other}. */

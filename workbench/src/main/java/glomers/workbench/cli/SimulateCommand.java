@@ -134,8 +134,7 @@ final class SimulateCommand implements Callable<Integer> {
     }
     SingleRun.Options options =
         new SingleRun.Options(picture.request(), logStderr, brief.isGiven(), shrink.isGiven());
-    return new SingleRun(system, node, output, glomers.stop())
-        .run(scenario, arguments.command("simulate", system, scenario), options);
+    return new SingleRun(system, node, output, glomers.stop()).run(scenario, arguments, options);
   }
 
   /** Searches for a win. With {@code --open}, it then serves that game. */

@@ -33,7 +33,8 @@ public record ComparedRun(
     }
     Outcome outcome = row.outcome().judgedAs(ScenarioBuilder.of(own).challenge(challenge).build());
     return new ComparedRun(
-        new Row(row.settings(), row.name(), outcome, row.retries(), row.mayLackOnlyTime()),
+        new Row(
+            row.settings(), row.name(), outcome, row.retries(), row.mayLackOnlyTime(), row.cause()),
         json,
         traffic,
         journal);

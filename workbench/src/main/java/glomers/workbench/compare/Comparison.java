@@ -4,6 +4,7 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonPage.Heading;
 import glomers.workbench.compare.ComparisonRuns.Entry;
 import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.CostTable;
@@ -174,11 +175,15 @@ public record Comparison(
         entries.stream().filter(it -> ExitStatus.counts(it, lineup, isOneScenario)).toList();
     Optional<String> costed = challengeWithCosts(counting);
     boolean runsSeeds = !isOneRun && !isReal() && !output.json(); // JSON has only single runs
-    Map<ComparedProgram, ProgramSweep> sweeps =
-        costed.isPresent() && runsSeeds ? sweep(lineup, costed.get(), stop) : Map.of();
+
     ComparisonRuns planned = new ComparisonRuns(entries, isReal());
+    List<ComparedRun> single = planned.run(output, stop);
+    boolean fitsHeap =
+        single.stream().noneMatch(it -> it.row().outcome().has(FindingKind.OUT_OF_MEMORY));
+    Map<ComparedProgram, ProgramSweep> sweeps =
+        costed.isPresent() && runsSeeds && fitsHeap ? sweep(lineup, costed.get(), stop) : Map.of();
     List<ComparedRun> runs = new ArrayList<>();
-    for (ComparedRun run : planned.run(output, stop)) {
+    for (ComparedRun run : single) {
       ComparedProgram program = entries.get(runs.size()).program();
       if (sweeps.containsKey(program) && run.row().settings().equals(costed.get())) {
         // A failure is best named by the seed that the grid shows.

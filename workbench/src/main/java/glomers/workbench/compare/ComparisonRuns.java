@@ -2,6 +2,7 @@ package glomers.workbench.compare;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.explain.Explanation;
 import glomers.workbench.explain.LateValues;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Phrases;
@@ -9,6 +10,7 @@ import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.Judgement;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Speed;
 import glomers.workbench.run.Outcome;
@@ -20,6 +22,7 @@ import glomers.workbench.runner.ProcessTest;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.StopSignal;
 import glomers.workbench.runner.StoreDirectory;
+import glomers.workbench.runner.StoredRun;
 import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
@@ -64,18 +67,26 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
     }
   }
 
-  /** Runs all entries: simulations in parallel, real processes one test after another. */
+  /**
+   * Runs all entries. Only simulations of our own programs run in parallel, because another program
+   * may fill the heap that they share.
+   */
   List<ComparedRun> run(Output output, StopSignal stop) throws UserException, InterruptedException {
-    if (!real) {
+    if (real) {
+      output.say(estimate());
+    } else if (entries.stream().allMatch(entry -> entry.program.isOurs())) {
       return entries.parallelStream().map(entry -> simulate(entry, output)).toList();
     }
-    output.say(estimate());
     List<ComparedRun> runs = new ArrayList<>();
     for (Entry entry : entries) {
-      if (!stop.isRequested()) {
+      if (!real) {
+        runs.add(simulate(entry, output));
+
+      } else if (!stop.isRequested()) {
         String command = RepeatCommand.of("test", entry.system(), entry.scenario);
         ProcessTest test = new ProcessTest(entry.system(), output, LiveLogs.NONE, stop);
-        runs.add(compared(entry, test.run(entry.scenario, command, new Speed.Meter()).recording()));
+        StoredRun stored = test.run(entry.scenario, command, new Speed.Meter());
+        runs.add(compared(entry, stored.recording(), stored.explanations()));
       }
     }
     return runs;
@@ -105,21 +116,38 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
     try {
       if (!output.wantsPage()) {
         RetransmissionCounter messages = new RetransmissionCounter(Journal.NONE);
-        return compared(entry, run.with(messages), messages, Optional.empty());
+        Outcome outcome = run.with(messages);
+        return compared(entry, outcome, messages, Optional.empty(), explain(entry, outcome, run));
       }
       Path file = StoreDirectory.temporaryFile();
-      return compared(entry, Recording.of(file, ComparedRun.MAX_MESSAGES, run));
+      Recording recording = Recording.of(file, ComparedRun.MAX_MESSAGES, run);
+      return compared(entry, recording, explain(entry, recording.outcome(), run));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static ComparedRun compared(Entry entry, Recording run) {
-    return compared(entry, run.outcome(), run.messages(), Optional.of(run.journal()));
+  /** Explains a run's missing values. It repeats the run, because that needs all its messages. */
+  private static List<Explanation> explain(
+      Entry entry, Outcome outcome, Recording.Run<RuntimeException> run) throws IOException {
+    if (!Judgement.of(outcome).isForValues()) {
+      return List.of();
+    }
+    Recording whole = Recording.of(StoreDirectory.temporaryFile(), run);
+    whole.findLateValues(entry.system());
+    return whole.explanations();
+  }
+
+  private static ComparedRun compared(Entry entry, Recording run, List<Explanation> explained) {
+    return compared(entry, run.outcome(), run.messages(), Optional.of(run.journal()), explained);
   }
 
   private static ComparedRun compared(
-      Entry entry, Outcome outcome, RetransmissionCounter messages, Optional<Path> journal) {
+      Entry entry,
+      Outcome outcome,
+      RetransmissionCounter messages,
+      Optional<Path> journal,
+      List<Explanation> explained) {
     boolean mayLackOnlyTime =
         entry.settings.equals(Challenge.C3D.id())
             && outcome.failsOnlyByFinalReads()
@@ -127,7 +155,12 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
                 || LateValues.mayAllArrive(entry.system(), outcome.scenario(), Overtime.AMPLE));
     Row row =
         new Row(
-            entry.settings, entry.system().label(), outcome, messages.counts(), mayLackOnlyTime);
+            entry.settings,
+            entry.system().label(),
+            outcome,
+            messages.counts(),
+            mayLackOnlyTime,
+            explained.stream().findFirst().map(Explanation::cause).orElse(""));
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("challenge", entry.settings);
     map.put("node", entry.system().label());

@@ -4,11 +4,10 @@ import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.RetransmissionCounter;
-import glomers.workbench.network.Crashes;
+import glomers.workbench.report.Judgement;
 import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.RunFigures;
 import glomers.workbench.report.ScenarioText;
-import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Recovery;
 import glomers.workbench.scenario.Challenge;
@@ -16,8 +15,6 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Line;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A table of outcomes, one line each, at most 80 columns wide; their problems may be longer. */
@@ -43,8 +40,8 @@ public final class ComparisonTable {
       """
           .formatted(RunFigures.MISSING, RunFigures.DELAY);
 
-  /** Longest line of a problem, in characters. */
-  private static final int WIDTH = 100;
+  /** Longest text of a problem, in characters. */
+  private static final int WIDTH = 200;
 
   private static final String INDENT = "          ";
 
@@ -57,13 +54,15 @@ public final class ComparisonTable {
    * @param name the system under test
    * @param retries counts of retransmitted messages, and of messages that faults stopped
    * @param mayLackOnlyTime whether the run fails only by its final reads, which more time may mend
+   * @param cause why its first missing value is missing; empty if that is not known
    */
   public record Row(
       String settings,
       String name,
       Outcome outcome,
       RetransmissionCounter.Counts retries,
-      boolean mayLackOnlyTime) {}
+      boolean mayLackOnlyTime,
+      String cause) {}
 
   /** The width of a column with these names. */
   public static int nameWidth(Stream<String> names) {
@@ -98,7 +97,7 @@ public final class ComparisonTable {
       table.append(line(row, width));
       String why = why(row);
       if (!why.isEmpty()) {
-        table.append(new Line(INDENT, cut(why, WIDTH - INDENT.length())).wrapped()).append("\n");
+        table.append(new Line(INDENT, shortened(why)).wrapped()).append("\n");
       }
     }
     return table.append("\n").toString();
@@ -157,97 +156,38 @@ public final class ComparisonTable {
    * if there is none.
    */
   public static String why(Row row) {
-    String cause = cause(row, ": ", " even though ");
-    return why(row, it -> missing(it) + (threw(row) ? " (finding: exception)" : "") + cause);
+    return why(row, true);
   }
 
-  private static String why(Row row, Function<List<Long>, String> whyMissing) {
-    Outcome outcome = row.outcome;
-    if (outcome.lacksFinalRead()) { // values may only seem lost then
-      Predicate<Finding> isCause = it -> it.is(FindingKind.EXCEPTION) || outcome.makesInvalid(it);
-      return outcome.findings().stream().filter(isCause).findFirst().orElseThrow().message();
+  private static String why(Row row, boolean counts) {
+    Judgement judged = Judgement.of(row.outcome);
+    if (!judged.isForValues()) {
+      // An exception explains a failed final read better than that read does.
+      Stream<Finding> thrown =
+          judged.findings().stream()
+              .filter(it -> row.outcome.lacksFinalRead() && it.is(FindingKind.EXCEPTION));
+      return thrown
+          .findFirst()
+          .or(judged::decisive)
+          .or(() -> judged.findings().stream().findFirst())
+          .map(Finding::message)
+          .orElse("");
     }
-    List<Long> missing = MissingValues.of(outcome);
-    boolean isForValues =
-        !outcome.workload().lost().isEmpty()
-            || outcome.reason().filter(it -> it.is(FindingKind.NOT_EVERYWHERE)).isPresent();
-    if (outcome.completed() && isForValues && !missing.isEmpty()) {
-      return whyMissing.apply(missing);
-    }
-    List<Finding> findings = outcome.findings();
-    return outcome
-        .reason()
-        .or(() -> findings.stream().findFirst())
-        .map(Finding::message)
-        .orElse("");
+    String count =
+        Phrases.count(judged.missing(), "value")
+            + (judged.missing() == 1 ? " is missing" : " are missing");
+    String text = row.cause.isEmpty() ? count : counts ? count + ": " + row.cause : row.cause;
+    return text + (row.outcome.has(FindingKind.EXCEPTION) ? " (finding: exception)" : "");
   }
 
   /** Returns a row's problem for the grid, whose cell already counts the missing values. */
   static String reason(Row row) {
-    String cause = cause(row, "", "values are missing even though ");
-    return shortened(why(row, missing -> cause + (threw(row) ? " (finding: exception)" : "")));
+    return shortened(why(row, false));
   }
 
   /** Cuts a long reason. Drops a sentence that was cut short, because its beginning can mislead. */
   static String shortened(String why) {
-    return cut(why, 2 * WIDTH).replaceFirst("^(.*)\\. .*\\.{3}$", "$1");
-  }
-
-  private static boolean threw(Row row) {
-    return row.outcome.findings().stream()
-        .map(Finding::kind)
-        .anyMatch(FindingKind.EXCEPTION.toString()::equals);
-  }
-
-  private static String missing(List<Long> values) {
-    return values.size() == 1
-        ? "value " + values.get(0) + " is missing"
-        : values.size() + " values are missing";
-  }
-
-  /**
-   * Describes what happened to the messages.
-   *
-   * @param because the words before a description that explains missing values
-   * @param although the words before one that does not
-   */
-  private static String cause(Row row, String because, String although) {
-    if (row.outcome.net().servers().sent() == 0) {
-      return because + "the nodes never send messages to each other";
-    }
-    long stopped = row.retries.stopped();
-    long replies = row.retries.stoppedReplies();
-    int crashes = new Crashes(row.outcome.injectedFaults()).faults().size();
-    if (crashes > 0) {
-      String dropped = Phrases.count(stopped + replies, "dropped message");
-      String crashed = crashes == 1 ? "1 crash" : crashes + " crashes";
-      return because + "the run had " + crashed + " and " + dropped;
-    }
-    if (stopped + replies == 0) {
-      return although + "the network dropped no messages";
-    }
-    if (stopped == 0) {
-      return although + "the network dropped only " + Phrases.count(replies, "reply");
-    }
-    return because
-        + Phrases.count(stopped, "message")
-        + (row.outcome.hasCopies() ? " (counting duplicates)" : "")
-        + (stopped == 1 ? " was dropped" : " were dropped")
-        // An exception may have ended the retries, and then their number misleads.
-        + (threw(row) && row.retries.repeated() > 0 ? "" : repeated(row.retries))
-        + (replies == 0 ? "" : " (plus " + Phrases.count(replies, "dropped reply") + ")");
-  }
-
-  private static String repeated(RetransmissionCounter.Counts retries) {
-    if (!retries.complete()) {
-      return retries.repeated() == 0 ? "" : ", and at least " + retries.repeated() + " resent";
-    }
-    if (retries.repeated() == 0) {
-      return " and never resent";
-    }
-    return retries.repeated() == retries.stopped()
-        ? ", though later resent"
-        : " but only " + retries.repeated() + " resent";
+    return cut(why, WIDTH).replaceFirst("^(.*)\\. .*\\.{3}$", "$1");
   }
 
   /** A text in one line, cut to {@code room} characters. */

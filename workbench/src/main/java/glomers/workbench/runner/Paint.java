@@ -50,7 +50,7 @@ public record Paint(Ansi ansi) {
       return text;
     }
     String names =
-        Stream.concat(bad.stream(), Stream.of("lost", "never read", "fails"))
+        Stream.concat(bad.stream(), Stream.of("why", "finding", "fails"))
             .distinct()
             .map(Pattern::quote)
             .collect(Collectors.joining("|"));

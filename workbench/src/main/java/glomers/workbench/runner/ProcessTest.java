@@ -55,12 +55,13 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
       Speed speed = meter.speed();
       String more = speed.isHigh() ? new Row("speed", speed.toString()) + "\n" : "";
       more += named.staleness().map(stale -> new Row("program", stale) + "\n").orElse("");
-      stored.print(output, brief, more);
+      Outcome outcome = stored.recording().outcome();
+      stored.print(output, brief, more, VerdictText.next("repeat the test", command));
       output.open(stored.page());
-      all.add(SeedResult.of(stored.recording().outcome(), command));
+      all.add(SeedResult.of(outcome, command));
     }
     if (count > 1 && !output.json()) {
-      System.out.print(all.block());
+      System.out.print(all.block() + (stop.isRequested() ? "" : all.next()));
       Paint paint = Paint.stdout();
       System.out.println(
           stop.isRequested()

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 
 /** Makes parts and executable files ready to run. */
 public final class Programs {
@@ -107,7 +108,10 @@ public final class Programs {
         throw UserException.badArgument(
             problem.get().isOfArguments()
                 ? "invalid node arguments: " + problem.get().text()
-                : problem.get().text());
+                : problem
+                    .get()
+                    .text()
+                    .replaceFirst("^the program", Matcher.quoteReplacement(system.label())));
       }
     }
   }

@@ -94,8 +94,9 @@ public record StoredRun(
    *
    * @param brief whether to shorten the text, unless the run was stopped
    * @param more further lines of the full text
+   * @param next the lines with the command to run next, if there is one
    */
-  public void print(Output output, boolean brief, String more) {
+  public void print(Output output, boolean brief, String more, String next) {
     if (output.json()) {
       System.out.println(Results.json(results));
       return;
@@ -111,7 +112,8 @@ public record StoredRun(
       System.out.print(more + NodeLogsText.line(store.directory().resolve("node-logs")));
       System.out.println(Row.exact("stored in", store.directory()));
       page.ifPresent(file -> System.out.println(Row.exact("report", file)));
-      System.out.println(Row.repeating((String) results.get("command")));
+      boolean passes = verdict.and(outcome.targetsVerdict()) == Verdict.VALID;
+      System.out.print(passes || outcome.stopped() ? "" : next);
     }
     System.out.println(
         outcome.stopped() ? paint.stopped() : paint.lastLine(verdict, outcome.targetsVerdict()));

@@ -55,6 +55,7 @@ public record SeedSweep(
     if (!stopped) {
       showFirstFailure(summary, stop);
     }
+    System.out.print(output.json() ? "" : summary.next());
     return runner.conclude(summary.verdict(), summary.targetsVerdict(), stopped);
   }
 

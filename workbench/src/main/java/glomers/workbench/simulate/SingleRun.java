@@ -7,6 +7,7 @@ import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.NodeLogFiles;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.history.HistoryWriter;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.page.RunPage;
@@ -14,7 +15,6 @@ import glomers.workbench.page.RunPage.Link;
 import glomers.workbench.page.TraceData;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.report.FailureNarrative;
 import glomers.workbench.report.Pictures;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.SmallestFailure;
@@ -25,6 +25,7 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.PictureRequest;
 import glomers.workbench.runner.ProgressLine;
+import glomers.workbench.runner.ScenarioArguments;
 import glomers.workbench.runner.StopSignal;
 import glomers.workbench.runner.StoredRun;
 import glomers.workbench.runner.UserException;
@@ -60,23 +61,20 @@ public record SingleRun(
     static final Options DEFAULT = new Options(PictureRequest.DEFAULT, false, false, false);
   }
 
-  /**
-   * Runs a scenario, prints the results with the command that repeats it, and returns the exit
-   * status.
-   */
-  public int run(Scenario scenario, String command, Options options) throws UserException {
+  /** Runs a scenario, prints the results, and returns the exit status. */
+  public int run(Scenario scenario, ScenarioArguments arguments, Options options)
+      throws UserException {
     try {
+      String command = arguments.command("simulate", system, scenario);
       Store directory = createDirectory();
       output.say(Lines.wrapped(StoredRun.title(system, scenario)));
       StoredRun ran = simulate(scenario, command, directory, options);
       Outcome outcome = ran.recording().outcome();
-      if (!output.json() && !options.shrinks) {
-        FailureNarrative.ofWritten(outcome).forEach(line -> output.say(line.wrapped()));
-      }
+
       if (options.shrinks) { // advice comes with the smallest case, whose trace may refute it
         ran.recording().reword(Finding::withoutAdvice);
       }
-      ran.print(output, options.brief, "");
+      ran.print(output, options.brief, "", options.shrinks ? "" : next(outcome, arguments));
       if (options.shrinks && !outcome.stopped()) {
         shrink(ran);
       }
@@ -85,6 +83,19 @@ public record SingleRun(
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e);
     }
+  }
+
+  /** Returns the lines with the command that shows more of a run. */
+  private String next(Outcome outcome, ScenarioArguments arguments) {
+    List<String> words = arguments.withSeed(outcome.scenario().seed()).words();
+    boolean canShrink =
+        Failure.of(outcome).isFailure()
+            && !outcome.isHandlerTimeout()
+            && !outcome.has(FindingKind.OUT_OF_MEMORY);
+    words.add(canShrink ? "--shrink" : "--open");
+    String purpose =
+        canShrink ? "see the smallest case that fails the same way" : "see the run in your browser";
+    return VerdictText.next(purpose, RepeatCommand.of("simulate", system, words));
   }
 
   Store createDirectory() throws IOException {

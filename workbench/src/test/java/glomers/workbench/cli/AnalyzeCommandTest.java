@@ -99,7 +99,7 @@ class AnalyzeCommandTest {
     CommandLineRun run =
         analyze(GOOD + "{:type :invoke, :f :broadcast, :value 4, :time 4, :process 0}\n");
     assertGolden("half-a-history", run.out());
-    assertThat(run.out()).contains("  unfinished ");
+    assertThat(run.out()).contains("finding       unfinished\n");
     assertThat(run.status()).isEqualTo(2);
   }
 
@@ -113,7 +113,7 @@ class AnalyzeCommandTest {
         """;
     CommandLineRun run = analyze(GOOD + silent.formatted(0) + silent.formatted(1));
     assertGolden("no-answer", run.out());
-    assertThat(run.out()).contains("  no-answer ");
+    assertThat(run.out()).contains("finding       no-answer\n");
     assertThat(run.status()).isOne();
     assertThat(analyze(GOOD + silent.formatted(0) + GOOD).out()).doesNotContain("no-answer");
   }
@@ -127,7 +127,7 @@ class AnalyzeCommandTest {
             + "Node n0 crashed with exit status 142. Before crashing, it wrote to STDOUT:\n");
     CommandLineRun run = analyze(GOOD);
     assertGolden("node-crashed", run.out());
-    assertThat(run.out()).contains("  unfinished ");
+    assertThat(run.out()).contains("finding       unfinished\n");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -160,8 +160,7 @@ class AnalyzeCommandTest {
     Files.writeString(directory.resolve("report.html"), "");
     Files.writeString(directory.resolve("history.jsonl"), asJson(GOOD + LOST));
     assertThat(CommandLineRun.of(directory, "analyze", "history.jsonl").out())
-        .contains(
-            "value 3 lost?\n                A stored sentence.\n  report        report.html\n")
+        .contains("value 3       A stored sentence.\n", "  report        report.html\n")
         .doesNotContain("forgotten-value", "no-messages", "warning");
     assertThat(directory.resolve("store")).doesNotExist();
     Files.writeString(directory.resolve("history.jsonl"), asJson(GOOD));
@@ -191,16 +190,16 @@ class AnalyzeCommandTest {
     Files.writeString(directory.resolve("jepsen.log"), CRASH + log.replace('~', '\n'));
     String advice =
         reason.matches(".*did not (respond|answer).*")
-            ? " We found no cause for the missing replies."
+            ? " next We found no cause for the missing replies."
                 + (reason.contains("init") ? " On a busy machine, nodes may start too slowly." : "")
                 + " To look for causes such as a missing flush, test the program in the workbench: ./glomers test --bin FILE"
             : "";
     for (String path : List.of(".", "jepsen.log")) {
       CommandLineRun run = CommandLineRun.of(directory, "analyze", path);
       assertThat(run.err()).isEmpty();
-      assertThat(run.out().replaceAll("\\s+", " "))
-          .contains(
-              "There is no history. jepsen.log says: " + reason + advice + " Analysis invalid!")
+      assertThat(run.out().replaceAll("\\s+", " ").replace(" finding unfinished", ""))
+          .contains("jepsen.log says: " + reason)
+          .contains(advice + " Analysis invalid!")
           .doesNotContain("operations");
       assertThat(run.status()).isEqualTo(1);
     }
@@ -266,7 +265,7 @@ class AnalyzeCommandTest {
   void a_value_that_was_never_read_is_named_and_exits_with_2() throws Exception {
     CommandLineRun run = analyze(NEVER_READ);
     assertGolden("never-read", run.out());
-    assertThat(run.out()).contains("  nothing-stable ");
+    assertThat(run.out()).contains("nothing-stable\n");
     assertThat(run.status()).isEqualTo(2);
   }
 

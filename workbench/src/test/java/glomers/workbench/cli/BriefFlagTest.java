@@ -48,15 +48,18 @@ class BriefFlagTest {
   void if_values_are_missing_the_counts_and_delays_are_omitted_or_called_maelstroms()
       throws Exception {
     assertThat(simulate("--seed", "2", "--brief").out())
-        .containsPattern("values +\\d+ missing\n  messages ")
-        .doesNotContain("stable");
-    assertThat(simulate("--seed", "2").out()).contains("stable after  Maelstrom measures ");
+        .contains("20 of 27 are missing")
+        .doesNotContain("stable", "delay");
+    assertThat(simulate("--seed", "2").out())
+        .containsPattern("\n  Maelstrom .* stable")
+        .doesNotContain("delay");
   }
 
   @Test
   void a_brief_verdict_that_is_not_valid_has_its_reason() throws Exception {
     CommandLineRun run = simulate("--brief", "--rate", "0.1", "--time-limit", "1", "--seed", "3");
-    assertThat(run.out()).contains("nothing-stable no client broadcast a value");
+    assertThat(run.out())
+        .contains("The verdict is unknown: ", "nothing-stable no client broadcast a value");
     assertThat(run.status()).isEqualTo(2);
   }
 

@@ -65,8 +65,9 @@ class CasesTest {
   @Test
   void a_value_that_was_late_over_several_hops_is_found_where_it_was_stuck() throws Exception {
     CommandLineRun run = of(Case.LINE_RETRY);
-    assertThat(run.out())
-        .containsPattern("n[0-4] sent it to n[0-4].* at .*, but partition \\d stopped (it|them)")
+    assertThat(run.status()).isZero();
+    assertThat(Files.readString(directory.resolve("LINE_RETRY/store/latest/results.json")))
+        .containsPattern("n[0-4] sent it to n[0-4].*, but partition \\d stopped (it|both|all)")
         .containsPattern(
             "It finally reached n[0-4] by this route: n[0-4] -> |n[0-4] got it at .*, from n[0-4]");
   }

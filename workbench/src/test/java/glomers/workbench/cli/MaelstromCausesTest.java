@@ -50,7 +50,7 @@ class MaelstromCausesTest {
           body-as-text      | 1 | malformed-line | n0's STDOUT encodes the message or its body as a JSON string instead of an object
           go-crash          | 1 | node-died      | fatal error: concurrent map writes
           logging-json      | 1 | unfinished     | a node did not answer the topology request within 5 s
-          availability      | 1 | unavailable    | 68 of 69 operations succeeded, but --availability requires all to succeed
+          availability      | 1 | unavailable    | 68 of 69 operations succeeded, while --availability requires all to succeed
           """)
   void the_cause_comes_first_and_the_verdict_is_maelstroms(
       String store, int verdict, String kind, String text) throws Exception {
@@ -121,7 +121,8 @@ class MaelstromCausesTest {
   void a_race_in_the_log_of_a_node_is_reported() throws Exception {
     unpack("teardown");
     Files.writeString(run().resolve("node-logs/n3.log"), "WARNING: DATA RACE\n");
-    assertThat(analyze().out()).contains("data-race     n3's own race detector reports a race");
+    assertThat(analyze().out())
+        .contains("n3's own race detector reports a race", "data-race, on n3");
   }
 
   @Test

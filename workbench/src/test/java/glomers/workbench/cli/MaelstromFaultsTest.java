@@ -103,7 +103,7 @@ class MaelstromFaultsTest {
   void each_process_of_a_node_is_judged_by_its_own_times(String name, String said, String unsaid)
       throws Exception {
     unpack(name);
-    assertThat(analyze()).contains(said).doesNotContain(unsaid);
+    assertThat(analyze() + analyze("--json")).contains(said).doesNotContain(unsaid);
   }
 
   @Test
@@ -124,7 +124,7 @@ class MaelstromFaultsTest {
   @Test
   void a_value_that_waited_for_a_paused_node_gets_no_advice() throws Exception {
     unpack("pause-3b");
-    assertThat(analyze())
+    assertThat(analyze("--json"))
         .contains("while n1 was paused (from 0.103 s to 3.277 s)")
         .doesNotContain(BLAME);
   }

@@ -86,7 +86,7 @@ class MaelstromStoreTest {
   void a_run_that_is_valid_by_luck_gets_a_finding_which_fails_the_command() throws Exception {
     CommandLineRun run = analyze("first-peer-only");
     assertGolden("valid-by-luck", run.out());
-    assertThat(run.out()).contains("  not-everywhere ");
+    assertThat(run.out()).contains("  finding       not-everywhere, on n1, n2, n3, n4\n");
     assertThat(run.status()).isOne();
     Directories.delete(run().resolve("net-journal"));
     assertGolden("valid-by-luck-without-journal", again().out());

@@ -20,8 +20,9 @@ class NodeFlagsTest {
   void nodes_have_the_names_that_are_given_and_the_command_repeats_them() throws Exception {
     CommandLineRun run = simulate("--nodes", "a, berlin,d-2", "--seed", "4");
     assertThat(run.status()).isZero();
-    assertThat(run.out())
-        .startsWith("relay: 3 nodes, ")
+    assertThat(run.out()).startsWith("relay: 3 nodes, ");
+    assertThat(directory.resolve("store/latest/results.json"))
+        .content()
         .contains("./glomers simulate relay --nodes a,berlin,d-2 --time-limit 1 ");
     assertThat(messages())
         .contains("\"node_ids\":[\"a\",\"berlin\",\"d-2\"]")
@@ -76,7 +77,7 @@ class NodeFlagsTest {
             "--seed=1",
             "--shrink");
     assertThat(run.out())
-        .contains("Smallest case with the same failure (not-everywhere")
+        .contains("Smallest case with the same failure (missing values")
         .contains("2 nodes");
     assertThat(directory.resolve("store/latest/shrunk.json"))
         .content(UTF_8)

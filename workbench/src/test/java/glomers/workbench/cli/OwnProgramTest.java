@@ -71,9 +71,11 @@ class OwnProgramTest {
     assertThat(run.err()).isEmpty();
     assertThat(run.out())
         .startsWith("mine: 1 node, 20 s, rate 10, seed 7\n")
-        .contains("to repeat it  ./glomers simulate --program " + program + " --node-count 1 ")
         .contains("stored in     store/simulated-mine/")
         .endsWith("Everything looks good! ヽ(‘ー`)ノ\n");
+    assertThat(directory.resolve("store/latest/results.json"))
+        .content()
+        .contains("./glomers simulate --program " + program + " --node-count 1 ");
     assertThat(run.status()).isZero();
   }
 
@@ -83,7 +85,7 @@ class OwnProgramTest {
         glomers("simulate", "--challenge", "3b", "--program", "mine", "--seed", "7", "--shrink");
     assertThat(run.out())
         .contains(
-            "Smallest case with the same failure (not-everywhere), after ",
+            "Smallest case with the same failure (missing values), after ",
             ": 2 nodes, 1 broadcast, 0 faults")
         .contains("to run it: ./glomers simulate --program mine --scenario store/");
     assertThat(run.status()).isEqualTo(1);
@@ -117,8 +119,8 @@ class OwnProgramTest {
     CommandLineRun sweep =
         glomers("simulate", "--challenge", "3b", "--program", "mine", "--seeds", "3..5");
     assertThat(sweep.out())
-        .contains("runs          3: 0 valid, 3 invalid, 0 unknown\n")
-        .contains("to repeat it  ./glomers simulate --program mine --node-count 5 ");
+        .contains("3 of 3 are invalid")
+        .contains("run:\n  ./glomers simulate --program mine --node-count 5 ");
     CommandLineRun explored = glomers("simulate", "--program", "mine", "--exhaustive");
     assertThat(explored.out())
         .contains("n0 acknowledged 101, but n1 and n2 lack it")
@@ -134,13 +136,13 @@ class OwnProgramTest {
         glomers("simulate", "--challenge", "3a", "--program", "mine", "--seeds", "1000");
     assertThat(sweep.out())
         .contains("  stopped       after seed 0, because that run hangs\n")
-        .contains("runs          1: 0 valid, 1 invalid, 0 unknown\n");
+        .contains("1 of 1 is invalid");
     assertThat(sweep.status()).isEqualTo(1);
     CommandLineRun run = glomers("simulate", "--challenge", "3a", "--program", "mine", "--shrink");
     assertThat(run.out())
         .contains(
-            "  handler-timeout\n",
-            "  n0 did not finish handling ",
+            "handler-timeout, on n0",
+            "but n0 did not finish handling ",
             "was running at Mine.java:15, in start")
         .contains(
             "Can't shrink this failure: a handler hangs, so shrinking would take too long.\n");
@@ -153,9 +155,10 @@ class OwnProgramTest {
     CommandLineRun run =
         glomers(
             "test", "--challenge", "3a", "--program", "mine", "--time-limit", "0.5", "--seed", "7");
-    assertThat(run.out())
-        .startsWith("mine: 1 node, 0.5 s, rate 10, seed 7\n")
-        .contains("to repeat it  ./glomers test --program mine --node-count 1 ");
+    assertThat(run.out()).startsWith("mine: 1 node, 0.5 s, rate 10, seed 7\n");
+    assertThat(directory.resolve("store/latest/results.json"))
+        .content()
+        .contains("./glomers test --program " + program + " --node-count 1 ");
     assertThat(run.status()).as(run.out() + run.err()).isZero();
     assertThat(program.resolve("target/classes/Mine.class")).exists();
     CommandLineRun bench = glomers("bench", "--program", "mine", "--quick");

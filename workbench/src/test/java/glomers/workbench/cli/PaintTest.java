@@ -36,8 +36,8 @@ class PaintTest {
   void on_a_terminal_the_verdict_and_the_names_of_findings_are_in_colour() throws Exception {
     String out = simulate(List.of(TERMINAL), Map.of("TERM", "xterm"), "--nemesis=loss");
     assertThat(out)
-        .contains("\n  \u001b[31mlost\u001b[0m          ")
-        .contains("\n  \u001b[31mnot-everywhere\u001b[0m ")
+        .contains("\n  \u001b[31mwhy\u001b[0m ")
+        .contains("\n  \u001b[31mfinding\u001b[0m ")
         .containsPattern("\u001b\\[31m\u001b\\[1mAnalysis invalid!.*\u001b\\[0m\n$");
     assertThat(simulate(List.of(TERMINAL), Map.of("TERM", "xterm")))
         .containsPattern("\u001b\\[32m\u001b\\[1mEverything looks good!");
@@ -64,11 +64,11 @@ class PaintTest {
   }
 
   @Test
-  void nothing_is_red_in_a_valid_run_and_no_explanation_in_any() {
+  void nothing_is_red_in_a_valid_run_and_no_example_in_any() {
     Paint paint = new Paint(Ansi.ON);
-    String valid = "  why was       value 7 stale?\n  exception     n0 threw one\n";
+    String valid = "  why           n0 was slow\n  exception     n0 threw one\n";
     assertThat(paint.block(valid, Verdict.VALID, List.of("exception"))).isEqualTo(valid);
-    String invalid = "  why was       value 7 lost?\n";
+    String invalid = "  value 7       n0 was asked to broadcast it.\n";
     assertThat(paint.block(invalid, Verdict.INVALID, List.of())).isEqualTo(invalid);
   }
 

@@ -31,7 +31,7 @@ class PictureFlagsTest {
     List<String> arabic = List.of("-Duser.language=ar", "-Duser.country=EG");
     String[] arguments = arguments("--seed", "1", "--svg", "arabic.svg");
     CommandLineRun run = CommandLineRun.ofProcess(directory, Map.of(), arabic, arguments);
-    assertThat(run.out()).contains("operations ").doesNotContainPattern("[٠-٩]");
+    assertThat(run.out()).contains("All 5 values").doesNotContainPattern("[٠-٩]");
     assertThat(directory.resolve("arabic.svg"))
         .hasSameBinaryContentAs(directory.resolve("own.svg"));
   }

@@ -40,7 +40,7 @@ class QuotedLogsTest {
   void what_ctrl_c_caused_is_not_quoted() throws Exception {
     unpack("sigint");
     assertThat(analyze().out())
-        .containsPattern("^  unfinished .* the test was probably interrupted\nErrors");
+        .containsPattern("^.* the test was probably interrupted.\n  finding +unfinished\nErrors");
   }
 
   @Test

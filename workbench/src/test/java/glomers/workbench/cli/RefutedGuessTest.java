@@ -27,7 +27,7 @@ class RefutedGuessTest {
         "values.retainAll(List.of(value)); if (true) { node.runLater(java.time.Duration.ofMillis(900),"
             + " () -> node.reply(request, new BroadcastOk())); return; }";
     assertThat(simulate(overwrites, "--node-count", "1", "--concurrency", "10", "--rate", "50"))
-        .contains("why was")
+        .contains("\n  why ")
         .doesNotContain("without a lock");
   }
 

@@ -50,8 +50,8 @@ class SeedSweepTest {
     CommandLineRun run = simulate("relay", "--topology", "total", "--seeds", "5");
     assertThat(run.out())
         .contains("seeds 0 to 4\n")
-        .contains("runs          5: 5 valid, 0 invalid, 0 unknown\n")
-        .doesNotContain("not valid")
+        .contains("All 5 runs are valid.\n")
+        .doesNotContain("next")
         .endsWith("Everything looks good! ヽ(‘ー`)ノ\n");
     assertThat(run.err()).isEmpty();
     assertThat(run.status()).isZero();
@@ -62,12 +62,11 @@ class SeedSweepTest {
   void every_failing_seed_is_named_and_the_command_that_repeats_the_first_fails() throws Exception {
     CommandLineRun run = cut("--seeds", "5..10");
     assertThat(run.out())
-        .contains("runs          6: 2 valid, 4 invalid, 0 unknown\n")
-        .contains("not valid     seeds 5..6, 9..10\n")
+        .contains("4 of 6 are invalid (seeds 5..6, 9..10).\n")
         .contains("seed 5        invalid: ");
     assertThat(run.status()).isEqualTo(1);
     String command =
-        run.out().lines().filter(line -> line.contains("to repeat it")).findFirst().get();
+        run.out().lines().filter(line -> line.contains("./glomers ")).findFirst().get();
     String[] words = command.substring(command.indexOf("simulate ") + 9).split(" ");
     assertThat(words).endsWith("--seed", "5");
     CommandLineRun again = simulate(words);
@@ -101,7 +100,7 @@ class SeedSweepTest {
     CommandLineRun run =
         simulate("relay", "--node-count", "1", "--nemesis", "partition", "--seeds", "2");
     assertThat(run.out())
-        .contains("2: 0 valid, 0 invalid, 2 unknown")
+        .contains("2 of 2 are unknown")
         .contains(
             "unknown (finding: vacuous). With this seed, no fault affected a message. This does not"
                 + " mean that the program has a bug");

@@ -19,7 +19,7 @@ class SimulateCommandTest {
     assertThat(run.err()).isEmpty();
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.out())
-        .contains("Smallest case with the same failure (not-everywhere)")
+        .contains("Smallest case with the same failure (missing values)")
         .contains("2 nodes, 1 broadcast, 1 fault")
         .containsPattern("to run it: \\./glomers simulate relay --scenario store/\\S+/shrunk.json");
     Path shrunk = directory.resolve("store/latest/shrunk.json").toRealPath();
@@ -29,9 +29,9 @@ class SimulateCommandTest {
         .startsWith("relay: 2 nodes, 0.1 s, 1 scheduled operation, 1 scheduled fault, seed 0\n")
         .contains("at the end    n0 shows [100], n1 shows []\n")
         .contains(
-            "to repeat it  ./glomers simulate relay --scenario "
+            "  ./glomers simulate relay --scenario "
                 + directory.toRealPath().relativize(shrunk)
-                + "\n");
+                + " --seed 0 ");
   }
 
   @Test
@@ -57,9 +57,10 @@ class SimulateCommandTest {
     CommandLineRun run =
         simulate("--scenario", "s.json", "--seed", "9", "--nemesis", "slow", "--node-count=2");
     assertThat(run.out())
-        .startsWith("relay: 2 nodes, 10 s, rate 3, slow every 10 s or so, seed 9\n")
-        .contains(
-            "./glomers simulate relay --scenario s.json --seed 9 --nemesis slow --node-count 2\n");
+        .startsWith("relay: 2 nodes, 10 s, rate 3, slow every 10 s or so, seed 9\n");
+    assertThat(directory.resolve("store/latest/results.json"))
+        .content()
+        .contains("simulate relay --scenario ", "s.json --seed 9 --nemesis slow --node-count 2\"");
   }
 
   @Test
@@ -75,10 +76,9 @@ class SimulateCommandTest {
     assertThat(run.out())
         .startsWith(
             "relay: 2 nodes, 0.1 s, 2 scheduled operations, latency 1 ms, 1 scheduled fault,")
-        .contains("runs          3: 0 valid, 3 invalid, 0 unknown\n")
-        .contains("seed 4        invalid: 1 of 1 values missing")
-        .contains(
-            "to repeat it  ./glomers simulate relay --scenario s.json --latency 1 --seed 3\n");
+        .contains("3 of 3 are invalid")
+        .contains("seed 3        invalid: 1 of 1 values missing")
+        .contains("\n  ./glomers simulate relay --scenario s.json --latency 1 --seed 3\n");
   }
 
   @Test
@@ -115,10 +115,12 @@ class SimulateCommandTest {
   @Test
   void a_sum_of_affected_nodes_says_that_it_counts_nodes_again() throws Exception {
     String flags = "relay --seed 1 --time-limit 20 --nemesis partition,crash,blackout";
-    assertThat(simulate(flags.split(" ")).out())
-        .containsPattern("partition +2 in total, affecting \\d+ messages\n")
-        .contains("1 in total, affecting 2 nodes\n")
-        .contains("2 in total, affecting 10 nodes (counting a node once per fault)\n");
+    simulate(flags.split(" "));
+    assertThat(directory.resolve("store/latest/report.html"))
+        .content()
+        .containsPattern("2 in total, affecting \\d+ messages\"")
+        .contains("1 in total, affecting 2 nodes\"")
+        .contains("2 in total, affecting 10 nodes (counting a node once per fault)");
   }
 
   private CommandLineRun simulate(String... words) throws Exception {

@@ -57,7 +57,7 @@ class SmallHeapTest {
             """);
     assertThat(run.out())
         .contains(
-            "  unexpected-value\n", " s, n0 showed value 16777215, which nobody had broadcast")
+            "unexpected-value, on n0", " s, n0 showed value 16777215, which nobody had broadcast")
         .contains("forgotten-value");
     assertThat(run.status()).isEqualTo(1);
   }
@@ -74,7 +74,7 @@ class SmallHeapTest {
     CommandLineRun run =
         test(
             "after_topology() { exec %s -c 'while read -r line; do :; done'; }%n".formatted(shell));
-    assertThat(run.out()).contains("no-answer     n0 answered 0 of ");
+    assertThat(run.out()).contains("but n0 answered 0 of ", "no-answer, on n0");
   }
 
   @Test
@@ -90,7 +90,7 @@ class SmallHeapTest {
             }
             """);
     assertThat(run.out())
-        .contains("node-died     n0 died: exit status 3")
+        .contains("n0 died: exit status 3", "node-died, on n0")
         .contains("\n                  the \\x1b[31mreason\n");
     assertThat(run.status()).isEqualTo(1);
   }
@@ -107,7 +107,9 @@ class SmallHeapTest {
             }
             after_topology() { :; }
             """);
-    assertThat(run.out()).contains("line-too-long ").contains("n0's STDOUT is longer than 8 MiB");
+    assertThat(run.out())
+        .contains("line-too-long, on n0")
+        .contains("n0's STDOUT is longer than 8 MiB");
     assertThat(run.status()).isEqualTo(1);
   }
 
@@ -124,7 +126,9 @@ class SmallHeapTest {
             after_topology() { cat '%s'; }
             """
                 .formatted(file));
-    assertThat(run.out()).contains("malformed-line ").contains("of n0's STDOUT is not a message");
+    assertThat(run.out())
+        .contains("malformed-line, on n0")
+        .contains("of n0's STDOUT is not a message");
     assertThat(run.out().chars().filter(c -> c != '\n' && Character.isISOControl(c))).isEmpty();
     assertThat(run.status()).isEqualTo(1);
   }
@@ -137,7 +141,7 @@ class SmallHeapTest {
             answer_read() { :; }
             after_topology() { head -c 200000000 /dev/zero | tr '\\0' x; exit 1; }
             """);
-    assertThat(run.out()).contains("line-too-long ").contains("xxx");
+    assertThat(run.out()).contains("line-too-long, on n0").contains("xxx");
     assertThat(run.status()).isEqualTo(1);
   }
 

@@ -71,8 +71,9 @@ class StopSignalTest {
     log.lines().forEach(line -> {});
 
     assertThat(output(process))
-        .contains("  stopped       the test was stopped at ")
-        .contains("(running), so it has no verdict\n  stored in     store/mine/")
+        .contains("the test was stopped at ")
+        .contains("(running), so it has no verdict.\n", "  stored in     store/mine/")
+        .doesNotContain("  next ")
         .endsWith("Stopped: no verdict.\n");
     assertThat(process.waitFor()).isEqualTo(status);
     assertThat(home.resolve("store/latest").toRealPath()).isEqualTo(before);
@@ -107,7 +108,7 @@ class StopSignalTest {
     log.lines().forEach(line -> {});
     assertThat(output(process))
         .containsOnlyOnce("  stored in ")
-        .containsPattern("\n  runs          1: .*\n")
+        .contains("1 of 1 is unknown")
         .endsWith("Stopped: no verdict.\n");
   }
 
@@ -124,7 +125,7 @@ class StopSignalTest {
   @Test
   void a_stopped_simulation_stores_its_results_without_a_verdict() throws Exception {
     assertThat(stopOnceBegun("simulate", "relay", "--time-limit", "86400"))
-        .contains("(virtual time), so it has no verdict\n")
+        .contains("(virtual time), so it has no verdict.\n")
         .endsWith("Stopped: no verdict.\n");
     assertThat(home.resolve("store/latest")).doesNotExist();
   }
@@ -132,7 +133,7 @@ class StopSignalTest {
   @Test
   void a_stopped_sweep_reports_the_finished_runs() throws Exception {
     assertThat(stopOnceBegun("simulate", "relay", "--seeds", "100000000"))
-        .containsPattern("stopped  .*\n  runs  .* valid, 0 invalid, 0 unknown\n")
+        .containsPattern("stopped  .*\n.* valid.\n")
         .endsWith("Stopped: no verdict.\n");
   }
 

@@ -35,9 +35,8 @@ class TestCountTest {
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.out())
         .containsSubsequence("seed 7\n", "Everything looks good!", "seed 8\n", "node-died")
-        .containsSubsequence("seed 9\n", "Everything looks good!", "runs          3: 2 valid, 1 ")
-        .containsSubsequence(
-            "not valid     seed 8\n", "seed 8        invalid (finding: node-died)\n")
+        .containsSubsequence("seed 9\n", "Everything looks good!", "1 of 3 is invalid")
+        .containsSubsequence("(seed 8).\n", "seed 8        invalid (finding: node-died)\n")
         .endsWith("Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
     assertThat(stored()).containsExactly(7L, 8L, 9L);
     assertThat(directory.resolve("store/latest").toRealPath())

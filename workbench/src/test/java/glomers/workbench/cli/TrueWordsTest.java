@@ -58,8 +58,7 @@ class TrueWordsTest {
         {"node-count": 2, "strict": true, "operations": [{"at": "0 s", "node": "n1", "broadcast": 1000}]}
         """;
     assertThat(run(SHARE + positions, "simulate", "--scenario", scenario, "--program"))
-        .containsOnlyOnce("why was")
-        .contains("n1 sent it to n0", "values        1 missing\n")
+        .contains("missing       1 of 1 value")
         .doesNotContain("Nobody sent it");
   }
 

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.RelayNode;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.CrashKind;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Link;
@@ -27,7 +25,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** The problem in a row of a comparison agrees with the messages. */
+/** The problem in a row of a comparison is what decided its verdict. */
 class ComparisonTableTest {
   private static final long SECOND = Scenario.seconds(1);
 
@@ -37,31 +35,9 @@ class ComparisonTableTest {
   }
 
   @Test
-  void messages_that_were_stopped_and_never_sent_again_are_reported() {
+  void missing_values_are_counted_and_get_their_cause() {
     assertThat(why(schedule(cut("n1", "n0")), RelayNode::new))
-        .isEqualTo("value 7 is missing: 1 message was dropped and never resent");
-  }
-
-  @Test
-  void each_count_of_messages_is_reported() {
-    Outcome lost = outcome(schedule(cut("n1", "n0")), RelayNode::new, Journal.NONE);
-    assertThat(why(lost, new RetransmissionCounter.Counts(5, 0, 0, 0, true)))
-        .isEqualTo("value 7 is missing even though the network dropped no messages");
-    assertThat(why(lost, new RetransmissionCounter.Counts(5, 0, 1, 0, true)))
-        .isEqualTo("value 7 is missing even though the network dropped only 1 reply");
-    assertThat(why(lost, new RetransmissionCounter.Counts(5, 2, 0, 2, true)))
-        .isEqualTo("value 7 is missing: 2 messages were dropped, though later resent");
-    assertThat(why(lost, new RetransmissionCounter.Counts(5, 3, 2, 1, true)))
-        .isEqualTo(
-            "value 7 is missing: 3 messages were dropped but only 1 resent (plus 2 dropped"
-                + " replies)");
-  }
-
-  @Test
-  void crashes_are_reported_before_the_messages() {
-    Fault crash = Fault.stop(CrashKind.CRASH, List.of("n0"), 0);
-    assertThat(why(schedule(new ScheduledFault(SECOND, SECOND + 1, crash)), RelayNode::new))
-        .isEqualTo("value 7 is missing: the run had 1 crash and 0 dropped messages");
+        .isEqualTo("1 value is missing: the cause");
   }
 
   @Test
@@ -70,7 +46,7 @@ class ComparisonTableTest {
         Simulation.run(
             ScenarioBuilder.of(Challenge.C3B).nodes(1).faults(FaultKind.LOSS).build(),
             RelayNode::new);
-    assertThat(why(outcome, new RetransmissionCounter.Counts(0, 0, 0, 0, true)))
+    assertThat(why(outcome))
         .isEqualTo("--nemesis loss affected nothing, so this test says nothing about that fault");
   }
 
@@ -81,8 +57,7 @@ class ComparisonTableTest {
             ScenarioBuilder.of(Challenge.C3B).nodes(2).seconds(0).build(),
             SampleProgram.stateless(ComparisonTableTest::chat));
     assertThat(outcome.findings().get(0).kind()).isEqualTo("reply-without-in-reply-to");
-    assertThat(why(outcome, new RetransmissionCounter.Counts(0, 0, 0, 0, true)))
-        .startsWith("no client broadcast");
+    assertThat(why(outcome)).startsWith("no client broadcast");
   }
 
   @Test
@@ -97,12 +72,7 @@ class ComparisonTableTest {
               });
         });
     assertThat(why(schedule(cut("n1", "n0")), program))
-        .isEqualTo(
-            "value 7 is missing (finding: exception): 1 message was dropped and never resent");
-    Outcome outcome = outcome(schedule(cut("n1", "n0")), program, Journal.NONE);
-    assertThat(why(outcome, new RetransmissionCounter.Counts(2, 2, 2, 2, true)))
-        .contains("(finding: exception): 2 messages were dropped")
-        .doesNotContain("resent");
+        .isEqualTo("1 value is missing: the cause (finding: exception)");
   }
 
   @Test
@@ -124,21 +94,16 @@ class ComparisonTableTest {
         });
   }
 
-  private static String why(Outcome outcome, RetransmissionCounter.Counts retries) {
-    return ComparisonTable.why(new ComparisonTable.Row("", "", outcome, retries, false));
+  private static String why(Outcome outcome) {
+    RetransmissionCounter.Counts none = new RetransmissionCounter.Counts(0, true);
+    return ComparisonTable.why(new ComparisonTable.Row("", "", outcome, none, false, "the cause"));
   }
 
   private static String why(Schedule schedule, Supplier<NodeProgram> program) {
-    RetransmissionCounter retries = new RetransmissionCounter(Journal.NONE);
-    Outcome outcome = outcome(schedule, program, retries);
-    return why(outcome, retries.counts());
-  }
-
-  private static Outcome outcome(
-      Schedule schedule, Supplier<NodeProgram> program, Journal journal) {
-    Scenario scenario =
-        ScenarioBuilder.of(Challenge.C3B).nodes(2).seconds(3).schedule(schedule).build();
-    return Simulation.run(scenario, program, List.of(), operation -> {}, journal);
+    return why(
+        Simulation.run(
+            ScenarioBuilder.of(Challenge.C3B).nodes(2).seconds(3).schedule(schedule).build(),
+            program));
   }
 
   private static Schedule schedule(ScheduledFault... faults) {

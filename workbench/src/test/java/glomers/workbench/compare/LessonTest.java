@@ -75,7 +75,7 @@ class LessonTest {
         Simulation.run(
             ScenarioBuilder.of(Challenge.C3D).topology(Topology.TREE4).seed(1).build(),
             RelayNode::new);
-    Row met = new Row("3d", "ours", outcome, new Counts(0, 0, 0, 0, true), false);
+    Row met = new Row("3d", "ours", outcome, new Counts(0, true), false, "");
     Row passed = row("3b", ScenarioBuilder.of(Challenge.C3B), RelayNode::new);
     Row failed = row("3c", ScenarioBuilder.of(Challenge.C3C), DEAF);
     Row brief = row("3d", ScenarioBuilder.of(Challenge.C3D), RelayNode::new);
@@ -130,7 +130,8 @@ class LessonTest {
   }
 
   private static Row row(String name, ScenarioBuilder scenario, Supplier<NodeProgram> program) {
-    Counts none = new Counts(0, 0, 0, 0, true);
-    return new Row(name, "ours", Simulation.run(scenario.seconds(2).build(), program), none, false);
+    Counts none = new Counts(0, true);
+    return new Row(
+        name, "ours", Simulation.run(scenario.seconds(2).build(), program), none, false, "");
   }
 }

@@ -86,6 +86,6 @@ class OverviewTest {
   private static Row row(Challenge challenge) {
     Outcome outcome =
         Simulation.run(ScenarioBuilder.of(challenge).rate(5).seconds(2).build(), RelayNode::new);
-    return new Row(challenge.id(), "mine", outcome, new Counts(0, 0, 0, 0, true), false);
+    return new Row(challenge.id(), "mine", outcome, new Counts(0, true), false, "");
   }
 }

@@ -19,7 +19,7 @@ import glomers.workbench.history.Operation.Type;
 import glomers.workbench.history.ReadRecorder;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.journal.RetransmissionCounter;
-import glomers.workbench.report.ResultRows;
+import glomers.workbench.report.Judgement;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SampleProgram;
@@ -35,7 +35,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -50,21 +49,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A verdict other than "valid" always has a reason in words. */
 class NoVerdictWithoutReasonTest {
-  /** The lines of a block with counts and measurements, which give no reason. */
-  private static final Set<String> FIGURES =
-      Set.of(
-          "operations",
-          "values",
-          "stable after",
-          "messages",
-          "targets",
-          "latencies",
-          "nodes quiet",
-          "lost",
-          "never read");
-
-  private static final List<String> FAULTS =
-      Stream.of(FaultKind.values()).map(FaultKind::toString).toList();
+  /** A first sentence that gives a reason. */
+  private static final String REASON =
+      "(Expected .+, but (?!0 of)|The verdict is unknown: |The run is invalid: ).{10,}";
 
   private static final BiConsumer<Node, Request<Body.Broadcast>> ACKNOWLEDGE =
       (node, request) -> node.reply(request, new Body.BroadcastOk());
@@ -148,11 +135,11 @@ class NoVerdictWithoutReasonTest {
     assertThat(outcome.completed()).isNotEqualTo(storm);
     if (outcome.verdict() != Verdict.VALID) {
       String block = VerdictText.block(outcome, Explainer.explain(outcome, file));
-      assertThat(reasons(block)).as(block).isNotEmpty();
+      assertThat(block.lines().findFirst().orElseThrow()).matches(REASON);
       assertThat(SeedResult.of(outcome, "").summary()).doesNotEndWith(": ");
       assertThat(
               ComparisonTable.why(
-                  new ComparisonTable.Row("", "", outcome, retries.counts(), false)))
+                  new ComparisonTable.Row("", "", outcome, retries.counts(), false, "")))
           .isNotEmpty();
     }
   }
@@ -187,27 +174,18 @@ class NoVerdictWithoutReasonTest {
       if (checkResult.verdict() != Verdict.VALID) {
         notValid++;
         String block =
-            VerdictText.block(
-                ResultRows.of(checkResult, 0),
-                Reasons.of(history, checkResult, Failures.withoutCrashes(process -> "n" + process)),
-                checkResult.verdict(),
-                Explainer.explain(history, checkResult.workload()),
-                VerdictText.STRICT);
-        assertThat(reasons(block)).as("seed " + seed + "\n" + block).isNotEmpty();
+            Judgement.ofStored(
+                    checkResult.verdict(),
+                    Reasons.of(
+                        history, checkResult, Failures.withoutCrashes(process -> "n" + process)),
+                    checkResult.workload().lost().size(),
+                    checkResult.workload().attempts(),
+                    Optional.empty())
+                .sentence();
+        assertThat(block).as("seed " + seed).matches(REASON);
       }
     }
     assertThat(notValid).isGreaterThan(1000);
-  }
-
-  /** The lines that give a reason. */
-  private static List<String> reasons(String block) {
-    return block
-        .lines()
-        .filter(line ->
-            Stream.concat(FIGURES.stream(), FAULTS.stream())
-                .noneMatch(figure -> line.startsWith("  " + figure + " ")))
-        .filter(line -> line.length() > 40)
-        .toList();
   }
 
   /** A short random history of a few processes, each with one operation at a time. */

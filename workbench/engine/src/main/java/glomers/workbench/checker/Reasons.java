@@ -148,7 +148,7 @@ public final class Reasons {
             .orElse("more");
     return new Finding(
         FindingKind.UNAVAILABLE,
-        "%s of %s operations succeeded, but --availability requires %s to succeed. Failures: %s"
+        "%s of %s operations succeeded, while --availability requires %s to succeed. Failures: %s"
             .formatted(
                 stats.all().ok(),
                 stats.invoked(),
@@ -225,7 +225,7 @@ public final class Reasons {
         workload.attempts() == 0
             ? "no client broadcast a value, so there is nothing to check. Run the test for longer,"
                 + " or at a higher rate"
-            : "the test can't tell whether a value was lost. " + unjudged(workload.neverRead());
+            : "the test can't tell whether a value is missing. " + unjudged(workload.neverRead());
     reasons.add(new Finding(FindingKind.NOTHING_STABLE, why));
   }
 

@@ -139,6 +139,7 @@ public final class ProgramGuard {
       if (!ProgramFrames.isInnermost(e.getStackTrace())) {
         throw e; // the workbench's own data need too much
       }
+      HeapWatch.releaseReserve();
       node.ranOutOfMemory();
       problem = Optional.of(threw("ran out of memory", e));
     } catch (Error e) {

@@ -4,12 +4,11 @@ import glomers.workbench.message.Packet;
 import glomers.workbench.message.SentMessage;
 import glomers.workbench.message.SentMessages;
 import glomers.workbench.scenario.NodeNames;
-import java.util.Optional;
 
 /**
  * Counts retransmissions between nodes. A retransmission is a message, but not a reply, with the
- * same sender, receiver and body as an earlier one; ids are ignored. Also counts messages that were
- * lost, and how many of those were sent again. Passes everything on to another journal.
+ * same sender, receiver and body as an earlier one; ids are ignored. Passes everything on to
+ * another journal.
  *
  * <p>It remembers a bounded number of different messages. Further ones are not counted. Confined to
  * the event-loop thread.
@@ -22,9 +21,6 @@ public final class RetransmissionCounter implements Journal {
   private final SentMessages messages; // their times are the network's ids, which grow with time
   private final TrafficSeries traffic = new TrafficSeries();
   private long count;
-  private long stopped;
-  private long stoppedReplies;
-  private long repeated;
 
   public RetransmissionCounter(Journal journal) {
     this(journal, MAX_KEPT);
@@ -39,18 +35,14 @@ public final class RetransmissionCounter implements Journal {
    * The counts. Immutable.
    *
    * @param retries retransmissions
-   * @param stopped lost messages, without replies
-   * @param stoppedReplies lost replies
-   * @param repeated how many of the lost messages were sent again later
-   * @param complete whether the counts are exact; if there were too many different messages to
-   *     remember, {@code retries} and {@code repeated} are lower bounds
+   * @param complete whether the count is exact; if there were too many different messages to
+   *     remember, it is a lower bound
    */
-  public record Counts(
-      long retries, long stopped, long stoppedReplies, long repeated, boolean complete) {}
+  public record Counts(long retries, boolean complete) {}
 
   /** The counts so far. */
   public Counts counts() {
-    return new Counts(count, stopped, stoppedReplies, repeated, messages.isComplete());
+    return new Counts(count, messages.isComplete());
   }
 
   /** How many messages of each kind were sent in each interval of time. */
@@ -78,7 +70,6 @@ public final class RetransmissionCounter implements Journal {
       boolean isFirst = sent.count() == 1;
       traffic.count(isFirst ? TrafficSeries.Kind.FIRST : TrafficSeries.Kind.RETRY, now);
       count += isFirst ? 0 : 1;
-      repeated += sent.takeLost();
     }
   }
 
@@ -87,17 +78,6 @@ public final class RetransmissionCounter implements Journal {
     journal.add(entry);
     if (entry.lostBy().isPresent()) {
       traffic.count(TrafficSeries.Kind.LOST, entry.arrived());
-      if (entry.packet().isReply()) {
-        stoppedReplies++;
-        return;
-      }
-      stopped++;
-      Optional<SentMessage> sent = messages.find(entry.packet());
-      if (sent.isPresent() && sent.get().last() > entry.id()) {
-        repeated++; // it was sent again before this one was lost
-      } else {
-        sent.ifPresent(SentMessage::lose);
-      }
     }
   }
 

@@ -31,7 +31,7 @@ public final class EventLoop {
 
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final EventQueue queue = new EventQueue();
+  private EventQueue queue = new EventQueue();
   private final Inbox inbox = new Inbox(INBOX_BYTES);
   private final List<Runnable> atEndOfTurn = new ArrayList<>();
   private final boolean real;
@@ -259,5 +259,11 @@ public final class EventLoop {
     boolean isCancelled() {
       return action == null;
     }
+  }
+
+  /** Drops the events that did not run, so that the loop keeps nothing alive. */
+  public void clear() {
+    queue = new EventQueue();
+    atEndOfTurn.clear();
   }
 }

@@ -19,7 +19,6 @@ public final class SentMessage {
   private long last;
   private int count;
   private int turns;
-  private int lost;
   private long windowBegin;
   private int countBeforeWindow;
 
@@ -108,17 +107,5 @@ public final class SentMessage {
       countBeforeWindow = count - 1;
     }
     return count - countBeforeWindow;
-  }
-
-  /** Records that one copy of the message was lost. */
-  public void lose() {
-    lost++;
-  }
-
-  /** Returns the number of copies lost since the previous call, and resets that count. */
-  public int takeLost() {
-    int before = lost;
-    lost = 0;
-    return before;
   }
 }

@@ -2,7 +2,6 @@ package glomers.workbench.message;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -11,7 +10,7 @@ import java.util.stream.Stream;
  * body (ignoring ids) share one {@link SentMessage} record. Replies are counted but not compared.
  *
  * <p>Most messages are sent only once. To save memory, the table keeps a record object only after
- * its message is repeated or looked up. Not thread-safe.
+ * its message is repeated or listed. Not thread-safe.
  */
 public final class SentMessages {
   /** The maximum number of distinct messages to remember per run, chosen to fit a CPU cache. */
@@ -77,12 +76,6 @@ public final class SentMessages {
     }
   }
 
-  /** Returns the record of a message; empty if the message was never sent or is not remembered. */
-  public Optional<SentMessage> find(Packet packet) {
-    int slot = slots.indexOf(body(packet) ^ link(packet.src(), packet.dest()).mask);
-    return slots.keys[slot] == 0 ? Optional.empty() : Optional.of(slots.message(slot));
-  }
-
   /** Returns the records of all remembered messages, in no particular order. */
   public Stream<SentMessage> all() {
     return IntStream.range(0, slots.keys.length)
@@ -131,7 +124,7 @@ public final class SentMessages {
     final long[] keys; // a key is (body fingerprint XOR link mask), or 0 if the slot is free
     final Link[] links;
     final long[] firstSendTimes;
-    final SentMessage[] messages; // an entry is null until its message is repeated or looked up
+    final SentMessage[] messages; // an entry is null until its message is repeated or listed
 
     Slots(int length) {
       keys = new long[length];

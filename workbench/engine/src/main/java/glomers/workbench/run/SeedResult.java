@@ -61,10 +61,7 @@ public record SeedResult(
 
   /** A short description of the result. */
   public String summary() {
-    String values =
-        missing > 0
-            ? missing + " of " + attempts + " values missing"
-            : neverRead > 0 ? neverRead + " of " + attempts + " values never read" : "";
+    String values = missing > 0 ? missing + " of " + attempts + " values missing" : "";
     boolean isVacuous =
         verdict == Verdict.UNKNOWN
             && affected == 0

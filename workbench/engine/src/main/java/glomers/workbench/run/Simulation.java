@@ -83,7 +83,10 @@ public final class Simulation {
     TestRun test = new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, listener, journal);
     SeedOutOfMemoryError error = new SeedOutOfMemoryError(scenario.seed()); // while there is room
     try {
-      return guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.text()));
+      Outcome outcome =
+          guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.text()));
+      loop.clear(); // the caller keeps the loop, and the program may have filled the heap
+      return outcome;
     } catch (OutOfMemoryError e) {
       throw error;
     }

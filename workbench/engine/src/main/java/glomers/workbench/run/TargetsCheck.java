@@ -59,7 +59,7 @@ final class TargetsCheck {
               replies));
     }
     if (latencies.isEmpty()) {
-      misses.put("stable values", "no value became stable");
+      misses.put("measurable delays", "no read showed a value, so no delay was measured");
     } else {
       checkLatency(latencies.get("0.5"), targets.medianMillis(), "median", misses);
       checkLatency(latencies.get("1"), targets.maxMillis(), "longest", misses);

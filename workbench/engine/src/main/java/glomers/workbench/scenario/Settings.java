@@ -217,7 +217,7 @@ public final class Settings {
   public static final Setting<Boolean> STRICT =
       setting("strict", VERDICT, Format.FLAG)
           .value(Scenario::strict, ScenarioBuilder::strict)
-          .help("Also fail on lesser problems, such as duplicates in a read.")
+          .help("Also fail on lesser problems, such as an exception in a handler.")
           .defaultIf(it -> !it.strict())
           .text(it -> "strict")
           .notInMaelstrom()

@@ -84,7 +84,7 @@ class ReasonsTest {
         .containsExactly(
             new Finding(
                 FindingKind.NOTHING_STABLE,
-                "the test can't tell whether a value was lost. No node acknowledged or showed"
+                "the test can't tell whether a value is missing. No node acknowledged or showed"
                     + " values 8, 9, 10. No successful read began late enough to check value 7"));
   }
 
@@ -103,7 +103,7 @@ class ReasonsTest {
         .isEqualTo(
             new Finding(
                 FindingKind.UNAVAILABLE,
-                "1 of 3 operations succeeded, but --availability requires all to succeed. Failures:"
+                "1 of 3 operations succeeded, while --availability requires all to succeed. Failures:"
                     + " n1 did not reply in time (once)"));
     assertThat(
             Reasons.unavailable(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.message.Packet;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RetransmissionCounterTest {
@@ -56,7 +55,7 @@ class RetransmissionCounterTest {
         bounded.sent(0, Packet.parse(line.replace('\'', '"').getBytes(UTF_8)), 0);
       }
     }
-    assertThat(bounded.counts()).isEqualTo(new RetransmissionCounter.Counts(2, 0, 0, 0, false));
+    assertThat(bounded.counts()).isEqualTo(new RetransmissionCounter.Counts(2, false));
     assertThat(retries.counts().complete()).isTrue();
   }
 
@@ -67,32 +66,12 @@ class RetransmissionCounterTest {
     assertThat(retries.counts().retries()).isEqualTo(1);
   }
 
-  @Test
-  void a_lost_message_counts_as_repeated_if_it_was_sent_again_later() throws Exception {
-    send(1, "n0", "n1", "{'type':'broadcast','message':7}");
-    stop(1, "n0", "n1", "{'type':'broadcast','message':7}");
-    send(2, "n0", "n1", "{'type':'broadcast','message':8}");
-    send(3, "n0", "n1", "{'type':'broadcast','message':8}"); // before the loss is known
-    stop(2, "n0", "n1", "{'type':'broadcast','message':8}");
-    send(4, "n0", "n2", "{'type':'broadcast','message':7}"); // to another node
-    send(5, "n0", "n1", "{'type':'hello'}");
-    send(6, "n0", "n1", "{'type':'hello'}"); // a repetition, but no earlier one was lost
-    stop(7, "n1", "n0", "{'type':'broadcast_ok','in_reply_to':1}");
-    assertThat(retries.counts()).isEqualTo(new RetransmissionCounter.Counts(2, 2, 1, 1, true));
-    send(8, "n0", "n1", "{'type':'broadcast','message':7}");
-    assertThat(retries.counts()).isEqualTo(new RetransmissionCounter.Counts(3, 2, 1, 2, true));
-  }
-
   private void send(String src, String dest, String body) throws Exception {
     send(0, src, dest, body);
   }
 
   private void send(long id, String src, String dest, String body) throws Exception {
     retries.sent(id, packet(src, dest, body), 0);
-  }
-
-  private void stop(long id, String src, String dest, String body) throws Exception {
-    retries.add(new Journal.Entry(id, packet(src, dest, body), 0, 0, Optional.of("partition 1")));
   }
 
   private static Packet packet(String src, String dest, String body) throws Exception {

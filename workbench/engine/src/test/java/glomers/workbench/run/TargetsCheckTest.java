@@ -56,7 +56,8 @@ class TargetsCheckTest {
         TargetsCheck.check(
             TARGETS, ScenarioBuilder.of(Challenge.C3D).build(), 0, 0, workload(Map.of()), false);
     assertThat(result.status()).isEqualTo(Status.MISSED);
-    assertThat(result.reasons()).containsExactly("no value became stable");
+    assertThat(result.reasons())
+        .containsExactly("no read showed a value, so no delay was measured");
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -120,6 +121,11 @@ final class Attempts {
                 more,
                 TransmissionText.seconds(last().sent()),
                 String.join(" and ", parts)));
+  }
+
+  /** Returns the names of the faults, or of other reasons, that stopped messages. */
+  Set<String> stoppers() {
+    return stoppedBy.keySet();
   }
 
   boolean allStopped() {

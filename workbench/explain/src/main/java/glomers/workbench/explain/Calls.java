@@ -54,8 +54,9 @@ final class Calls {
 
   /** How a broadcast ended, worded to follow "and" or "but". */
   String answer(ClientCall call) {
+    String when = " at " + TransmissionText.seconds(call.end().orElse(call.begin()).time());
     return call.worked()
-        ? "acknowledged it at " + TransmissionText.seconds(call.end().orElseThrow().time())
+        ? "acknowledged it" + (when.equals(" at " + call.began()) ? "" : when)
         : call.end().map(end -> failures.of(call.begin(), end)).orElse("no reply was recorded");
   }
 

@@ -56,7 +56,8 @@ final class CrashLosses {
           .map(Fact::sent)
           .forEach(facts::add);
       passedOn(crash, crashed, allNodes).ifPresent(facts::add);
-      facts.add(Fact.of(describeCrash(crash, crashed)));
+      // A crash comes after what its handler sent at the same instant.
+      facts.add(new Fact.Timed(crash.begin() + 1, Fact.of(describeCrash(crash, crashed))));
       shownBeforeCrash(crash, crashed).ifPresent(facts::add);
       crashed.stream().flatMap(node -> unsynced(crash, node).stream()).forEach(facts::add);
       List<String> others = allNodes.stream().filter(node -> !crashed.contains(node)).toList();
@@ -171,8 +172,10 @@ final class CrashLosses {
             .afterSending(node, time)
             .filter(crash -> crash.begin() < question.before())
             .map(crash ->
-                Fact.of(
-                    "%s crashed at %s (%s)."
-                        .formatted(node, seconds(crash.begin()), crash.name())));
+                new Fact.Timed(
+                    crash.begin(),
+                    Fact.of(
+                        "%s crashed at %s (%s)."
+                            .formatted(node, seconds(crash.begin()), crash.name()))));
   }
 }

@@ -3,13 +3,19 @@ package glomers.workbench.explain;
 import static glomers.workbench.explain.TransmissionText.names;
 import static glomers.workbench.explain.TransmissionText.seconds;
 
+import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.Crashes;
+import glomers.workbench.network.InjectedFault;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.text.Series;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,8 +30,6 @@ import java.util.stream.Stream;
  * If there were none, it finds how far the value had come and what stopped it there.
  */
 final class Diagnosis {
-  /** Maximum number of messages to one node that are reported one by one. */
-  private static final int MESSAGES_REPORTED = Attempts.FIRST;
 
   /** Maximum number of links on which a value was stuck that are reported. */
   private static final int LINKS_REPORTED = 3;
@@ -46,6 +50,7 @@ final class Diagnosis {
   private final CrashLosses crashLosses;
   private final Set<String> suspects = new LinkedHashSet<>(); // had it, and did not pass it on
   private final List<Fact> facts = new ArrayList<>();
+  private final List<String> causes = new ArrayList<>(); // the first one sums up the facts
   private boolean isStale;
   private List<String> showingAtTheEnd = List.of(); // known only for a value that is missing
 
@@ -77,6 +82,18 @@ final class Diagnosis {
     crashLosses = new CrashLosses(question, calls, dissemination, crashes);
   }
 
+  /** Sums up the facts that were found, in a clause; empty if they show no cause. */
+  String cause() {
+    return causes.stream().findFirst().orElse("");
+  }
+
+  /** Notes a cause. The format gets the nodes, the value, and the words for the deadline. */
+  private void noteCause(String format, List<String> nodes) {
+    if (!nodes.isEmpty()) {
+      causes.add(format.formatted(names(nodes), "value " + question.value(), question.byThen()));
+    }
+  }
+
   /** Why these nodes did not have the value. */
   List<Fact> whyMissing(List<String> lacking) {
     List<String> crashed =
@@ -84,16 +101,26 @@ final class Diagnosis {
             .distinct()
             .filter(node -> dissemination.takenBy(node).isPresent())
             .toList();
+    noteCause("%s crashed, and restarted without %s", crashed);
     facts.addAll(crashLosses.facts(crashed, outcome.scenario().nodeIds(), unseen));
     List<String> holders =
         lacking.stream()
             .filter(node -> dissemination.had(node) && !crashed.contains(node))
             .toList();
-    holders.stream().limit(NODES_REPORTED).forEach(this::reportHolder);
-    sayOfRest("%s also got it%s, but did not show it.", holders.stream().skip(NODES_REPORTED));
+    noteCause("%s got %s, but a later read did not show it", holders);
+    suspects.addAll(holders);
+    Map<Boolean, String> examples = new LinkedHashMap<>(); // one asked by a client, one by a peer
+    holders.forEach(node -> examples.putIfAbsent(dissemination.pathTo(node).isEmpty(), node));
+    examples.values().forEach(this::reportHolder);
+    sayOfRest(
+        "%s also got it%s, but did not show it.",
+        holders.stream().filter(node -> !examples.containsValue(node)));
     List<String> tried =
         lacking.stream().filter(node -> !dissemination.attemptsTo(node).isEmpty()).toList();
-    List<List<String>> alike = AlikeLosses.groups(tried, dissemination);
+    Collection<List<String>> alike =
+        tried.stream()
+            .collect(Collectors.groupingBy(this::likeness, LinkedHashMap::new, Collectors.toList()))
+            .values();
     alike.stream().limit(NODES_REPORTED).forEach(this::reportAttempts);
     sayOfRest(
         "It was also sent to %s, but did not arrive%s.",
@@ -112,7 +139,11 @@ final class Diagnosis {
         .filter(node -> hasStopped(node, question.before()))
         .limit(NODES_REPORTED)
         .forEach(this::reportStopped);
-    SuspectedExceptions.among(outcome.exceptions(), suspects, question).forEach(this::say);
+    for (LoggedException thrown :
+        SuspectedExceptions.among(outcome.exceptions(), suspects, question).reversed()) {
+      facts.addFirst(
+          new Fact.Timed(thrown.time().orElse(Long.MIN_VALUE), Fact.of(ThrownText.of(thrown))));
+    }
     return facts;
   }
 
@@ -161,7 +192,6 @@ final class Diagnosis {
 
   /** Reports a node that got the value, but whose read did not contain it. */
   private void reportHolder(String node) {
-    suspects.add(node);
     Optional<Transmission> first =
         dissemination.pathTo(node).stream().filter(hop -> hop.dest().equals(node)).findFirst();
     long handled = first.map(dissemination::handledAt).orElse(Possession.NEVER);
@@ -169,51 +199,73 @@ final class Diagnosis {
   }
 
   /**
-   * Reports the messages with the value that were sent to a node, or to {@linkplain AlikeLosses
-   * alike nodes}. None of them arrived in time.
+   * Returns what nodes have in common if one sentence tells of the messages to them all: the same
+   * senders, and the same faults, which stopped every message.
    */
+  private Object likeness(String node) {
+    List<Attempts> all = dissemination.attemptsTo(node);
+    List<String> stoppers = stoppers(all);
+    return stoppers.isEmpty()
+        ? node
+        : List.of(stoppers, all.stream().map(it -> it.last().src()).distinct().sorted().toList());
+  }
+
+  /** Names what stopped all of these messages; empty unless one sentence can say that. */
+  private List<String> stoppers(List<Attempts> all) {
+    List<String> names =
+        all.stream().flatMap(it -> it.stoppers().stream()).distinct().sorted().toList();
+    boolean isOne = names.size() == 1 && !names.contains(Journal.UNREAD_INPUT);
+    return all.stream().allMatch(Attempts::allStopped) && (isOne || areFaults(names))
+        ? names
+        : List.of();
+  }
+
+  private boolean areFaults(List<String> names) {
+    return outcome.injectedFaults().stream().map(InjectedFault::name).toList().containsAll(names);
+  }
+
+  /** Reports the messages with the value that were sent to alike nodes. None arrived in time. */
   private void reportAttempts(List<String> nodes) {
     List<Attempts> all =
         nodes.stream().flatMap(node -> dissemination.attemptsTo(node).stream()).toList();
-    if (all.stream().allMatch(Attempts::allStopped)) {
-      all.forEach(attempts -> suspects.add(attempts.last().src()));
-    }
+    Comparator<Transmission> byId = Comparator.comparingLong(Transmission::id);
     List<Transmission> first =
-        all.stream()
-            .flatMap(some -> some.first().stream())
-            .sorted(Comparator.comparingLong(Transmission::id))
-            .limit(Math.max(MESSAGES_REPORTED, nodes.size()))
-            .toList();
-    if (nodes.size() > 1) {
-      facts.add(messages -> messages.of(first));
-    } else {
-      first.forEach(message -> facts.add(Fact.sent(message)));
-    }
-    int more = all.stream().mapToInt(Attempts::count).sum() - first.size();
-    if (more > 0) {
-      Transmission last =
-          all.stream()
-              .map(Attempts::last)
-              .max(Comparator.comparingLong(Transmission::id))
-              .orElseThrow();
-      String until = question.isLate() ? "" : question.byThen();
+        all.stream().flatMap(some -> some.first().stream()).sorted(byId).toList();
+    Transmission last = all.stream().map(Attempts::last).max(byId).orElseThrow();
+    int count = all.stream().mapToInt(Attempts::count).sum();
+    List<String> stoppers = stoppers(all);
+    if (!stoppers.isEmpty()) {
       facts.add(
-          more == 1
-              ? Fact.sent(last)
-              : messages ->
-                  "There were %s more attempts%s. In the last one, %s"
-                      .formatted(more, until, messages.of(last)));
-    }
-    if (all.stream().allMatch(Attempts::allStopped) && !unseen) {
-      boolean continued = isStale && all.stream().anyMatch(dissemination::continued);
-      if (!continued && all.stream().allMatch(attempts -> isHeard(attempts.last().src()))) {
-        facts.add(Fact.notSentAgain(nodes, question));
+          new Fact.Timed(first.getFirst().sent(), text -> text.of(first, last, count, stoppers)));
+    } else {
+      facts.add(Fact.sent(first.getFirst()));
+      String more =
+          "There were %s more attempts%s. In the last one, "
+              .formatted(count - 1, question.isLate() ? "" : question.byThen());
+      if (count > 1) {
+        facts.add(count == 2 ? Fact.sent(last) : text -> more + text.of(last));
       }
-      all.stream()
-          .map(Attempts::last)
-          .limit(nodes.size() > 1 ? 1 : all.size()) // alike messages have one sender
-          .flatMap(last -> crashLosses.since(last.src(), last.sent()).stream())
-          .forEach(facts::add);
+    }
+    boolean allStopped = all.stream().allMatch(Attempts::allStopped);
+    List<String> senders = all.stream().map(it -> it.last().src()).distinct().toList();
+    boolean isGivenUp =
+        allStopped
+            && !unseen
+            && senders.stream().allMatch(this::isHeard)
+            && !(isStale && all.stream().anyMatch(dissemination::continued));
+    noteCause(
+        isGivenUp && !stoppers.isEmpty() && areFaults(stoppers)
+            ? Series.of(stoppers, "and") + " kept %2$s from %1$s, and nobody sent it again%3$s"
+            : "%2$s was sent to %1$s, but did not arrive%3$s",
+        nodes);
+    suspects.addAll(allStopped ? senders : List.of());
+    if (isGivenUp) {
+      facts.add(Fact.notSentAgain(nodes, question));
+    }
+    if (allStopped && !unseen) {
+      Map<String, Long> latest = new LinkedHashMap<>();
+      all.forEach(it -> latest.merge(it.last().src(), it.last().sent(), Math::max));
+      latest.forEach((sender, time) -> crashLosses.since(sender, time).ifPresent(facts::add));
     }
   }
 
@@ -224,6 +276,7 @@ final class Diagnosis {
       return;
     }
     if (unseen) {
+      noteCause("no message is known to have carried %2$s to %1$s%3$s", untried);
       String others =
           stores.isEmpty()
               ? "nodes also got values in ways that the workbench can't trace"
@@ -245,6 +298,7 @@ final class Diagnosis {
       reportOmittedZero(withoutZero.get());
       return;
     }
+    noteCause("nobody sent %2$s to %1$s%3$s", untried);
     List<String> reached =
         holders.stream().filter(node -> !hasStopped(node, dissemination.hadAt(node))).toList();
     // Nodes that got the value after the deadline may still show it in a final read.
@@ -267,10 +321,14 @@ final class Diagnosis {
             .map(Transmission::link)
             .toList();
     links.sort(Comparator.comparing(link -> !path.contains(link.last().link()))); // stable
-    links.stream()
+    List<Attempts> told = // a message that merely took its time elsewhere did not delay the value
+        links.stream()
+            .filter(link -> !isStale || link.allStopped() || path.contains(link.last().link()))
+            .toList();
+    told.stream()
         .limit(LINKS_REPORTED)
         .forEach(link -> facts.addAll(link.facts(question.byThen())));
-    int more = links.size() - LINKS_REPORTED;
+    int more = told.size() - LINKS_REPORTED;
     if (more > 0) {
       say(
           "It was also sent over %s other %s, but did not arrive%s."

@@ -62,7 +62,9 @@ public final class Explainer {
             .filter(value -> !lost.contains(value))
             .limit(MOST - lost.size())
             .toList();
-    if (!outcome.completed() || (lost.isEmpty() && stale.isEmpty())) {
+    // A node that fails its final read may have stopped working long before, whatever the network
+    // did.
+    if (!outcome.completed() || outcome.lacksFinalRead() || (lost.isEmpty() && stale.isEmpty())) {
       return List.of();
     }
     return traced.isPresent()
@@ -125,8 +127,7 @@ public final class Explainer {
   private Explanation explainLost(Dissemination own, Diagnosis diagnosis, MessageColumns messages)
       throws IOException {
     long value = own.question().value();
-    List<String> seen = new ArrayList<>(Seen.broadcasts(value, calls));
-    seen.addAll(Seen.atTheEnd(value, end, calls));
+
     List<String> lacking = end.lacking(value);
     List<Fact> why =
         lacking.isEmpty()
@@ -137,9 +138,17 @@ public final class Explainer {
     if (givenUp.isPresent()) {
       SharedMsgId.of(value, givenUp.get(), messages).ifPresent(why::add);
     }
-    lateValues.getOrDefault(value, List.of()).forEach(sentence -> why.add(Fact.of(sentence)));
+    List<String> sentences = new ArrayList<>(sentences(Fact.inOrder(why)));
+    sentences.addAll(lateValues.getOrDefault(value, List.of()));
+    String late = "value " + value + " is just late: it would have arrived after the final reads";
     String fate = outcome.workload().lost().contains(value) ? "lost" : "missing";
-    return new Explanation(value, fate, seen, sentences(why));
+    return new Explanation(
+        value,
+        fate,
+        own.question().isLate() ? late : diagnosis.cause(),
+        Seen.broadcasts(value, calls),
+        sentences,
+        Seen.atTheEnd(value, end, calls));
   }
 
   private Explanation explainStale(Question question, Diagnosis diagnosis) {
@@ -152,7 +161,7 @@ public final class Explainer {
               "%s still did not show it in the read at %s.".formatted(read.node(), read.began()));
           why.addAll(diagnosis.whyStale(read.node()));
         });
-    return new Explanation(question.value(), "stale", seen, sentences(why));
+    return new Explanation(question.value(), "stale", "", seen, sentences(why), List.of());
   }
 
   private List<String> sentences(List<Fact> facts) {

@@ -1,6 +1,8 @@
 package glomers.workbench.explain;
 
 import glomers.workbench.journal.Transmission;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -22,7 +24,27 @@ interface Fact {
 
   /** A message with it, and whether that message was delivered. */
   static Fact sent(Transmission message) {
-    return messages -> messages.of(message);
+    return new Timed(message.sent(), messages -> messages.of(message));
+  }
+
+  /** A fact about an event at a known time, in nanoseconds. */
+  record Timed(long time, Fact fact) implements Fact {
+    @Override
+    public String sentence(TransmissionText messages) {
+      return fact.sentence(messages);
+    }
+  }
+
+  /** Sorts facts by their times. A fact without a time stays behind the fact that it follows. */
+  static List<Fact> inOrder(List<Fact> facts) {
+    List<Timed> all = new ArrayList<>();
+    long time = Long.MIN_VALUE;
+    for (Fact fact : facts) {
+      time = fact instanceof Timed timed ? timed.time : time;
+      all.add(new Timed(time, fact));
+    }
+    all.sort(Comparator.comparingLong(Timed::time));
+    return new ArrayList<>(all);
   }
 
   /** No node sent it to some nodes again after the messages with it were lost. */

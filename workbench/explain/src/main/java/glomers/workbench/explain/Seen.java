@@ -38,7 +38,7 @@ final class Seen {
         .flatMap(read -> calls.lastOddRead(read.node()))
         .map(Seen::instead)
         .ifPresent(seen::add);
-    return new Explanation(value, "lost", seen, List.of());
+    return new Explanation(value, "lost", "", seen, List.of(), List.of());
   }
 
   /** Which nodes were asked to broadcast it, and whether they acknowledged it. */

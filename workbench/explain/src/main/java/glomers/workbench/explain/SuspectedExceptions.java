@@ -21,7 +21,7 @@ final class SuspectedExceptions {
    *
    * @param nodes the nodes that had the value, and did not show it, or did not send it again
    */
-  static List<String> among(
+  static List<LoggedException> among(
       List<LoggedException> exceptions, Collection<String> nodes, Question question) {
     Set<String> places = new LinkedHashSet<>();
     return exceptions.stream()
@@ -30,7 +30,6 @@ final class SuspectedExceptions {
         .filter(thrown -> thrown.time().orElse(Question.END - 1) < question.before())
         .sorted(Comparator.comparing(thrown -> !thrown.ended())) // stable
         .filter(thrown -> places.add(thrown.node() + thrown.source() + thrown.place()))
-        .map(ThrownText::of)
         .limit(MOST)
         .toList();
   }

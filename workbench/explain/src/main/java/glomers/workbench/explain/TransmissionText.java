@@ -7,6 +7,7 @@ import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.scenario.FaultKind;
+import glomers.workbench.text.Series;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,6 +42,11 @@ public final class TransmissionText {
     return Phrases.some(nodes, MOST_NAMED);
   }
 
+  /** Removes the numbers and types of messages from one of these sentences. */
+  static String withoutNumbers(String sentence) {
+    return sentence.replaceAll(" \\(messages? \\d[^)]*\\)", "");
+  }
+
   /** The sentences of some facts. */
   List<String> sentences(List<Fact> facts) {
     return facts.stream().map(fact -> fact.sentence(this)).toList();
@@ -48,9 +54,9 @@ public final class TransmissionText {
 
   /** The sentence about a message and its fate. */
   String of(Transmission message) {
-    String sent = sent(List.of(message));
+    String sent = sent(List.of(message), message, 1);
     if (message.lostBy().isPresent()) {
-      return sent + ", but " + lost(List.of(message)) + ".";
+      return sent + ", but " + lost(message, 1) + ".";
     }
     if (!message.isDelivered()) {
       return sent + ", and it was still in flight when the test ended.";
@@ -66,7 +72,7 @@ public final class TransmissionText {
   /** The sentence about a lost message from a node without the value to a node with it. */
   String lostToHolder(Transmission message) {
     String type = message.type().isEmpty() ? "" : ", type " + message.type();
-    String fate = lost(List.of(message));
+    String fate = lost(message, 1);
     return "While %s had the value, %s sent %1$s a message at %s (message %s%s), but %s."
         .formatted(
             message.dest(), message.src(), seconds(message.sent()), message.id(), type, fate);
@@ -84,29 +90,43 @@ public final class TransmissionText {
             last.sent() < 0 ? "during start-up" : "at " + seconds(last.sent()),
             last.id(),
             type,
-            lost(List.of(last)));
+            lost(last, 1));
   }
 
   /**
-   * The sentence about {@linkplain AlikeLosses alike messages} that one fault stopped, in order.
+   * The sentence about messages that were all stopped.
+   *
+   * @param first the first few of them, in order, with each sender and each receiver
+   * @param stoppers the names of what stopped them
    */
-  String of(List<Transmission> stopped) {
-    return sent(stopped) + ", but " + lost(stopped) + ".";
+  String of(List<Transmission> first, Transmission last, int count, List<String> stoppers) {
+    boolean areDown =
+        first.stream().anyMatch(it -> !it.dest().equals(last.dest()))
+            && crashes.faults().stream().anyMatch(it -> stoppers.contains(it.name()));
+    String fate =
+        stoppers.size() == 1
+            ? (areDown ? "they were down (" + stoppers.getFirst() + ")" : lost(last, count))
+            : Series.of(stoppers, "and") + " stopped " + all(count);
+    return sent(first, last, count) + ", but " + fate + ".";
   }
 
-  private static String sent(List<Transmission> alike) {
-    Transmission first = alike.get(0);
-    String ids =
-        (alike.size() == 1 ? "message " : "messages ")
-            + Phrases.some(alike.stream().map(Transmission::id).toList(), MOST_NAMED);
-    String begin = seconds(first.sent());
-    String end = seconds(alike.getLast().sent());
-    return "%s sent it to %s %s (%s)"
+  private static String sent(List<Transmission> first, Transmission last, int count) {
+    List<Long> ids = first.stream().map(Transmission::id).limit(MOST_NAMED).toList();
+    String begin = seconds(first.getFirst().sent());
+    String end = seconds(last.sent());
+    return "%s sent it to %s %s (%s %s%s%s)"
         .formatted(
-            first.src(),
-            names(alike.stream().map(Transmission::dest).toList()),
+            names(first.stream().map(Transmission::src).distinct().toList()),
+            names(first.stream().map(Transmission::dest).distinct().toList()),
             begin.equals(end) ? "at " + begin : "between " + begin + " and " + end,
-            first.type().isEmpty() ? ids : ids + ", type " + first.type());
+            count == 1 ? "message" : "messages",
+            Phrases.some(ids, MOST_NAMED),
+            count > ids.size() ? " and " + (count - ids.size()) + " more" : "",
+            last.type().isEmpty() ? "" : ", type " + last.type());
+  }
+
+  private static String all(int count) {
+    return count == 1 ? "it" : count == 2 ? "both messages" : "all " + count + " messages";
   }
 
   /** The begin and end of a fault. */
@@ -130,28 +150,28 @@ public final class TransmissionText {
     return outage.fault().kind().crashes() ? "down" : "paused";
   }
 
-  private String lost(List<Transmission> alike) {
-    Transmission message = alike.get(0);
+  /** Says what stopped some messages, of which this one is the last. */
+  private String lost(Transmission message, int count) {
     String name = message.lostBy().orElseThrow();
-    boolean isOne = alike.size() == 1;
-    String what = isOne ? "it" : "them";
+    String what = all(count);
     if (name.equals(Journal.UNREAD_INPUT)) {
       return "it was dropped at %2$s because %1$s's STDIN was full or closed"
           .formatted(message.dest(), seconds(message.arrived()));
     }
     if (name.equals(Journal.NO_RECEIPT)) {
-      return (isOne ? "it" : "they") + " did not arrive";
+      return count == 1 ? "it did not arrive" : "none of the " + count + " messages arrived";
     }
     if (name.equals(Journal.UNREAD_OUTPUT)) {
       return "the workbench had stopped reading " + message.src() + "'s output";
     }
     Optional<InjectedFault> by = Optional.ofNullable(faults.get(name));
     if (by.isEmpty()) {
-      return "the message was lost (" + name + ")";
+      return (count == 1 ? "the message was" : what + " were") + " lost (" + name + ")";
     }
     if (by.get().fault().nodes().contains(message.dest())) {
-      String who = isOne ? message.dest() + " was " : "these nodes were ";
-      return who + (described.add(name) ? outage(by.get(), message.dest()) : state(by.get()));
+      return message.dest()
+          + " was "
+          + (described.add(name) ? outage(by.get(), message.dest()) : state(by.get()));
     }
     String about = by.get().detail() + ", " + times(by.get());
     if (by.get().fault().kind().target() != FaultKind.Target.LINKS) {

@@ -22,7 +22,6 @@ record OverlappingAccess(
 
   InterleavingFailure failure() {
     return new InterleavingFailure(
-        FindingKind.RACE,
-        "two threads use one " + type + " at the same time, and no lock protects it");
+        FindingKind.RACE, "two threads use one " + type + " at the same time");
   }
 }

@@ -3,7 +3,6 @@ package glomers.workbench.page;
 import glomers.workbench.explain.Recording;
 import glomers.workbench.explain.TracedRun;
 import glomers.workbench.report.ResultRows;
-import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import java.io.IOException;
@@ -55,7 +54,6 @@ public final class RunPage {
     data.put("format", FORMAT);
     data.put("title", title);
     data.put("lines", RunData.lines(ResultRows.of(outcome)));
-    VerdictText.checkersLuck(outcome, "this run").ifPresent(text -> data.put("remark", text));
     data.put("aborted", !outcome.completed());
     data.put("links", links);
     data.put("results", results);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantReadWriteLock.ReadLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,7 +96,10 @@ record RaceCandidate(
   private String differentLocksNote() {
     List<String> at = differentLocks().stream().map(this::shortLocation).toList();
     return switch (at.size()) {
-      case 0 -> "";
+      case 0 ->
+          write.locks().stream().anyMatch(it -> it.lock() instanceof ReadLock)
+              ? ". A read lock admits several threads at once, so a change needs the write lock"
+              : "";
       case 1 -> ". Each thread takes a different lock at " + at.get(0);
       default -> ". The threads take different locks, at " + String.join(" and ", at);
     };

@@ -73,7 +73,7 @@ public final class FailureNarrative {
   public static List<Line> whyLost(List<Explanation> explanations) {
     List<Line> lines = new ArrayList<>();
     for (Explanation lost : firstLost(explanations)) {
-      lines.add(Line.of("why was value %s %s?".formatted(lost.value(), lost.outcome())));
+      lines.add(Line.of("why is value " + lost.value() + " missing?"));
       lost.briefly().forEach(sentence -> lines.add(new Line("  ", sentence)));
     }
     return lines;

@@ -33,6 +33,6 @@ public final class NodeLogsText {
     String some = Phrases.some(nodes, NODES_SHOWN);
     return nodes.isEmpty()
         ? ""
-        : new Row("logged by", some + " (the logs are in the run's node-logs directory)") + "\n";
+        : new Row("logged by", some + " (see node-logs in the directory below)") + "\n";
   }
 }

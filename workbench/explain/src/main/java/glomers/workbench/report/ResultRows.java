@@ -3,7 +3,6 @@ package glomers.workbench.report;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.Stats;
-import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Lateness;
@@ -21,32 +20,29 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * Builds the summary rows that precede a test's findings, both in the terminal and on pages. When
+ * Builds the summary rows of a test. A page shows them all, and the terminal shows some. When
  * adding a row, also add a key to {@link Results} if it belongs in the machine-readable output.
  */
 public final class ResultRows {
   private static final int VALUES_SHOWN = 10;
-  private static final Set<String> BRIEF =
-      Set.of("values", "stable after", "messages", "targets", "lost", "never read");
+
+  /** The name of the row with Maelstrom's counts. Only that row uses Maelstrom's words. */
+  static final String MAELSTROM = "Maelstrom";
+
+  /** The end of the row "operations" if all succeeded. */
+  static final String ALL_OK = " 0 failed, 0 unknown";
 
   private ResultRows() {}
 
   /** Returns a test's summary rows, or an empty list if the test ended early. */
   public static List<Row> of(Outcome outcome) {
-    return of(outcome, outcome.verdict());
-  }
-
-  /** Returns the rows for a test whose verdict may be Maelstrom's instead of the workbench's. */
-  public static List<Row> of(Outcome outcome, Verdict verdict) {
     if (!outcome.completed()) {
       return List.of();
     }
-    int missing = missing(outcome, verdict);
-    String values = missing > 0 ? values(outcome.workload()) : values(outcome);
-    List<Row> rows = leadingRows(outcome.stats(), outcome.workload(), values, missing);
+    List<Long> missing = MissingValues.of(outcome);
+    List<Row> rows = leadingRows(outcome.stats(), outcome.workload(), missing.size(), missing);
     rows.add(messages(outcome));
     for (Fault.Kind fault : outcome.scenario().faults()) {
       rows.add(new Row(fault.toString(), fault(outcome, fault)));
@@ -58,60 +54,62 @@ public final class ResultRows {
     outcome
         .quiescence()
         .ifPresent(quiescence -> rows.add(new Row("nodes quiet", quiet(quiescence))));
-    return appendTrailingRows(rows, outcome.workload());
+    rows.add(maelstrom(outcome.workload(), missing.size(), VerdictText.luck(outcome, "this run")));
+    return rows;
   }
 
   /**
    * Returns the summary rows for a checked history. They include no network statistics.
    *
-   * @param missing the number of missing values if the run is invalid and that is known; otherwise
-   *     0
+   * @param missing the number of missing values, or of lost ones if that is not known
    */
-  public static List<Row> of(CheckResult checkResult, int missing) {
-    return appendTrailingRows(
+  public static List<Row> of(CheckResult checked, int missing) {
+    List<Long> lost = checked.workload().lost();
+    List<Row> rows =
         leadingRows(
-            checkResult.stats(), checkResult.workload(), values(checkResult.workload()), missing),
-        checkResult.workload());
+            checked.stats(),
+            checked.workload(),
+            missing,
+            lost.size() == missing ? lost : List.of());
+    rows.add(maelstrom(checked.workload(), missing, Optional.empty()));
+    return rows;
   }
 
-  /**
-   * Returns the rows that tell programs apart: what came through, after how long, and for how many
-   * messages. If values are missing, Maelstrom's counts and delays would mislead, so they are left
-   * out.
-   */
-  static List<Row> brief(Outcome outcome) {
-    int missing = missing(outcome, outcome.verdict());
-    return missing > 0
-        ? List.of(new Row("values", missing + " missing"), messages(outcome))
-        : of(outcome).stream().filter(row -> BRIEF.contains(row.name())).toList();
-  }
-
-  /** Counts the missing values of a complete run that is invalid. Returns 0 for any other run. */
-  private static int missing(Outcome outcome, Verdict verdict) {
-    return outcome.completed() && verdict == Verdict.INVALID ? MissingValues.of(outcome).size() : 0;
-  }
-
-  /**
-   * If values are missing, their number comes first, and the other figures are called Maelstrom's.
-   */
+  /** If values are missing, there is no delay, because Maelstrom's latencies leave some out. */
   private static List<Row> leadingRows(
-      Stats stats, SetFull.Result workload, String values, int missing) {
-    List<Row> rows = new ArrayList<>();
-    rows.add(new Row("operations", operations(stats)));
-    rows.add(
-        new Row("values", (missing == 0 ? "" : missing + " missing\nMaelstrom counts ") + values));
-    rows.add(new Row("stable after", latencies(workload.stableLatencies(), missing > 0)));
+      Stats stats, SetFull.Result workload, int missing, List<Long> which) {
+    List<Row> rows = new ArrayList<>(List.of(new Row("operations", operations(stats))));
+    Map<String, Long> delays = workload.stableLatencies();
+    if (missing > 0) {
+      String values = which.isEmpty() ? "" : ": " + Phrases.some(which, VALUES_SHOWN);
+      rows.add(
+          new Row(
+              "missing", missing + " of " + Phrases.count(workload.attempts(), "value") + values));
+    } else if (!delays.isEmpty()) {
+      rows.add(
+          new Row(
+              "delay",
+              "%s ms for half of the values, %s for 95%%, %s for all"
+                  .formatted(delays.get("0.5"), delays.get("0.95"), delays.get("1"))));
+    }
     return rows;
   }
 
-  private static List<Row> appendTrailingRows(List<Row> rows, SetFull.Result workload) {
-    if (!workload.lost().isEmpty()) {
-      rows.add(new Row("lost", Phrases.values(workload.lost(), VALUES_SHOWN)));
-    }
-    if (!workload.neverRead().isEmpty()) {
-      rows.add(new Row("never read", Phrases.values(workload.neverRead(), VALUES_SHOWN)));
-    }
-    return rows;
+  /** Returns Maelstrom's counts, after the reason why they differ from ours, if they do. */
+  private static Row maelstrom(SetFull.Result result, int missing, Optional<String> luck) {
+    Optional<String> why =
+        luck.or(() ->
+            Optional.of("judges by the last read alone")
+                .filter(any -> missing != result.lost().size()));
+    return new Row(
+        MAELSTROM,
+        "%s%s stable (%s of them stale), %s lost, %s never read"
+            .formatted(
+                why.map(it -> it + ": ").orElse(""),
+                result.stableCount(),
+                result.stale().size(),
+                result.lost().size(),
+                result.neverRead().size()));
   }
 
   private static String operations(Stats stats) {
@@ -123,50 +121,6 @@ public final class ResultRows {
         all.ok(),
         all.fail(),
         all.info());
-  }
-
-  private static String values(SetFull.Result result) {
-    return String.format(
-        Locale.ROOT,
-        "%d broadcast: %d stable (%d of them stale), %d lost, %d never read",
-        result.attempts(),
-        result.stableCount(),
-        result.stale().size(),
-        result.lost().size(),
-        result.neverRead().size());
-  }
-
-  /**
-   * Counts a run's values. A node can lack a stable value because only the read that began last
-   * decides what is stable, so Maelstrom's counts alone would understate the damage.
-   */
-  private static String values(Outcome outcome) {
-    List<Long> missing = MissingValues.of(outcome);
-    String counts = values(outcome.workload());
-    long count =
-        missing.stream()
-            .filter(value -> !outcome.workload().lost().contains(value))
-            .filter(value -> !outcome.workload().neverRead().contains(value))
-            .count();
-    return count == 0
-        ? counts
-        : counts + "; at the end, some nodes lacked %s of the stable values".formatted(count);
-  }
-
-  private static String latencies(Map<String, Long> quantiles, boolean areValuesMissing) {
-    if (quantiles.isEmpty()) {
-      return "-";
-    }
-    return String.format(
-        Locale.ROOT,
-        (areValuesMissing
-                ? "Maelstrom measures %d ms for half of its stable values"
-                : "%d ms for half of the values")
-            + ", %d for 95%%, %d for 99%%, %d for all",
-        quantiles.get("0.5"),
-        quantiles.get("0.95"),
-        quantiles.get("0.99"),
-        quantiles.get("1"));
   }
 
   private static Row messages(Outcome outcome) {

@@ -145,6 +145,7 @@ public final class Results {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("value", explanation.value());
     map.put("outcome", explanation.outcome());
+    map.put("cause", explanation.cause());
     map.put("text", explanation.sentences());
     return map;
   }

@@ -1,14 +1,18 @@
 package glomers.workbench.report;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.text.Line;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A row of output, with a name in the left column and text on the right. Continuation lines, such
@@ -38,11 +42,46 @@ public record Row(String name, String text) {
    * and lists the other affected nodes.
    */
   public static List<Row> folded(List<Finding> findings) {
-    Map<Finding.Likeness, List<Finding>> alike = new LinkedHashMap<>();
-    for (Finding finding : findings) {
-      alike.computeIfAbsent(finding.likeness(), first -> new ArrayList<>()).add(finding);
+    return groups(findings).stream().map(Row::ofGroup).toList();
+  }
+
+  /**
+   * Returns the same for a judged run, beginning with the decisive finding. A row leaves out what
+   * the judgement's sentence has said.
+   */
+  static List<Row> folded(Judgement judged) {
+    List<Row> rows = new ArrayList<>();
+    Comparator<Finding> lesserLast =
+        Comparator.comparing(it -> it.has(Trait.STRICT) || it.has(Trait.NOTE));
+    for (List<Finding> alike : groups(judged.findings().stream().sorted(lesserLast).toList())) {
+      if (judged.decisive().filter(alike::contains).isPresent()) {
+        Stream<String> rest = Stream.of(Judgement.parts(judged.decisive().get())).skip(1);
+        rows.addFirst(
+            new Row(
+                "finding", kindAndNodes(alike) + rest.map(it -> "\n" + it).findAny().orElse("")));
+      } else if (judged.isForValues() && alike.getFirst().is(FindingKind.NOT_EVERYWHERE)) {
+        rows.add(new Row("finding", kindAndNodes(alike)));
+      } else {
+        rows.add(ofGroup(alike));
+      }
     }
-    return alike.values().stream().map(Row::ofGroup).toList();
+    return rows;
+  }
+
+  private static Collection<List<Finding>> groups(List<Finding> findings) {
+    return findings.stream()
+        .collect(Collectors.groupingBy(Finding::likeness, LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+
+  private static String kindAndNodes(List<Finding> alike) {
+    List<String> nodes =
+        alike.stream()
+            .flatMap(it -> it.node().stream())
+            .sorted(Comparator.comparingInt(String::length).thenComparing(it -> it))
+            .toList();
+    return alike.getFirst().kind()
+        + (nodes.isEmpty() ? "" : ", on " + Phrases.some(nodes, MAX_LISTED_NODES));
   }
 
   private static Row ofGroup(List<Finding> alike) {

@@ -118,7 +118,10 @@ public record StoredResults(
   private static Explanation explanation(JsonNode stored) {
     List<String> sentences = stored.path("text").valueStream().map(StoredResults::text).toList();
     return new Explanation(
-        stored.path("value").asLong(), text(stored.path("outcome")), sentences, List.of());
+        stored.path("value").asLong(),
+        text(stored.path("outcome")),
+        text(stored.path("cause")),
+        sentences);
   }
 
   private static String text(JsonNode stored) {

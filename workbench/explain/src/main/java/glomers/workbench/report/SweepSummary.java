@@ -4,17 +4,20 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.TargetsResult;
+import glomers.workbench.text.Lines;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The summary of many runs, as text and as JSON. Not thread-safe. */
 public final class SweepSummary {
-  /** Maximum number of failures that are described; the seeds of all are listed. */
+  /** Maximum number of different failures that are described; the seeds of all are listed. */
   private static final int FAILURES_DESCRIBED = 5;
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -42,7 +45,8 @@ public final class SweepSummary {
     passedByMaelstrom += result.passesOnlyMaelstrom() ? 1 : 0;
     if (result.verdict() != Verdict.VALID) {
       failed.add(result.seed());
-      if (described.size() < FAILURES_DESCRIBED) {
+      if (described.size() < FAILURES_DESCRIBED
+          && described.stream().noneMatch(it -> it.findings().equals(result.findings()))) {
         described.add(result);
       }
     } else {
@@ -83,29 +87,49 @@ public final class SweepSummary {
   /** The summary as text, without the last line. */
   public String block() {
     List<Row> rows = new ArrayList<>();
-    rows.add(
-        new Row(
-            "runs",
-            "%s: %s valid, %s invalid, %s unknown"
-                .formatted(
-                    runs, count(Verdict.VALID), count(Verdict.INVALID), count(Verdict.UNKNOWN))));
+    described.forEach(result -> rows.add(new Row("seed " + result.seed(), result.summary())));
+    rows.addAll(remarks());
     if (passedByMaelstrom > 0) {
       rows.add(
           new Row(
-              "",
-              "Maelstrom's checker would have passed "
-                  + Phrases.count(passedByMaelstrom, "invalid run")
-                  + "."));
+              ResultRows.MAELSTROM,
+              "would have passed " + Phrases.count(passedByMaelstrom, "invalid run")));
     }
-    rows.add(new Row("messages", serverMessages + " between nodes"));
-    rows.add(new Row("faults", "affected a message or a node " + Phrases.count(affected, "time")));
-    rows.addAll(remarks());
-    if (!described.isEmpty()) {
-      rows.add(new Row("not valid", (failed.count() == 1 ? "seed " : "seeds ") + failed));
-      described.forEach(result -> rows.add(new Row("seed " + result.seed(), result.summary())));
-      rows.add(new Row("to repeat it", described.get(0).command()));
+    if (described.isEmpty()) {
+      rows.add(new Row("messages", serverMessages + " between nodes"));
+      rows.add(
+          new Row("faults", "affected a message or a node " + Phrases.count(affected, "time")));
     }
-    return Row.block(rows);
+    return Lines.wrapped(sentence()) + "\n" + Row.block(rows);
+  }
+
+  /** Returns the lines with the command for the first run that was not valid, if there is one. */
+  public String next() {
+    return firstFailure().map(it -> VerdictText.next("see why", it.command())).orElse("");
+  }
+
+  private String sentence() {
+    if (described.isEmpty()) {
+      return (runs == 1 ? "The run is valid" : "All " + runs + " runs are valid")
+          + (missedTargets.isEmpty() ? "." : ", but a target is missed.");
+    }
+    List<String> parts =
+        Stream.of(Verdict.INVALID, Verdict.UNKNOWN)
+            .filter(it -> count(it) > 0)
+            .map(it ->
+                "%s of %s %s %s"
+                    .formatted(
+                        count(it),
+                        runs,
+                        count(it) == 1 ? "is" : "are",
+                        it.name().toLowerCase(Locale.ROOT)))
+            .toList();
+    return "Expected every run to be valid, but %s (%s%s %s)."
+        .formatted(
+            String.join(", and ", parts),
+            parts.size() > 1 ? "together " : "",
+            failed.count() == 1 ? "seed" : "seeds",
+            failed);
   }
 
   /** Returns what the verdict leaves out: the findings and the missed targets of valid runs. */

@@ -5,20 +5,21 @@ import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.text.Line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The text at the end of a test: a short block, and Maelstrom's last line. */
 public final class VerdictText {
   /** The last line of a run that the user stopped. */
   public static final String STOPPED = "Stopped: no verdict.";
 
-  /**
-   * Maximum number of lost values whose explanations are shown. Of stale values, only the worst is
-   * explained. The result files explain more.
-   */
-  private static final int EXPLANATIONS_SHOWN = 2;
+  /** The figures that tell programs apart. */
+  private static final Set<String> BRIEF =
+      Set.of("missing", "delay", "messages", "targets", "delivery");
 
   /** The flag that lets findings make a run invalid. */
   public static final String STRICT = "--strict";
@@ -26,13 +27,92 @@ public final class VerdictText {
   /** What the last line of a valid test leaves out. */
   private static final String ACCEPTED = "With %s, the test would be invalid.";
 
-  private static final String LUCK = "Maelstrom's checker would have passed %s, because it %s.";
-
   private VerdictText() {}
 
   /** The block of text, without the last line. */
   public static String block(Outcome outcome, List<Explanation> explanations) {
-    return block(ResultRows.of(outcome), findings(outcome), explanations, shown(explanations));
+    return block(outcome, explanations, ResultRows.of(outcome));
+  }
+
+  /**
+   * The same with only the figures that tell programs apart, and with Maelstrom's unless it fails
+   * the run, too.
+   */
+  public static String brief(Outcome outcome, List<Explanation> explanations) {
+    List<Row> rows = new ArrayList<>(ResultRows.of(outcome));
+    rows.removeIf(row ->
+        !BRIEF.contains(row.name())
+            && !(row.name().equals(ResultRows.MAELSTROM)
+                && (outcome.verdict() != Verdict.INVALID || outcome.passesOnlyMaelstrom())));
+    return block(outcome, explanations, rows);
+  }
+
+  private static String block(Outcome outcome, List<Explanation> explanations, List<Row> figures) {
+    return block(
+        Judgement.of(outcome), FailureNarrative.ofWritten(outcome), explanations, figures, STRICT);
+  }
+
+  /**
+   * The block of any run: what decided the verdict, an example, the other findings, and figures.
+   *
+   * @param events the events of a written scenario, if they are shown
+   * @param strictly what the reader must type for a strict verdict
+   */
+  public static String block(
+      Judgement judged,
+      List<Line> events,
+      List<Explanation> explanations,
+      List<Row> figures,
+      String strictly) {
+    List<Line> lines = new ArrayList<>(List.of(Line.of(judged.sentence())));
+    Optional<Explanation> example = judged.example(explanations);
+    example
+        .map(Explanation::cause)
+        .filter(it -> !it.isEmpty())
+        .ifPresent(it -> lines.add(new Row("why", it).line()));
+    List<Row> findings = Row.folded(judged);
+    int decided = judged.decisive().isPresent() ? 1 : 0;
+    findings.stream().limit(decided).map(Row::line).forEach(lines::add);
+    lines.addAll(events);
+    example
+        .map(it ->
+            new Row(
+                "value " + it.value(),
+                String.join("\n", events.isEmpty() ? it.story() : it.briefly())))
+        .filter(row -> !row.text().isEmpty())
+        .map(Row::line)
+        .ifPresent(lines::add);
+    findings.stream().skip(decided).map(Row::line).forEach(lines::add);
+    explanations.stream()
+        .limit(1)
+        .filter(it -> example.isEmpty() && it.isLost() && !it.cause().isEmpty())
+        .forEach(it -> lines.add(new Row("also", it.cause()).line()));
+    if (judged.verdict() == Verdict.VALID
+        && judged.findings().stream().anyMatch(Finding::isAgainstProgram)) {
+      lines.add(
+          new Line(Row.exact("", ACCEPTED.formatted(strictly)), "")); // keeps a command on one line
+    }
+    figures.stream().filter(row -> isShown(row, judged)).map(Row::line).forEach(lines::add);
+    return lines.stream().map(line -> line.wrapped() + "\n").collect(Collectors.joining());
+  }
+
+  /** Whether a figure adds to the first sentence. The page has them all. */
+  private static boolean isShown(Row figure, Judgement judged) {
+    boolean isInvalid = judged.verdict() == Verdict.INVALID;
+    return switch (figure.name()) {
+      case "operations" -> !figure.text().endsWith(ResultRows.ALL_OK);
+      case "missing" ->
+          !judged.isForValues()
+              && judged.decisive().filter(it -> it.is(FindingKind.NO_FINAL_READ)).isEmpty();
+      case "targets" -> !isInvalid && judged.unmet().isEmpty();
+      case "messages", "delivery", ResultRows.MAELSTROM -> true;
+      default -> !isInvalid;
+    };
+  }
+
+  /** Formats the command to run next, on a line of its own so that it can be copied. */
+  public static String next(String purpose, String command) {
+    return new Row("next", "To " + purpose + ", run:") + "\n  " + command + "\n";
   }
 
   /**
@@ -41,68 +121,20 @@ public final class VerdictText {
    * @param run what to call the run, such as "this run"
    */
   public static Optional<String> checkersLuck(Outcome outcome, String run) {
+    return luck(outcome, run).map(it -> "Maelstrom's checker " + it + ".");
+  }
+
+  /** Returns the same without its subject. */
+  static Optional<String> luck(Outcome outcome, String run) {
     String why =
-        outcome.reason().filter(it -> it.is(FindingKind.NO_ANSWER)).isPresent()
-            ? "does not require a reply to every request"
+        outcome
+                .reason()
+                .filter(it -> it.is(FindingKind.NO_ANSWER) || it.is(FindingKind.NO_FINAL_READ))
+                .isPresent()
+            ? "does not require every request to succeed"
             : "only asks whether the last read lacks a value";
-    return Optional.of(LUCK.formatted(run, why)).filter(any -> outcome.passesOnlyMaelstrom());
-  }
-
-  /**
-   * The brief rows; the findings, unless lost values are the reason; and why a node lacked a value
-   * at the end.
-   */
-  public static String brief(Outcome outcome, List<Explanation> explanations) {
-    List<Row> rows = ResultRows.brief(outcome);
-    boolean lost = outcome.completed() && !outcome.workload().lost().isEmpty();
-    List<Explanation> lacking = explanations.stream().filter(Explanation::isLost).toList();
-    return block(rows, lost && !outcome.lacksFinalRead() ? "" : findings(outcome), lacking, 1);
-  }
-
-  /**
-   * The block of a stored run.
-   *
-   * @param summary the rows before the findings
-   * @param strictly what the reader must type for a strict verdict
-   */
-  public static String block(
-      List<Row> summary,
-      List<Finding> findings,
-      Verdict verdict,
-      List<Explanation> explanations,
-      String strictly) {
-    return block(summary, findings(findings, verdict, strictly), explanations, shown(explanations));
-  }
-
-  /** Returns how many of the explanations are printed. */
-  private static int shown(List<Explanation> explanations) {
-    return explanations.stream().anyMatch(one -> one.outcome().equals("lost"))
-        ? EXPLANATIONS_SHOWN
-        : 1;
-  }
-
-  private static String findings(Outcome outcome) {
-    return findings(outcome.findings(), outcome.verdict(), STRICT)
-        + checkersLuck(outcome, "this run").map(text -> new Row("", text) + "\n").orElse("");
-  }
-
-  private static String findings(List<Finding> findings, Verdict verdict, String strictly) {
-    boolean isAccepted =
-        verdict == Verdict.VALID && findings.stream().anyMatch(Finding::isAgainstProgram);
-    // It may have a command, which must stay on one line.
-    String accepted = isAccepted ? Row.exact("", ACCEPTED.formatted(strictly)) + "\n" : "";
-    return Row.block(Row.folded(findings)) + accepted;
-  }
-
-  private static String block(
-      List<Row> summary, String findings, List<Explanation> explanations, int explained) {
-    List<Row> lines = new ArrayList<>();
-    for (Explanation explanation : explanations.stream().limit(explained).toList()) {
-      lines.add(
-          new Row("why was", "value " + explanation.value() + " " + explanation.outcome() + "?"));
-      explanation.sentences().forEach(sentence -> lines.add(new Row("", sentence)));
-    }
-    return Row.block(summary) + findings + Row.block(lines);
+    return Optional.of("would have passed " + run + ", because it " + why)
+        .filter(any -> outcome.passesOnlyMaelstrom());
   }
 
   /** The last line, word for word as Maelstrom prints it. */

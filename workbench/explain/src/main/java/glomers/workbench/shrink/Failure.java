@@ -6,6 +6,7 @@ import glomers.workbench.run.Outcome;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The kinds of failure of a test. Two tests with the same kinds failed in the same way. Immutable.
@@ -56,6 +57,10 @@ public record Failure(SortedSet<String> kinds) {
 
   @Override
   public String toString() {
-    return String.join(", ", kinds);
+    // Maelstrom's word "lost" covers only some of the missing values.
+    return kinds.stream()
+        .map(kind -> kind.replaceFirst("^(lost|not-everywhere)$", "missing values"))
+        .distinct()
+        .collect(Collectors.joining(", "));
   }
 }

@@ -1,7 +1,10 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.trace.EffectRecorder.Execution;
 import glomers.workbench.trace.Event.Kind;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -21,6 +25,8 @@ import java.util.stream.Stream;
 final class KeyEventSelector {
   /** The maximum number of events selected merely because they logged or threw something. */
   private static final int MAX_LOGGING_EVENTS = 6;
+
+  private static final int MAX_CRASHES = 5;
 
   private final EffectRecorder run;
   private final Optional<LostValue> loss;
@@ -44,6 +50,7 @@ final class KeyEventSelector {
    * Selects the events of a run.
    *
    * @param missedRelay the result of {@link DecisiveLineFinder#findMissedRelay}
+   * @param duplicate the finding of a read that lists a value twice
    */
   KeyEventSelector(
       EffectRecorder run,
@@ -51,13 +58,18 @@ final class KeyEventSelector {
       Optional<Effect> marked,
       Optional<Effect> missedRelay,
       Optional<RetryRound> round,
-      Optional<StormLap> lap) {
+      Optional<StormLap> lap,
+      Optional<Finding> duplicate) {
     this.run = run;
     this.lap = lap;
     this.round = round;
     this.loss = loss;
     isMarked = marked.isPresent();
     marked.ifPresent(mark -> add(mark, true));
+    run.executions().stream()
+        .filter(it -> it.event.kind() == Kind.CRASH && !isSequence())
+        .limit(MAX_CRASHES)
+        .forEach(crash -> add(crash, false, describeUnsynced(crash.event)));
     Optional<Execution> decisive = marked.map(this::executionOf);
     Optional<Effect> cause = decisive.flatMap(this::causingSend);
     if (cause.isPresent()
@@ -67,6 +79,7 @@ final class KeyEventSelector {
       add(cause.get(), true);
     }
     loss.ifPresent(lost -> followValue(lost, missedRelay));
+    duplicate.filter(any -> loss.isEmpty() && !isSequence()).ifPresent(this::followDuplicate);
     List<Execution> selected = List.copyOf(selections.keySet());
     if (decisive.filter(candidate -> candidate.event.kind() == Kind.REPLY).isPresent()) {
       cause
@@ -99,6 +112,48 @@ final class KeyEventSelector {
   /** Whether the selected events are read as one sequence, in which each event happens once. */
   boolean isSequence() {
     return round.isPresent() || lap.isPresent();
+  }
+
+  /** Returns a suffix for a crash's title that names the records which were not synced. */
+  private String describeUnsynced(Event crash) {
+    List<String> records = new ArrayList<>();
+    for (Execution it : run.executions().subList(0, crash.id())) {
+      for (Effect effect : isOnNode(it, crash.node()) ? it.effects : List.<Effect>of()) {
+        if (effect.action() instanceof Action.Append(String record)) {
+          records.add('"' + record + '"');
+        } else if (effect.is(Action.Sync.class)
+            || effect.is(Action.ReadDisk.class) && it.event.kind() == Kind.RESTART) {
+          records.clear();
+        }
+      }
+    }
+    return records.isEmpty()
+        ? ""
+        : ", and loses what it had not synced: " + Phrases.some(records, 3);
+  }
+
+  /** Selects the line that stored a value for the second time, and the line that did so first. */
+  private void followDuplicate(Finding finding) {
+    long value = ((Finding.Reads) finding.subject()).repeated().orElseThrow();
+    LostValue counted = new LostValue(value, List.of(), new TreeSet<>());
+    List<Effect> stores =
+        run.effects().stream()
+            .filter(it -> finding.node().equals(Optional.of(it.node())) && counted.gainBy(it) > 0)
+            .toList();
+    stores.stream()
+        .filter(it -> change(it).after().count(value) > 1)
+        .findFirst()
+        .ifPresent(second -> {
+          add(second, true);
+          last(
+                  stores,
+                  it -> it.id() < second.id() && change(it).name().equals(change(second).name()))
+              .ifPresent(first -> add(first, true));
+        });
+  }
+
+  private static Action.Change change(Effect effect) {
+    return (Action.Change) effect.action();
   }
 
   /** Selects a lap's events. Its two ends come first, so a long lap loses its middle. */
@@ -149,7 +204,7 @@ final class KeyEventSelector {
     origin.ifPresent(
         candidate -> add(candidate, attempt.isEmpty() || isOnLackingNode(candidate), ""));
     addAcknowledgements(lost);
-    addCrashes(origin.map(candidate -> candidate.event.id()).orElse(-1));
+    addRestarts(origin.map(candidate -> candidate.event.id()).orElse(-1));
     Optional<Execution> holder = attempt.map(this::executionOf).or(() -> origin);
     Optional<Execution> last = delivery.or(() -> holder);
     if (delivery.isEmpty()) {
@@ -203,17 +258,14 @@ final class KeyEventSelector {
   }
 
   /**
-   * Selects the next crash and restart of each node that already has a selected event.
+   * Selects the next restart of each node that already has a selected event.
    *
    * @param after the id of the event after which the search starts
    */
-  private void addCrashes(int after) {
+  private void addRestarts(int after) {
     for (String node :
         selections.keySet().stream().map(candidate -> candidate.event.node()).distinct().toList()) {
-      for (Kind kind : List.of(Kind.CRASH, Kind.RESTART)) {
-        first(after, candidate -> isOnNode(candidate, node, kind))
-            .ifPresent(candidate -> add(candidate, kind == Kind.RESTART, ""));
-      }
+      first(after, it -> isOnNode(it, node, Kind.RESTART)).ifPresent(it -> add(it, true, ""));
     }
   }
 

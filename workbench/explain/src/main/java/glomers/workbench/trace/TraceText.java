@@ -157,6 +157,16 @@ final class TraceText {
                   row.describeCallers(file),
                   lines));
     }
+    List<String> holders =
+        trace.passages().stream()
+            .filter(event -> event.rows().stream().anyMatch(Row::movesValue))
+            .map(Passage::node)
+            .distinct()
+            .filter(node -> shownPassages().stream().noneMatch(event -> event.node().equals(node)))
+            .toList();
+    if (!holders.isEmpty()) {
+      lines.add("The trace leaves out " + Phrases.some(holders, 5) + ", which had the value, too.");
+    }
     trace
         .mark()
         .ifPresent(mark -> {

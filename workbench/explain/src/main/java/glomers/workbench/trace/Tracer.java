@@ -1,5 +1,6 @@
 package glomers.workbench.trace;
 
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.finding.Storm;
 import glomers.workbench.journal.Journal;
@@ -60,7 +61,7 @@ public final class Tracer {
    *
    * @param failure the outcome of the run; the run is replayed many times, so it should be short
    * @return the trace; empty if the program's source is unknown, a handler timed out, or there is
-   *     no lost value, endless retry, lap of a storm, exception or log output to show
+   *     no lost or duplicate value, endless retry, lap of a storm, exception or log output to show
    */
   public static Optional<Trace> of(SystemUnderTest system, Outcome failure) {
     if (failure.isHandlerTimeout() || system.inProcess().isEmpty()) {
@@ -96,6 +97,7 @@ public final class Tracer {
         !loggingNodes.isEmpty()
             || !rerun.completed()
             || LostValue.in(failure).isPresent()
+            || duplicateIn(failure).isPresent()
             || RetryRound.explains(failure);
     Optional<Compiled> source = hasTrace ? system.compiledOnDemand() : Optional.empty();
     if (source.isEmpty()) {
@@ -125,6 +127,12 @@ public final class Tracer {
 
   private static Optional<Storm> stormIn(Outcome outcome) {
     return outcome.abortedBy().map(it -> it.subject() instanceof Storm found ? found : null);
+  }
+
+  private static Optional<Finding> duplicateIn(Outcome outcome) {
+    return outcome.findings().stream()
+        .filter(it -> it.subject() instanceof Finding.Reads reads && reads.repeated().isPresent())
+        .findFirst();
   }
 
   private boolean isTooLong() {
@@ -163,7 +171,8 @@ public final class Tracer {
     Optional<RetryRound> round =
         focus == Focus.RETRY ? RetryRound.in(run, failure) : Optional.empty();
     Optional<StormLap> lap = storm.flatMap(it -> StormLap.in(run, it));
-    KeyEventSelector selector = new KeyEventSelector(run, loss, marked, missedRelay, round, lap);
+    KeyEventSelector selector =
+        new KeyEventSelector(run, loss, marked, missedRelay, round, lap, duplicateIn(failure));
     Optional<Trace.Lap> shown = lap.map(it -> it.conclude(run));
     return new Trace(
         PassageBuilder.of(run, descriptions, selector, loss, marked), mark, shown, sources, "");

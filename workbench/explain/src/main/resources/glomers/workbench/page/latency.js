@@ -54,10 +54,10 @@ export function stableLatency(run, selection) {
     title: "How long values were missing from reads",
     height: 130,
     legend: FATES.filter((fate, f) => rows.some((i) => columns.fate[i] === f)).map((fate) => [fate.replace(" ", "-"), fate]),
-    label: () => `Stable latency of ${count(rows.length, "value")} over time. No latency exceeds ${millis(most)}.`,
+    label: () => `Delay of ${count(rows.length, "value")} over time. No delay exceeds ${millis(most)}.`,
     draw(chart) {
       if (rows.every((i) => FATES[columns.fate[i]] === "stable")) {
-        return rows.length > 0 ? "No value was stale: every stable latency was under 1 ms." : "No value has a stable latency.";
+        return rows.length > 0 ? "Every delay was under 1 ms." : "No delay was measured.";
       }
       const shown = rows.filter((i) => isIn(columns.known[i], selection.window));
       const y = latencyScale(most, chart.height);

@@ -3,7 +3,6 @@
 //   format       the version of this format: 1
 //   title        the program and its settings in one line
 //   lines        the lines that the terminal showed before the findings, each as [name, text]; of a step that fails, "expected" and "got" first
-//   remark       why Maelstrom and the workbench judge the run differently; may be missing
 //   aborted      whether the run ended early, so that it has no stable latencies or missing values; may be missing
 //   links        pages about the same failure, as {file, text}; may be missing
 //   results      results.json
@@ -47,7 +46,6 @@ export class Run {
       title: data.title,
       lines: data.lines,
       isAborted: data.aborted === true,
-      remark: data.remark,
       followed: data.followed,
       links: data.links ?? [],
       results: data.results,

@@ -3,15 +3,16 @@ import { h } from "glomers/dom";
 
 const TERMS = [
   ["value", "A number that a client asked a node to broadcast. Every node should have it at the end."],
-  ["stable", "The last successful read shows the value. Stable latency is how long a value was still missing from some reads after a node first acknowledged or showed it."],
-  ["stale", "The value is stable, but reads did not show it consistently at first: its stable latency is at least 1 ms."],
-  ["lost", "The value is missing from the last successful read, although it was acknowledged or seen before that read began."],
-  ["missing", "The value is lost, or only some nodes show it in their final reads."],
-  ["never read", "The value is neither stable nor lost. Either it was never acknowledged, or no successful read began after the acknowledgement."],
+  ["delay", "How long a value was still missing from some reads after a node first acknowledged or showed it. Maelstrom calls it stable latency."],
+  ["stable", "Maelstrom's word for a value that the last successful read shows."],
+  ["stale", "Maelstrom's word for a stable value with a delay of at least 1 ms."],
+  ["lost", "Maelstrom's word for a value that the last successful read lacks, although it was acknowledged or seen before that read began."],
+  ["missing", "A node's final read lacks the value, although it was acknowledged or another node shows it."],
+  ["never read", "Maelstrom's word for a value that is neither stable nor lost. Either it was never acknowledged, or no successful read began after the acknowledgement."],
   ["nodes quiet", "How long nodes kept sending each other messages after the workload and faults ended."],
   ["fault", "A network or node failure that the test causes on purpose. A fault affects a message by stopping, delaying or duplicating it."],
   ["partition", "A fault that cuts the links between some nodes. Some kinds of partition have names: for example, \"one\" isolates a single node, and \"majorities-ring\" lets each node hear from a different majority of the nodes."],
-  ["targets", "The limits that challenges 3d and 3e set on the number of messages and on stable latency."],
+  ["targets", "The limits that challenges 3d and 3e set on the number of messages and on the delay."],
 ];
 
 /** The terms, folded. */
@@ -21,5 +22,5 @@ export function terms() {
 
 /** The question about a value that was lost, missing or stale. */
 export function question(value, fate) {
-  return `Why was value ${value} ${fate}?`;
+  return fate === "stale" ? `Why was value ${value} delayed?` : `Why is value ${value} missing?`;
 }

@@ -16,7 +16,7 @@ const EXPLAINED = ["lost", "missing", "stale"];
 /** The control that chooses a value. It lists first the lost and missing ones, then the stale ones from the slowest, then the others. */
 export function picker({ values }, selection) {
   const all = new Set([...EXPLAINED.flatMap((fate) => d3.sort(values.withFate(fate), (value) => fate === "stale" && -values.latency(value))), ...values.broadcast.keys(), ...values.columns.value]);
-  const option = (value, fate = values.fate(value) ?? "no details") => new Option(`${value}: ${fate === "stale" ? `stable latency ${values.latency(value)} ms` : fate}`, value);
+  const option = (value, fate = values.fate(value) ?? "no details") => new Option(`${value}: ${fate === "stale" ? `delay ${values.latency(value)} ms` : { lost: "missing", stable: "no delay" }[fate] ?? fate}`, value);
   const select = h(
     "select",
     { id: "pick-value", change: () => selection.follow(select.value === "" ? null : Number(select.value)) },

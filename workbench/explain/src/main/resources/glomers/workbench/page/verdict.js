@@ -23,7 +23,6 @@ export function verdict(run) {
     lines(run, isTold ? told : [...run.lines, ...everywhere(run)]),
     links(run),
     isTold ? null : findings(results),
-    run.remark && !isTold ? h("p", { id: "remark" }, run.remark) : null,
     commandLine(results.command, "To repeat it"),
   );
 }
@@ -86,6 +85,6 @@ function findings(results) {
 export function reasons({ results: { explanations, workload } }) {
   const explained = explanations.map(({ value, outcome, text }, i) => h("details", { open: i === 0 && outcome !== "stale" }, h("summary", {}, question(value, outcome)), facts(text)));
   const more = (workload["lost-count"] ?? 0) - explanations.filter(({ outcome }) => outcome === "lost").length;
-  const note = more > 0 ? h("p", { class: "note" }, `${count(more, "more value")} ${more === 1 ? "was" : "were"} lost.`) : null;
+  const note = more > 0 ? h("p", { class: "note" }, `${count(more, "more value")} ${more === 1 ? "is" : "are"} missing.`) : null;
   return explained.length === 0 ? null : section("why", "Why", explained, note);
 }

@@ -150,7 +150,7 @@ class CrashExplanationTest {
         scenario(
             broadcast("0 s", "n0") + ", " + broadcast("1.5 s", "n1"),
             crash("blackout", "1 s", "2 s", "\"n0\", \"n1\""));
-    assertGolden("asked-while-down", explanations(Mistake.WITHOUT_SYNC, scenario).get(0).seen());
+    assertGolden("asked-while-down", explanations(Mistake.WITHOUT_SYNC, scenario).get(0).story());
   }
 
   private static String broadcast(String at, String node) {

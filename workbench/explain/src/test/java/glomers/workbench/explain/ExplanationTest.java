@@ -10,7 +10,7 @@ class ExplanationTest {
   void many_causes_are_shortened_in_the_middle() {
     List<String> why = List.of("abcdefghijklmn".split("", 0));
 
-    assertThat(new Explanation(7, "lost", List.of(), why).briefly())
+    assertThat(new Explanation(7, "lost", "", why).briefly())
         .containsExactly("a", "b", "c", "d", "e", "f", "… 5 lines omitted …", "l", "m", "n");
   }
 }

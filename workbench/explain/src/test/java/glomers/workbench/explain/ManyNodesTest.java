@@ -27,7 +27,8 @@ class ManyNodesTest {
 
   @Test
   void those_that_got_the_value() throws Exception {
-    assertThat(explanation("")).contains("n5, n6, n7 also got it, but did not show it.");
+    assertThat(explanation(""))
+        .contains("n2, n3, n4, n5, n6, n7 also got it, but did not show it.");
   }
 
   @Test
@@ -35,7 +36,10 @@ class ManyNodesTest {
     List<String> links = IntStream.range(1, 8).mapToObj(i -> "\"n0 -> n" + i + "\"").toList();
     String cut = "{\"fault\": \"partition\", \"from\": \"0 s\", \"to\": \"1 s\", \"cut\": %s}";
     assertThat(explanation(cut.formatted(links)))
-        .contains("It was also sent to n6, n7, but did not arrive.");
+        .filteredOn(it -> it.startsWith("n0 sent it"))
+        .singleElement()
+        .asString()
+        .contains("to n1, n2, n3, n4, n5, n6, n7 at", "partition 1 stopped all 14 messages");
   }
 
   /** The program sends each value to each peer twice, and stores nothing. */

@@ -48,7 +48,10 @@ class TranscriptsTest {
         case "#", ">" -> {}
         case "nodes" -> run = HandMade.nodes(in.nextInt());
         case "explain" -> answer = run.explain(in.nextLong(), directory).sentences();
-        case "seen" -> answer = run.explain(in.nextLong(), directory).seen();
+        case "seen" -> {
+          Explanation it = run.explain(in.nextLong(), directory);
+          answer = Stream.concat(it.seen().stream(), it.end().stream()).toList();
+        }
         case "why" -> answer = run.why(in.nextLong(), directory);
         default -> add(verb, in, run);
       }

@@ -20,11 +20,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,8 +56,7 @@ class TrueWordsTest {
           "(n\\d+) sent it to (n\\d+) at ([\\d.]+) s \\(message (\\d+), type [a-z_]+\\), (.*)\\.");
   private static final Pattern SENT_TO_SEVERAL =
       Pattern.compile(
-          "(n\\d+ sent it to )([n\\d, ]+, n\\d+)( at [\\d.]+ s \\(message)s"
-              + " (\\d[\\d, ]*)(, type [a-z_]+\\), but .*)");
+          "^([n\\d, ]+) sent it to ([n\\d, ]+) (?:at|between) ([\\d.]+) s(?: and ([\\d.]+) s)? \\(messages ([\\d, ]+)(?: and (\\d+) more)?, type [a-z_]+\\), but (.*)");
   private static final Pattern CUT_SINCE =
       Pattern.compile(" stopped it( in flight)? \\(.*, from ([\\d.]+) s");
   private static final Pattern AGAIN =
@@ -67,10 +67,7 @@ class TrueWordsTest {
               + " ]+)\\.");
   private static final Pattern NO_FURTHER =
       Pattern.compile("(n\\d+) did not send it to any other node( before [\\d.]+ s)?\\.");
-  private static final Pattern MORE =
-      Pattern.compile(
-          "(n\\d+) sent it to (n\\d+) another (\\d+) times \\(most recently at ([\\d.]+) s\\), but"
-              + " .*");
+
   private static final Pattern THERE_WERE =
       Pattern.compile(
           "There were (\\d+) more attempts(?: before [\\d.]+ s)?\\. In the last one, (.*)");
@@ -81,17 +78,7 @@ class TrueWordsTest {
       Pattern.compile("(n\\d+) still did not show it in the read at ([\\d.]+) s\\.");
   private static final List<Pattern> PATTERNS =
       List.of(
-          SENT,
-          SENT_TO_SEVERAL,
-          CUT_SINCE,
-          AGAIN,
-          NOBODY,
-          NO_FURTHER,
-          MORE,
-          THERE_WERE,
-          GOT,
-          HOP,
-          STILL);
+          SENT, SENT_TO_SEVERAL, CUT_SINCE, AGAIN, NOBODY, NO_FURTHER, THERE_WERE, GOT, HOP, STILL);
   private static final Queue<Set<Pattern>> MATCHED_PER_RUN = new ConcurrentLinkedQueue<>();
 
   @TempDir Path directory;
@@ -208,8 +195,7 @@ class TrueWordsTest {
           .as(explanation.toString())
           .anyMatch(text ->
               text.matches(
-                  "n\\d sent it to n\\d at .* s \\(message \\d+, type broadcast\\), but"
-                      + " partition \\d stopped it \\(.*, from .* s to .* s\\)\\."));
+                  "n\\d sent it to n\\d .* s \\(messages? .*, type broadcast\\), but partition \\d (stopped .* \\(.*, from .* s to .* s\\)|.*and partition \\d stopped .*)\\."));
       new Check(explanation, journal(file, explanation.value())).all();
     }
   }
@@ -256,7 +242,7 @@ class TrueWordsTest {
     private final List<Entry> journal;
     private final Set<Pattern> matched = new HashSet<>();
     private String before = "99999";
-    private String last = "";
+    private final Set<Long> lastIds = new HashSet<>();
     private Set<String> had = Set.of();
 
     Check(Explanation explanation, List<Entry> journal) {
@@ -272,7 +258,7 @@ class TrueWordsTest {
         found(AGAIN, sentence, this::again);
         found(NOBODY, sentence, this::nobody);
         found(NO_FURTHER, sentence, this::noFurther);
-        found(MORE, sentence, this::more);
+
         found(THERE_WERE, sentence, match -> assertThat(match.group(2)).matches(SENT));
         found(GOT, sentence, match -> got(match.group(3), match.group(1), match.group(2)));
         if (sentence.startsWith("It finally reached ")) {
@@ -281,19 +267,33 @@ class TrueWordsTest {
       }
     }
 
-    /** The sentence says the same as one for each message. */
+    /** The sentence covers every message to these nodes in its time, and all were stopped. */
     private void sentToSeveral(MatchResult match) {
-      String[] nodes = match.group(2).split(", ");
-      String[] ids = match.group(4).split(", ");
-      assertThat(ids).hasSameSizeAs(nodes);
-      for (int i = 0; i < ids.length; i++) {
-        String fate = match.group(5).replaceFirst(" them\\b", " it");
-        String one = match.group(1) + nodes[i] + match.group(3) + " " + ids[i] + fate;
-        assertThat(one).matches(SENT);
-        // The product did not write this sentence, so it must not count as a match.
-        SENT.matcher(one).results().forEach(this::sent);
+      String end = Optional.ofNullable(match.group(4)).orElse(match.group(3));
+      List<String> senders = List.of(match.group(1).split(", "));
+      List<String> nodes = List.of(match.group(2).split(", "));
+      List<Entry> entries =
+          journal.stream()
+              .filter(it -> senders.contains(it.src) && nodes.contains(it.dest))
+              .filter(it -> Double.parseDouble(it.sent) <= Double.parseDouble(end))
+              .toList();
+      List<Long> ids = entries.stream().map(Entry::id).distinct().sorted().toList();
+      List<Long> named = Stream.of(match.group(5).split(", ")).map(Long::valueOf).toList();
+      int more = match.group(6) == null ? 0 : Integer.parseInt(match.group(6));
+      assertThat(ids).as(match.group()).containsAll(named).hasSize(named.size() + more);
+      assertThat(entries).as(match.group()).allMatch(it -> it.arrived.equals("lost"));
+      assertThat(entries).extracting(Entry::sent).contains(match.group(3), end);
+      assertThat(entries).extracting(Entry::src).hasSameElementsAs(senders);
+      assertThat(entries).extracting(Entry::dest).hasSameElementsAs(nodes);
+      for (long id : ids) {
+        assertThat(entries)
+            .as(match.group())
+            .anyMatch(it ->
+                it.id == id
+                    && (match.group(7).contains(it.lostBy)
+                        || match.group(7).contains(" was down")));
       }
-      last = Stream.of(ids).max(Comparator.comparing(Long::valueOf)).orElseThrow();
+      lastIds.add(ids.getLast());
     }
 
     private void sent(MatchResult match) {
@@ -326,17 +326,17 @@ class TrueWordsTest {
         assertThat(fate).startsWith("and it was still in flight");
         assertThat(entries).as(match.group()).noneMatch(entry -> entry.arrived.matches("[\\d.]+"));
       }
-      last = match.group(4);
+      lastIds.add(Long.valueOf(match.group(4)));
     }
 
-    /** The message in the previous sentence is the last one that was sent to the node in time. */
+    /** The sentences so far cover the last message that was sent to the node in time. */
     private void again(MatchResult match) {
       for (String node : match.group(1).split(", ")) {
         assertThat(attemptsTo(Set.of(node)))
             .as(explanation + ": " + match.group())
             .isNotEmpty()
             .allMatch(entry -> entry.arrived.equals("lost"))
-            .allMatch(entry -> entry.id <= Long.parseLong(last));
+            .allMatch(entry -> entry.id <= Collections.max(lastIds));
       }
     }
 
@@ -360,17 +360,6 @@ class TrueWordsTest {
                   .map(Entry::dest))
           .as(explanation + ": " + match.group())
           .allMatch(had::contains);
-    }
-
-    private void more(MatchResult match) {
-      List<Entry> tries =
-          attemptsTo(Set.of(match.group(2))).stream()
-              .filter(entry -> entry.src.equals(match.group(1)))
-              .toList();
-      assertThat(tries.stream().map(Entry::id).distinct())
-          .as(explanation + ": " + match.group())
-          .hasSize(Integer.parseInt(match.group(3)) + 1);
-      assertThat(tries).anyMatch(entry -> entry.sent.equals(match.group(4)));
     }
 
     private void got(String src, String dest, String time) {

@@ -93,8 +93,8 @@ class VerdictTextTest {
     Outcome outcome = Simulation.run(settings.build(), RelayNode::new);
     return VerdictText.block(outcome, List.of())
         .lines()
-        .filter(line -> line.startsWith("  targets "))
-        .map(line -> line.substring("  targets ".length()).strip())
+        .filter(line -> line.startsWith("  targets ") || line.startsWith("A target "))
+        .map(line -> line.replaceFirst("^(  targets +|A target is )", ""))
         .toList();
   }
 }

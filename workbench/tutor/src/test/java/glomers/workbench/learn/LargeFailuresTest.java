@@ -95,7 +95,7 @@ class LargeFailuresTest {
         .contains("too many events to show")
         .doesNotContain("Smallest")
         .hasSizeLessThan(3000);
-    assertThat(text(failure).lines()).filteredOn(it -> it.startsWith("why was")).hasSize(1);
+    assertThat(text(failure).lines()).filteredOn(it -> it.startsWith("why is")).hasSize(1);
     assertThat(failure.got().text()).doesNotContain("The run had");
   }
 

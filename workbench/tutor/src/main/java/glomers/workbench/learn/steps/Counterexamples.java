@@ -215,7 +215,7 @@ public record Counterexamples(
     }
     List<Line> lines = new ArrayList<>();
     lines.add(Line.of("Value " + all.get(0).value() + " had the longest delay:"));
-    all.get(0).sentences().forEach(sentence -> lines.add(new Line("  ", sentence)));
+    all.get(0).story().forEach(sentence -> lines.add(new Line("  ", sentence)));
     return lines;
   }
 

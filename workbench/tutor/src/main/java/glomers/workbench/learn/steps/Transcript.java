@@ -1,6 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * An excerpt of a run's messages, as lines for people. It can stop the run at a message of some
@@ -31,9 +33,13 @@ final class Transcript implements Journal {
   /** How much of a run is searched for a value. Each message counts as at least 100 bytes. */
   private static final long MAX_SEARCHED_BYTES = 2 << 20;
 
+  /** A shorter line of a log may be part of an error's text by chance. */
+  private static final int MIN_ERROR_CHARS = 12;
+
   private final Map<Integer, Entry> ends = new TreeMap<>(); // the first and the last, by position
   private final Map<List<Object>, Exchange> exchanges = new LinkedHashMap<>(); // by client and id
   private final List<Entry> searched = new ArrayList<>(); // the first messages, by position
+  private final List<LogLine> log = new ArrayList<>();
   private final Optional<String> last;
   private final EventLoop loop;
   private long began = -1; // when the operations began
@@ -62,6 +68,15 @@ final class Transcript implements Journal {
    * @param body the beginning of its body
    */
   record Item(int position, long id, String body, String line) {}
+
+  private record LogLine(String node, long time, String text) {}
+
+  @Override
+  public void logged(String node, long time, String line) {
+    if (line.strip().length() >= MIN_ERROR_CHARS) {
+      log.add(new LogLine(node, time, line.strip()));
+    }
+  }
 
   @Override
   public void begin(long now) {
@@ -106,6 +121,9 @@ final class Transcript implements Journal {
     if (finding.subject() instanceof Finding.Reads reads && reads.repeated().isPresent()) {
       addCarriers(reads.repeated().getAsLong(), finding.node().orElse(""), shown);
     }
+    if (finding.is(FindingKind.EXCEPTION)) {
+      finding.node().ifPresent(node -> showBeforeError(node, finding, shown));
+    }
     Set<Long> ids = new HashSet<>();
     List<String> lines = new ArrayList<>();
     int next = 0;
@@ -117,6 +135,29 @@ final class Transcript implements Journal {
       next = item.position + 1;
     }
     return lines;
+  }
+
+  /**
+   * Replaces the end of the run with the last messages that a node got before it logged an error.
+   */
+  private void showBeforeError(String node, Finding error, Map<Integer, Item> shown) {
+    log.stream()
+        .filter(it -> it.node.equals(node) && error.message().contains(it.text))
+        .findFirst()
+        .ifPresent(line -> {
+          shown.keySet().removeIf(position -> position >= MOST_FIRST);
+          List<Integer> got =
+              IntStream.range(0, searched.size())
+                  .filter(i ->
+                      searched.get(i).packet().dest().equals(node)
+                          && searched.get(i).lostBy().isEmpty()
+                          && searched.get(i).arrived() <= line.time)
+                  .boxed()
+                  .toList();
+          got.reversed().stream()
+              .limit(MOST_LAST)
+              .forEach(i -> shown.put(i, item(i, searched.get(i))));
+        });
   }
 
   /** Adds the first messages that brought a value to a node, both from clients and from nodes. */

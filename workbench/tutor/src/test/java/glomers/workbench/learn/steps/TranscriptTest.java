@@ -80,6 +80,21 @@ class TranscriptTest {
             "c1 -> n0  {\"type\":\"broadcast\",\"message\":1,\"msg_id\":15}");
   }
 
+  @Test
+  void it_ends_with_the_last_messages_that_a_node_got_before_it_logged_its_error() {
+    transcript.begin(1000);
+    for (int id = 0; id < 20; id++) {
+      exchange(id, new Body.Broadcast(id), new Body.BroadcastOk());
+    }
+    transcript.logged("n0", 1005, "an ordinary line of the log");
+    transcript.logged("n0", 1012, "ValueError: not in the list");
+    Finding error =
+        new Finding(
+            FindingKind.EXCEPTION, Optional.of("n0"), "it threw ValueError: not in the list");
+
+    assertThat(transcript.lines(error).getLast()).contains("c1 -> n0", "\"message\":12,");
+  }
+
   private static Finding finding(String text) {
     return new Finding(FindingKind.WRONG_REPLY_TYPE, Optional.of("n0"), text);
   }
