@@ -14,36 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The output of each command keeps the cause of a failure. */
 @Tag("slow")
 class CausesTest {
-  /** The gaps are for fields, for the start, and for what a node does with a value. */
-  private static final String PROGRAM =
-      """
-      import module java.base;
-      import glomers.common.node.*;
-      import glomers.common.protocol.Body.*;
-
-      public class Mine implements NodeProgram {
-        final List<Long> values = new ArrayList<>();
-        Node node;
-        %s
-
-        public String name() { return "mine"; }
-
-        public void start(Node node, List<String> args) {
-          this.node = node;
-          node.on(Topology.class, r -> node.reply(r, new TopologyOk()));
-          node.on(Read.class, r -> node.reply(r, new ReadOk(read())));
-          node.on(Broadcast.class, r -> {
-            long value = r.body().message();
-            boolean isFromClient = !node.peers().contains(r.src());
-            %s
-            node.reply(r, new BroadcastOk());
-          });
-        }
-
-        void tell(String peer, long value) { node.send(peer, new Broadcast(value)); }
-      }
-      """;
-
   private static final String READ = "List<Long> read() { return List.copyOf(values); }";
 
   @TempDir private Path directory;
@@ -208,7 +178,34 @@ class CausesTest {
   private void write(String members, String onValue) throws IOException {
     Files.writeString(
         Files.createDirectory(directory.resolve("mine")).resolve("Mine.java"),
-        PROGRAM.formatted(members, onValue));
+        """
+        import module java.base;
+        import glomers.common.node.*;
+        import glomers.common.protocol.Body.*;
+
+        public class Mine implements NodeProgram {
+          final List<Long> values = new ArrayList<>();
+          Node node;
+          %s
+
+          public String name() { return "mine"; }
+
+          public void start(Node node, List<String> args) {
+            this.node = node;
+            node.on(Topology.class, r -> node.reply(r, new TopologyOk()));
+            node.on(Read.class, r -> node.reply(r, new ReadOk(read())));
+            node.on(Broadcast.class, r -> {
+              long value = r.body().message();
+              boolean isFromClient = !node.peers().contains(r.src());
+              %s
+              node.reply(r, new BroadcastOk());
+            });
+          }
+
+          void tell(String peer, long value) { node.send(peer, new Broadcast(value)); }
+        }
+        """
+            .formatted(members, onValue));
   }
 
   private String run(String command) throws Exception {

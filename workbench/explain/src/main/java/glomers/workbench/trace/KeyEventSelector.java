@@ -122,7 +122,7 @@ final class KeyEventSelector {
         if (effect.action() instanceof Action.Append(String record)) {
           records.add('"' + record + '"');
         } else if (effect.is(Action.Sync.class)
-            || effect.is(Action.ReadDisk.class) && it.event.kind() == Kind.RESTART) {
+            || (effect.is(Action.ReadDisk.class) && it.event.kind() == Kind.RESTART)) {
           records.clear();
         }
       }
