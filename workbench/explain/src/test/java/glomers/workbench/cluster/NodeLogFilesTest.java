@@ -23,7 +23,7 @@ class NodeLogFilesTest {
         .hasContent("1.500000 s: first\n1.500001 s: second\n\tat somewhere\n");
     assertThat(directory.resolve("n0.log")).doesNotExist();
     assertThat(NodeLogsText.line(directory))
-        .isEqualTo("  logged by     n2, n10 (the logs are in the run's node-logs directory)\n");
+        .isEqualTo("  logged by     n2, n10 (see node-logs in the directory below)\n");
   }
 
   @Test
