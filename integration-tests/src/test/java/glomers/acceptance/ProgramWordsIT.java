@@ -23,6 +23,7 @@ class ProgramWordsIT {
   private static final Path EXERCISES = HOME.resolve(OurProgram.EXERCISES);
   private static final String SHORT =
       " --node-count 1 --time-limit 0.5 --rate 40 --nemesis none --seed 1 --no-report";
+  private static final String JSON = " --json"; // shows the command that repeats a run
 
   @TempDir private Path directory;
 
@@ -49,8 +50,8 @@ class ProgramWordsIT {
           """)
   void all_six_commands_take_each_kind_of_word(
       String word, String repeated, String label, String title, String started) throws Exception {
-    assertThat(succeeds("test " + word + SHORT)).contains("glomers test " + repeated + " ");
-    assertThat(run("simulate " + word + SHORT).output())
+    assertThat(succeeds("test " + word + SHORT + JSON)).contains("glomers test " + repeated + " ");
+    assertThat(run("simulate " + word + SHORT + JSON).output())
         .contains(
             word.equals("script")
                 ? "To test an executable file, run: ./glomers test script"
@@ -82,10 +83,11 @@ class ProgramWordsIT {
     for (String name : List.of("3b", "part-3b", "3c-batch")) {
       project(name, "3a");
     }
-    assertThat(succeeds("simulate 3b" + SHORT)).contains("simulate 3b ");
-    assertThat(succeeds("simulate link" + SHORT)).contains("simulate 3b ");
-    assertThat(succeeds("simulate part-3b" + SHORT)).contains("simulate --program part-3b ");
-    assertThat(succeeds("simulate 3c-batch" + SHORT)).contains("simulate --program 3c-batch ");
+    assertThat(succeeds("simulate 3b" + SHORT + JSON)).contains("simulate 3b ");
+    assertThat(succeeds("simulate link" + SHORT + JSON)).contains("simulate 3b ");
+    assertThat(succeeds("simulate part-3b" + SHORT + JSON)).contains("simulate --program part-3b ");
+    assertThat(succeeds("simulate 3c-batch" + SHORT + JSON))
+        .contains("simulate --program 3c-batch ");
   }
 
   @Test
@@ -115,7 +117,7 @@ class ProgramWordsIT {
   @Test
   void the_program_of_a_scenario_file_is_never_a_path() throws Exception {
     project("3c-batch", "3a");
-    assertThat(succeeds("simulate --scenario {\"program\":\"3c-batch\"}"))
+    assertThat(succeeds("simulate --json --scenario {\"program\":\"3c-batch\"}"))
         .containsPattern("simulate --program .*exercises/batch");
     assertThat(run("simulate --scenario {\"program\":\"mine\"}").output())
         .contains("'mine' is not one of ours");
