@@ -174,7 +174,6 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
   }
 
   private List<Row> rows(AnalyzedRun run) {
-
     List<Row> rows =
         run.recording()
             .map(it -> ResultRows.of(it.outcome()))

@@ -81,7 +81,6 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
     for (Entry entry : entries) {
       if (!real) {
         runs.add(simulate(entry, output));
-
       } else if (!stop.isRequested()) {
         String command = RepeatCommand.of("test", entry.system(), entry.scenario);
         ProcessTest test = new ProcessTest(entry.system(), output, LiveLogs.NONE, stop);

@@ -52,7 +52,7 @@ public final class ComparisonTable {
    *
    * @param settings the name of the scenario
    * @param name the system under test
-   * @param retries counts of retransmitted messages, and of messages that faults stopped
+   * @param retries the count of retransmitted messages
    * @param mayLackOnlyTime whether the run fails only by its final reads, which more time may mend
    * @param cause why its first missing value is missing; empty if that is not known
    */

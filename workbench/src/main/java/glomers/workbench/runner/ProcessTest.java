@@ -55,10 +55,9 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
       Speed speed = meter.speed();
       String more = speed.isHigh() ? new Row("speed", speed.toString()) + "\n" : "";
       more += named.staleness().map(stale -> new Row("program", stale) + "\n").orElse("");
-      Outcome outcome = stored.recording().outcome();
       stored.print(output, brief, more, VerdictText.next("repeat the test", command));
       output.open(stored.page());
-      all.add(SeedResult.of(outcome, command));
+      all.add(SeedResult.of(stored.recording().outcome(), command));
     }
     if (count > 1 && !output.json()) {
       System.out.print(all.block() + (stop.isRequested() ? "" : all.next()));

@@ -30,7 +30,6 @@ import java.util.stream.Stream;
  * If there were none, it finds how far the value had come and what stopped it there.
  */
 final class Diagnosis {
-
   /** Maximum number of links on which a value was stuck that are reported. */
   private static final int LINKS_REPORTED = 3;
 

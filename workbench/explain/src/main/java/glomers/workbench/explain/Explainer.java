@@ -127,7 +127,6 @@ public final class Explainer {
   private Explanation explainLost(Dissemination own, Diagnosis diagnosis, MessageColumns messages)
       throws IOException {
     long value = own.question().value();
-
     List<String> lacking = end.lacking(value);
     List<Fact> why =
         lacking.isEmpty()

@@ -2,7 +2,7 @@
 //
 //   format       the version of this format: 1
 //   title        the program and its settings in one line
-//   lines        the lines that the terminal showed before the findings, each as [name, text]; of a step that fails, "expected" and "got" first
+//   lines        the summary rows, each as [name, text]; of a step that fails, "expected" and "got" first
 //   aborted      whether the run ended early, so that it has no stable latencies or missing values; may be missing
 //   links        pages about the same failure, as {file, text}; may be missing
 //   results      results.json
