@@ -1,7 +1,6 @@
-// Runs in a report, for DrawnOrderTest: draws each value, and throws if the drawing or the replay contradicts window.journal.
+// Runs in a report, for DrawnOrderTest: draws each value, and throws if the drawing contradicts window.journal.
 const { Run } = await import("glomers/run");
 const { spaceTime } = await import("glomers/spacetime");
-const { Events, KIND } = await import("glomers/replay-events");
 const run = Run.ofPage();
 const crashes = run.faults.filter(({ down }) => down.length > 0);
 const records = window.journal.trim().split("\n").map((line) => JSON.parse(line));
@@ -47,17 +46,12 @@ for (const { value, plot, faults, allReplies, toScale } of drawings) {
   const carries = (it) => it?.body.type !== "read_ok" && [it?.body.message, it?.body.messages, it?.body.values].flat().includes(value);
   const expected = records.filter((it) => isBetweenNodes(it) && (carries(it) || carries(requestOf(it))));
   const arrows = new Map([...plot.querySelectorAll(".message")].map(arrowOf).map((arrow) => [arrow.id, arrow]));
-  const replay = Events.inOrder(run, value);
-  const played = (kind) => d3.range(replay.count).filter((k) => replay.kind[k] === kind).map((k) => ({ k, id: run.messages.id(replay.ref[k]), isLost: !run.messages.isDelivered(replay.ref[k]) }));
-  const [sends, ends] = [KIND.SEND, KIND.ARRIVE].map((kind) => d3.index(played(kind), ({ id }) => id));
 
   check(!allReplies || ids([...arrows.values()]) === ids(expected), "the arrows are not the value's messages and their replies");
   const lost = ids(expected.filter((it) => it.lost !== undefined));
   check(ids([...arrows.values()].filter(({ isLost }) => isLost)) === lost, "the crosses are not the losses");
-  check(ids([...ends.values()].filter(({ isLost }) => isLost)) === lost, "the replay has other losses");
   for (const reply of expected.filter((it) => requestOf(it) && arrows.has(it.id))) {
     check(arrows.get(reply.id).from >= arrows.get(requestOf(reply).id).to, "a reply is drawn before its request");
-    check(sends.get(reply.id).k > ends.get(requestOf(reply).id).k, "a reply is played before its request");
   }
 
   check(heightsOf(plot, ".mark.without").every((y) => y >= d3.min(heightsOf(plot, ".mark.broadcast"))), "a read lacks the value before its broadcast");
@@ -65,17 +59,13 @@ for (const { value, plot, faults, allReplies, toScale } of drawings) {
   for (const crash of crashes.filter(({ begin, end }) => begin < end)) {
     const f = run.faults.indexOf(crash);
     const band = plot.querySelectorAll(".fault .band")[faults.indexOf(f)];
-    const k = replay.kind.findIndex((kind, at) => kind === KIND.FAULT_BEGIN && replay.ref[at] === f);
     const isAtCrash = (node, nanos) => crash.down.includes(run.nodes.indexOf(node)) && Math.floor(nanos / 1000) === crash.begin;
     for (const it of expected.filter(({ id }) => band && arrows.has(id))) {
       const [arrow, y] = [arrows.get(it.id), number(band, "y")];
-      check(!isAtCrash(it.dest, it.received) || (arrow.to <= y && ends.get(it.id).k < k), "a message arrives at a crashed node");
-      check(!isAtCrash(it.src, it.sent) || (arrow.from <= y && sends.get(it.id).k < k), "a crashed node sends a message");
-      check(it.by !== crash.name || (arrow.to >= y && ends.get(it.id).k > k), "a message is lost to a crash that is still to come");
+      check(!isAtCrash(it.dest, it.received) || arrow.to <= y, "a message arrives at a crashed node");
+      check(!isAtCrash(it.src, it.sent) || arrow.from <= y, "a crashed node sends a message");
+      check(it.by !== crash.name || arrow.to >= y, "a message is lost to a crash that is still to come");
     }
-    const isAnswer = (at) => replay.kind[at] === KIND.COMPLETE && run.operations.outcome(replay.ref[at]) === "ok" && crash.down.includes(run.operations.node(replay.ref[at]));
-    check(!d3.range(k, replay.after(crash.begin)).some(isAnswer), "a crashed node answers a client");
-    check(!replay.gainSign.subarray(replay.firstGain[replay.from(crash.begin)], replay.firstGain[k]).includes(-1), "a node loses the value before its crash");
   }
 
   run.nodes.forEach((node, n) => {
@@ -94,7 +84,6 @@ for (const { value, plot, faults, allReplies, toScale } of drawings) {
     check(own.every((it) => arrows.get(it.id).from >= bar), "a send is before the bar");
     const relays = own.filter((it) => arrows.has(first.id) && it.sent === first.received);
     check(relays.every((it) => arrows.get(it.id).from === arrows.get(first.id).to), "a relay does not begin at the first arrival");
-    check(relays.every((it) => sends.get(it.id).k > ends.get(first.id).k), "a relay is played before the first arrival");
   });
 }
 

@@ -95,15 +95,13 @@ final class Browser implements AutoCloseable {
     driver.navigate().back();
   }
 
-  /** Scrolls to a section, and waits until it is drawn: some are drawn only when they are seen. */
+  /** Scrolls to a section. */
   void see(String section) {
     run("document.getElementById(arguments[0]).scrollIntoView()", section);
-    waitUntil("return !document.querySelector('#" + section + "[aria-busy]')");
   }
 
-  /** Tells the page that its reader wants less motion. */
-  void reduceMotion() {
-    prefer("reduced-motion", "reduce");
+  void reload() {
+    driver.navigate().refresh();
   }
 
   /** Tells the page what its reader prefers, such as the {@code color-scheme} {@code dark}. */
@@ -157,10 +155,12 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Chooses a value in a form control, as its user would. */
+  /** Chooses a value, or an option by its text, in a form control, as its user would. */
   void select(String id, Object value) {
     run(
-        "const control = document.getElementById(arguments[0]); control.value = arguments[1];"
+        "const control = document.getElementById(arguments[0]); "
+            + "const named = [...control.options ?? []].find(({ text }) => text === arguments[1]);"
+            + "control.value = named?.value ?? arguments[1];"
             + "control.dispatchEvent(new Event('change'));",
         id,
         value);

@@ -161,8 +161,8 @@ class CodePanesTest {
     try (Browser page = compare("3c", "mine", "3c-batch", "--node-count", "2", "--repeat-values")) {
       assertThat(page.texts(".scoreboard tbody th"))
           .containsExactly("3c flood", "3c origin", "mine", "3c-batch");
-      assertThat(page.texts(".scoreboard tbody td"))
-          .containsExactly("Valid", "Valid", "Validduplicate-in-read", "Valid");
+      assertThat(page.texts(".scoreboard td :is(.badge, .strict)"))
+          .containsExactly("Valid", "Valid", "Valid", "duplicate-in-read", "Valid");
       assertThat(chosen(page)).containsExactly("3c flood", "mine");
       page.select("pick-left", "3c-batch");
       assertThat(page.texts("#code .hint"))
@@ -238,10 +238,10 @@ class CodePanesTest {
    * each.
    */
   private static void assertSections(Browser page, String... ids) {
-    assertThat(page.all("#scoreboard ~ section:not(#spread)"))
+    assertThat(page.all("#scoreboard ~ section"))
         .extracting(section -> section.getDomAttribute("id"))
         .containsExactly(ids);
-    assertThat(page.all("header nav a:not([href='#spread'])"))
+    assertThat(page.all("header nav a + a"))
         .extracting(link -> link.getDomAttribute("href").substring(1))
         .containsExactly(ids);
   }

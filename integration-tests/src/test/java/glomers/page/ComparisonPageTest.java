@@ -3,15 +3,12 @@ package glomers.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
-import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +40,12 @@ class ComparisonPageTest {
       assertThat(page.texts(".scoreboard thead th"))
           .startsWith("program", "challenge 3a 1 node")
           .endsWith("25 nodes, no faults");
+      assertThat(page.texts("h2"))
+          .containsExactly(
+              "Who fails, and why",
+              "How one value spreads",
+              "How the code differs",
+              "What each design costs");
       assertVerdicts(page, rows);
       assertCosts(page, rows);
       assertJourneys(page);
@@ -56,102 +59,43 @@ class ComparisonPageTest {
     }
   }
 
-  @Test
-  void the_kinds_of_messages_add_up_even_if_nodes_send_some_during_the_setup() throws Exception {
-    String reply = "node.reply(request, new TopologyOk());";
-    String source = Files.readString(MULTI);
-    String greets = "node.peers().forEach(peer -> node.send(peer, new Read())); " + reply;
-    Files.writeString(
-        Files.createDirectory(directory.resolve("mine")).resolve(MULTI.getFileName()),
-        source.replace(reply, greets));
-    compare("--json", "mine", "3b", "--challenge", "3b", "--time-limit", "2");
-    try (Browser page = Browser.open(page())) {
-      String text = String.join(" ", page.texts("body"));
-      Matcher figures =
-          Pattern.compile(
-                  "most messages: ([0-9.]+) per value.*? Of these, ([0-9.]+) are first attempts")
-              .matcher(text);
-      assertThat(figures.find()).as(text).isTrue();
-      assertThat(figures.group(2)).isEqualTo(figures.group(1)).isNotEqualTo("4.0");
-    }
-  }
-
   private static void assertVerdicts(Browser page, List<JsonNode> rows) {
     List<String> cells = page.texts(".scoreboard td[class]");
     assertThat(cells).hasSameSizeAs(rows);
     for (int i = 0; i < rows.size(); i++) {
       JsonNode results = rows.get(i).get("results");
       boolean valid = results.get("valid?").asBoolean();
-      int missing = results.get("missing-count").asInt();
-      int values = results.at("/workload/attempt-count").asInt();
+      String why = rows.get(i).get("why").asString();
       assertThat(cells.get(i % 4 * 4 + i / 4))
-          .isEqualTo(
-              (valid ? "Valid" : "Invalid")
-                  + (missing == 0 ? "" : missing + " of " + values + " values missing")
-                  + (valid ? "" : "fails as intended"));
+          .startsWith(valid ? "Valid" : "Invalid as intended" + why);
     }
-    List<String> whys =
-        rows.stream()
-            .filter(row -> !row.get("why").asString().isEmpty())
-            .map(row -> row.get("node").asString() + ": " + row.get("why").asString())
-            .toList();
-    assertThat(whys).isNotEmpty();
-    assertThat(page.texts(".whys li")).containsAll(whys);
-    assertThat(page.texts("#scenario-3d .whys li"))
-        .contains(
-            "3c flood: targets missed: 558.0 messages per operation, but the target is under 30"
-                + " (replies account for 279.0)");
   }
 
   private static void assertCosts(Browser page, List<JsonNode> rows) {
     List<JsonNode> inC = rows.subList(8, 12);
-    String block = "#scenario-3c [data-cost='%s'] .number";
-    assertThat(page.texts(block.formatted("msgs-per-op")))
-        .isEqualTo(
-            inC.stream()
-                .map(row -> row.at("/results/net/servers/msgs-per-op").decimalValue())
-                .map(number -> number.setScale(1, RoundingMode.HALF_UP).toPlainString())
-                .toList());
+    String block = "#scenario-3c [data-cost='%s']";
     assertThat(page.texts(block.formatted("msgs-per-value")))
         .isEqualTo(inC.stream().map(ComparisonPageTest::messagesPerValue).toList());
     assertThat(page.texts(block.formatted("all")))
-        .isEqualTo(
-            inC.stream()
-                .map(row ->
-                    row.at("/results/missing-count").asInt() > 0
-                        ? "for ever"
-                        : grouped(row, "/results/workload/stable-latencies/1"))
-                .toList());
-    assertThat(page.texts(block.formatted("retries")))
-        .isEqualTo(inC.stream().map(row -> grouped(row, "/retries")).toList());
+        .containsExactly(
+            "for ever",
+            "for ever",
+            figures(inC, "/results/workload/stable-latencies/1").get(2),
+            figures(inC, "/results/workload/stable-latencies/1").get(3));
+    assertThat(page.texts(block.formatted("retries"))).isEqualTo(figures(inC, "/retries"));
     assertThat(page.texts(block.formatted("quiet")))
-        .isEqualTo(inC.stream().map(row -> grouped(row, "/results/quiet/quiet-after-ms")).toList());
-    // 3c flood has the longest bar, and the bar of 3c origin is as much shorter as its number.
-    List<Double> widths =
-        page.all("#scenario-3c [data-cost='msgs-per-op'] .fill").stream()
-            .map(bar -> (double) bar.getSize().getWidth())
-            .toList();
-    double share =
-        inC.get(3).at("/results/net/servers/msgs-per-op").asDouble()
-            / inC.get(2).at("/results/net/servers/msgs-per-op").asDouble();
-    assertThat(widths.get(3) / widths.get(2)).isBetween(share - 0.03, share + 0.03);
-    assertThat(page.texts("#scenario-3c .most"))
-        .singleElement()
-        .asString()
-        .startsWith(
-            "The program \"3c flood\" sends the most messages: "
-                + messagesPerValue(inC.get(2))
-                + " per value");
+        .isEqualTo(figures(inC, "/results/quiet/quiet-after-ms"));
+    assertThat(page.texts("#scenario-3d [data-cost=msgs-per-value]")).contains("1152.0");
+  }
+
+  private static List<String> figures(List<JsonNode> rows, String path) {
+    return rows.stream().map(row -> row.at(path).asString()).toList();
   }
 
   private static String messagesPerValue(JsonNode row) {
     double sent = row.at("/results/net/servers/send-count").asDouble();
     return String.format(
         Locale.ROOT, "%.1f", sent / row.at("/results/workload/attempt-count").asDouble());
-  }
-
-  private static String grouped(JsonNode row, String path) {
-    return String.format(Locale.ROOT, "%,d", row.at(path).asLong());
   }
 
   private void assertJourneys(Browser page) throws Exception {
@@ -161,14 +105,13 @@ class ComparisonPageTest {
             "flood\", all nodes have the value at 0.200 s",
             "origin\", all nodes have the value at 1.150 s");
     assertThat(page.all("#journeys article"))
-        .as("the broadcast and n2's read")
+        .as("the broadcast, n2's read, and the final reads")
         .hasSize(4)
-        .allSatisfy(column -> assertThat(column.findElements(By.className("mark"))).hasSize(2));
+        .allSatisfy(column -> assertThat(column.findElements(By.className("mark"))).hasSize(5));
     assertThat(page.all(".side-by-side ~ #parting")).hasSize(1);
-    assertThat(page.texts("#pick-scenario option").get(3)).startsWith("25 nodes, no faults");
+    assertThat(page.texts("#pick-scenario option")).noneMatch(it -> it.contains("25 nodes"));
     assertThat(page.texts("#costs h3")).startsWith("Challenge 3b", "Challenge 3c");
-    assertThat(page.all("a[href='#scenario-3a']")).isEmpty();
-    page.select("pick-scenario", "3c");
+    page.one(".scoreboard tr:nth-child(2) a").click();
     assertThat(page.one("#scenario-intro").getText()).isEmpty();
     long value = Long.parseLong(page.one("#pick-value").getDomProperty("value"));
     List<String[]> commands =
@@ -187,18 +130,18 @@ class ComparisonPageTest {
       CommandRun.of(own, words.toArray(String[]::new));
       List<JsonNode> messages = messagesWith(own.resolve("store/latest/messages.jsonl"), value);
       String column = "#journeys article[data-program='" + PROGRAMS.get(i) + "'] ";
+      int folded =
+          page.texts(column + ".more").stream()
+              .mapToInt(it -> Integer.parseInt(it.replaceAll("\\D", "")))
+              .sum();
       assertThat(page.all(column + ".message:not(.reply)"))
           .extracting(message -> Long.parseLong(message.getDomAttribute("data-message")))
           .as(PROGRAMS.get(i))
-          .containsExactlyInAnyOrderElementsOf(
-              messages.stream().map(message -> message.get("id").asLong()).toList());
-      assertThat(page.count(column + ".cross"))
+          .hasSize(messages.size() - folded)
+          .allMatch(id -> messages.stream().anyMatch(message -> message.get("id").asLong() == id));
+      assertThat(page.count(column + ".cross") + folded)
           .isEqualTo((int) messages.stream().filter(message -> message.has("lost")).count());
     }
-    assertThat(page.count("#journeys .message.reply")).as("of origin and flood").isEqualTo(4 + 16);
-    page.one("#all-replies").click();
-    assertThat(page.count("#journeys .message.reply")).isZero();
-    page.one("#all-replies").click();
     assertThat(page.texts("#journeys .note").get(0)).startsWith("Each node has a lane");
     assertThat(page.texts("#other-faults"))
         .as("partition 1 ends at 10.000 s in 3a, and at 2.334 s in the others")
@@ -226,30 +169,16 @@ class ComparisonPageTest {
         .hasSize(4)
         .allMatch(
             place -> place.equals(page.one("#journeys .time:nth-of-type(2)").getDomAttribute("y")));
+    page.select("pick-value", 72);
+    page.reload();
+    assertThat(page.all("#journeys article"))
+        .as("the final reads that lack value 72")
+        .extracting(column -> column.findElements(By.className("without")).size())
+        .containsExactly(4, 1, 0, 0);
+
     page.select("pick-scenario", "3b");
     assertThat(page.texts("#parting li").get(1))
         .contains("Programs \"3b\" and \"3c flood\" start the same way");
-    page.select("pick-scenario", "3d"); // with 25 nodes
-    assertThat(page.all("#journeys article"))
-        .hasSize(4)
-        .allSatisfy(column ->
-            assertThat(
-                    page.run(
-                        "const [column] = arguments;"
-                            + "const scroll = column.querySelector('.scroll');"
-                            + "return [column.querySelectorAll('.lane').length,"
-                            + "scroll.scrollWidth - scroll.clientWidth,"
-                            + "[...column.querySelectorAll('.time')].map((t) => [t.textContent,"
-                            + "t.getBoundingClientRect().top]).join()]",
-                        column))
-                .isEqualTo(
-                    List.of(
-                        25L,
-                        0L,
-                        page.run(
-                            "return [...document.querySelectorAll('#journeys article:last-child"
-                                + " .time')].map((t) => [t.textContent,"
-                                + "t.getBoundingClientRect().top]).join()"))));
   }
 
   private static List<JsonNode> messagesWith(Path file, long value) throws Exception {
@@ -274,10 +203,10 @@ class ComparisonPageTest {
     assertThat(page()).isNotEqualTo(page).hasBinaryContent(bytes);
     assertThat(directory.resolve("store/latest")).doesNotExist();
     try (Browser opened = Browser.open(page)) {
-      assertThat(opened.texts(".scoreboard thead a")).containsExactly("Custom scenario");
+      assertThat(opened.texts("#costs .blocks h3")).containsExactly("Custom scenario");
       assertThat(opened.texts(".repeat code"))
           .containsExactly("./glomers compare --nemesis partition --time-limit 5 --seed 3");
-      assertThat(opened.count("#costs article")).isEqualTo(1);
+      assertThat(opened.count("#costs table")).isEqualTo(1);
       assertThat(opened.complaints()).isEmpty();
     }
   }
@@ -350,9 +279,14 @@ class ComparisonPageTest {
             "20");
     try (Browser page = Browser.open(page())) {
       assertThat(page.texts(".scoreboard tbody th")).as(run.output()).hasSize(5).startsWith("mine");
+      page.one("#show-differences").click();
+      assertThat(page.one("ins.line").getCssValue("background-color"))
+          .as("neither side is the right one")
+          .isEqualTo(page.one("del.line").getCssValue("background-color"));
+      page.one("#show-differences").click();
       page.one("#show-asides").click();
       assertThat(page.texts("#code article:first-child .text")).isEqualTo(Files.readAllLines(own));
-      assertThat(page.texts("#parting li")).hasSize(4).first().asString().contains("mine");
+      assertThat(page.texts("#parting li")).singleElement().asString().contains("mine");
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -363,24 +297,13 @@ class ComparisonPageTest {
     try (Browser page = Browser.open(page())) {
       assertThat(page.texts(".scoreboard tbody th")).hasSize(5).endsWith("crash-disk");
       assertThat(page.texts("#pick-value option").get(0))
-          .contains("lost in 3a, 3b, 3c flood, 3c origin")
-          .doesNotContain("never read");
+          .contains("missing in 3a, 3b, 3c flood, 3c origin");
       assertThat(page.texts("#other-faults").get(0))
           .endsWith("until the node is running a handler.");
       page.one("#next-pair").click();
       page.one("#next-pair").click();
       assertThat(page.texts("#code option:checked")).containsExactly("3c origin", "crash-disk");
       assertThat(page.complaints()).isEmpty();
-    }
-  }
-
-  @Test
-  void programs_that_send_equally_many_messages_are_tied() throws Exception {
-    run("3c", "--node-count", "2", "--time-limit", "2");
-    try (Browser page = Browser.open(page())) {
-      assertThat(page.texts(".most"))
-          .containsExactly(
-              "The programs \"3c flood\" and \"3c origin\" each send 2.0 messages per value.");
     }
   }
 

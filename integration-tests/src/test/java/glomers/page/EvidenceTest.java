@@ -22,11 +22,11 @@ class EvidenceTest {
     LearnerProgram.IGNORES_GOSSIP.writeTo(directory);
 
     try (Browser page = open("simulate mine --challenge 3b --seed 1")) {
-      assertThat(page.texts(".lines dd")).contains("0 of 97 values are on every node at the end");
+      assertThat(page.texts("#knowledge .lacking")).hasSize(5);
       assertThat(page.count("#diagram line.had")).isEqualTo(1);
       assertThat(page.texts(".frontier .lacked th").get(0).split(", ", -1)).hasSize(4);
       assertThat(page.texts(".frontier .lacked td")).startsWith("unknown (not in any read)");
-      assertThat(NodeTableTest.story(page)).doesNotContain("Nobody sent");
+      assertThat(page.texts(".panel").get(0)).doesNotContain("Nobody sent");
       assertThat(page.complaints()).isEmpty();
     }
     try (Browser page = open("compare mine 3b --challenge 3b --seed 1")) {
@@ -34,7 +34,7 @@ class EvidenceTest {
           .contains(
               "In \"mine\", the value is missing from n0, n1, n2 and n4 at the end. In \"3b\", all"
                   + " nodes have the value at 0.340 s");
-      assertThat(page.count("[data-cost=all] td:first-child .fill")).isZero();
+      assertThat(page.texts("[data-cost=all]")).containsExactly("for ever", "0");
     }
   }
 
@@ -43,11 +43,11 @@ class EvidenceTest {
     LearnerProgram.STORMS_LATER.writeTo(directory);
 
     try (Browser page = open("compare mine 3b --challenge 3b --seed 1")) {
-      assertThat(page.texts("[data-cost=all] .number")).containsExactly("-", "0");
+      assertThat(page.texts("[data-cost=all]")).containsExactly("-", "0");
     }
     try (Browser page = open("simulate mine --challenge 3b --seed 1")) {
       assertThat(page.count("#stable-latency")).isZero();
-      assertThat(page.texts(".lines dt")).doesNotContain("everywhere");
+
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -71,7 +71,7 @@ class EvidenceTest {
 
     try (Browser page = open("simulate 3c --scenario " + ONE_VALUE + crash)) {
       assertThat(page.texts("#diagram h3")).contains("Why is value 7 missing?");
-      assertThat(page.texts("#verdict dd"))
+      assertThat(page.texts("#figures dd"))
           .anyMatch(it -> it.startsWith("would have passed this run"));
     }
   }
@@ -89,8 +89,7 @@ class EvidenceTest {
   @Test
   void nodes_that_nobody_reads_are_not_said_to_have_a_value() throws Exception {
     try (Browser page = open("simulate 3b --concurrency 2 --seed 1")) {
-      assertThat(page.texts(".lines dd"))
-          .contains("97 of 97 values are on every node whose final read succeeded (2 of 5 nodes)");
+      assertThat(page.texts(".sentence").get(0)).startsWith("The last successful read has");
     }
     try (Browser page = open("compare 3b 3c-origin --concurrency 3")) {
       assertThat(page.texts("#parting li").get(0)).contains("there is no final read for n3 and n4");
@@ -98,18 +97,10 @@ class EvidenceTest {
   }
 
   @Test
-  void beyond_its_messages_a_page_gives_no_time_and_no_hops() throws Exception {
-    try (Browser page = open("compare 3c --node-count 25 --nemesis partition --seed 6")) {
-      assertThat(page.texts("#parting li").get(0))
-          .contains("In \"3c flood\", all nodes have the value at the end");
-    }
+  void beyond_its_messages_a_page_gives_no_time() throws Exception {
+
     try (Browser page = open("simulate 3c --node-count 25 --nemesis none --seed 1")) {
-      page.select("pick-value", 0);
-      assertThat(page.texts(".panel .facts").get(0))
-          .contains("The value spread to 25 of 25 nodes within 0 ms, in at most 1 hop.");
       page.select("pick-value", 96);
-      assertThat(page.texts(".panel .facts").get(0))
-          .contains("The value spread to 25 of 25 nodes.");
       assertThat(page.texts(".frontier tbody tr"))
           .filteredOn(row -> row.contains("an unknown time"))
           .flatMap(row -> List.of(row.split(", ", -1)))

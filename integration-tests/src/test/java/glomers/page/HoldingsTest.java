@@ -18,13 +18,12 @@ class HoldingsTest {
   private static final String CHECK =
       """
       const journal = arguments[0].trim().split("\\n").map((line) => JSON.parse(line));
-      const modules = ["run", "journey", "replay-events"].map((name) => import(`glomers/${name}`));
-      return Promise.all(modules).then(([{ Run }, { journeyOf }, { Events }]) => {
+      const modules = ["run", "journey"].map((name) => import(`glomers/${name}`));
+      return Promise.all(modules).then(([{ Run }, { journeyOf }]) => {
         const run = Run.ofPage();
         const wrong = [];
         let instants = 0;
         for (const value of run.values.columns.value) {
-          const replay = Events.inOrder(run, value);
           for (const { name, node, had, from } of journeyOf(run, value)) {
             const expect = (what, got, expected) => got === expected || wrong.push(`${name}, value ${value}: ${what} ${got}, not ${expected}`);
             const arrivals = journal.filter(({ dest, received, body }) => dest === name && received !== undefined && body.message === value);
@@ -38,8 +37,6 @@ class HoldingsTest {
               expect(`held it from ${time} until`, until, Math.min(...crashes));
               instants += crashes.includes(time) ? 1 : 0;
             }
-            const changes = [...replay.gainNode.keys()].filter((g) => replay.gainNode[g] === node).map((g) => (replay.gainSign[g] > 0 ? "+" : "-"));
-            expect("changes in the replay by", changes.join(""), held.map(([, until]) => (until === Infinity ? "+" : "+-")).join(""));
           }
         }
         return [wrong.slice(0, 10), instants];
@@ -80,7 +77,7 @@ class HoldingsTest {
       page.select("pick-value", 7);
       assertThat(page.texts(".panel").get(0))
           .contains(
-              "n0 got the value from a client at 1.000 s.",
+              "1.000 s (sent by a client)",
               "until n0 crashed at 1.000 s; had the value again from 2.500 s");
       assertThat(page.count("line.had[data-node=n0]")).isEqualTo(2);
     }

@@ -15,16 +15,17 @@ class LargePageTest {
     try (Browser page = Browser.openForAllValues(report().page())) {
       page.run("document.getElementById('diagram').scrollIntoView()");
       page.run("return new Promise((done) => setTimeout(done, 100))");
-      String bars = "document.querySelectorAll('#knowledge .has').length";
+      String ticks = "document.querySelector('#traffic .axis').textContent";
+      Object whole = page.run("return " + ticks);
       assertThat(
               page.run(
-                  "const input = document.getElementById('pick-value'); input.value = 4;"
+                  "const input = document.getElementById('pick-value'); input.selectedIndex = input.length - 1;"
                       + "input.dispatchEvent(new Event('change'));"
                       + "return [document.querySelectorAll('#diagram .panel .frontier').length, "
-                      + bars
+                      + ticks
                       + "]"))
-          .isEqualTo(List.of(1L, 0L));
-      assertThat((long) page.run("return " + bars)).isPositive();
+          .isEqualTo(List.of(1L, whole));
+      assertThat(page.run("return " + ticks)).isNotEqualTo(whole);
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -37,21 +38,18 @@ class LargePageTest {
           "const scroll = document.querySelector('#diagram .scroll');"
               + "return document.querySelectorAll('#diagram .lane').length === 25"
               + " && scroll.scrollWidth <= scroll.clientWidth");
-      page.see("replay");
-      for (String texts : List.of("#diagram .lane-names text", "#replay .node text")) {
-        assertThat(
-                page.run(
-                    "const texts = [...document.querySelectorAll(arguments[0])]"
-                        + ".filter((text) => text.textContent !== '')"
-                        + ".map((text) => [text.textContent, text.getBoundingClientRect()]);"
-                        + "const covers = ([, a], [, b]) => a.left < b.right && b.left < a.right"
-                        + " && a.top + 2 < b.bottom && b.top + 2 < a.bottom;"
-                        + "return texts.flatMap((a, i) => texts.slice(0, i)"
-                        + ".filter((b) => covers(a, b)).map((b) => a[0] + ' / ' + b[0]))",
-                    texts))
-            .as(texts)
-            .isEqualTo(List.of());
-      }
+
+      assertThat(
+              page.run(
+                  "const texts = [...document.querySelectorAll(arguments[0])]"
+                      + ".filter((text) => text.textContent !== '')"
+                      + ".map((text) => [text.textContent, text.getBoundingClientRect()]);"
+                      + "const covers = ([, a], [, b]) => a.left < b.right && b.left < a.right"
+                      + " && a.top + 2 < b.bottom && b.top + 2 < a.bottom;"
+                      + "return texts.flatMap((a, i) => texts.slice(0, i)"
+                      + ".filter((b) => covers(a, b)).map((b) => a[0] + ' / ' + b[0]))",
+                  "#diagram .lane-names text"))
+          .isEqualTo(List.of());
       assertThat((boolean) page.run("return document.body.scrollWidth <= window.innerWidth"))
           .isTrue();
     }

@@ -125,11 +125,11 @@ class LearnPageTest {
     try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
       String came = page.texts(".got dd").get(0);
       page.one(".all-about a").click();
-      assertThat(page.texts(".lines dt")).containsExactly("expected", "got");
+      assertThat(page.texts("#verdict dt")).containsExactly("expected", "got");
       assertThat(page.texts(".lines dd").get(1)).isEqualTo(came);
       assertThat(page.texts(".facts")).hasSize(1);
       assertThat(page.texts("#page > section > h2"))
-          .containsExactly("Space-time diagram", "Inside the program", "Replay");
+          .containsExactly("Space-time diagram", "Inside the program", "Figures");
       assertThat(page.complaints()).isEmpty();
     }
   }

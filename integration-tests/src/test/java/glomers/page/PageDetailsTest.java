@@ -29,9 +29,7 @@ class PageDetailsTest {
     try (Browser page = open("simulate crash-disk --seed 1")) {
       page.select("pick-value", 14);
 
-      assertThat(page.one(".panel").getText()).contains("but n4 was down");
-      page.select("pick-value", 13);
-      assertThat(page.texts(".panel").get(0)).contains("n3 got the value from a client at 3.245 s");
+      assertThat(page.texts(".what.broadcast").get(0)).contains("but n4 ");
     }
   }
 
@@ -58,15 +56,12 @@ class PageDetailsTest {
           {"at": "0 s", "node": "n1", "broadcast": 100}, {"at": "31 ms", "node": "n1", "broadcast": 101}]}
         """);
     try (Browser page = open("simulate 3c-origin --scenario waits.json")) {
-      String kinds =
-          """
-          return Promise.all([import("glomers/run"), import("glomers/replay-events")]).then(([{ Run }, { Events, KIND }]) => {
-            const events = Events.inOrder(Run.ofPage());
-            return [...events.kind.slice(events.from(40000), events.after(40000))].map((kind) => Object.keys(KIND)[kind]).join(" ");
-          });
-          """;
-
-      assertThat(page.run(kinds)).isEqualTo("ARRIVE INVOKE SEND SEND COMPLETE ARRIVE");
+      page.select("pick-value", "");
+      assertThat(page.texts(".what"))
+          .containsSubsequence(
+              "n0 → n1 broadcast_ok arrives",
+              "client to n1: broadcast 101, acknowledged",
+              "n2 → n1 broadcast_ok arrives");
     }
   }
 

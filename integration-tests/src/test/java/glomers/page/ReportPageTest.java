@@ -9,10 +9,6 @@ import glomers.workbench.scenario.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,16 +75,16 @@ class ReportPageTest {
       assertThat(page.texts(".verdict .badge")).containsExactly("Invalid");
       assertThat(page.texts(".repeat code")).containsExactly(results.get("command").asString());
       assertThat(page.count("#findings li")).isEqualTo(results.get("findings").size());
-      JsonNode first = results.get("explanations").get(0);
-      List<String> facts = first.get("text").valueStream().map(JsonNode::asString).toList();
-      assertThat(page.texts("#diagram .panel .facts li")).isEqualTo(facts);
+      List<String> facts = page.texts("#diagram .panel .facts li");
+      assertThat(report.run().output().replaceAll("\\s+", " ")).contains(String.join(" ", facts));
 
       assertThat(String.join(" ", facts)).contains("partition 1 stopped both messages");
       assertThat(page.texts("#pick-value option"))
           .filteredOn(text -> text.endsWith(": missing"))
           .hasSize(results.get("missing-count").asInt());
-      assertThat(page.texts(".lines dd")).last().isEqualTo(everywhere(report));
-      assertThat(page.texts(".lines dd").get(1)).startsWith(results.get("missing-count") + " of ");
+
+      assertThat(page.texts("#figures dd").get(1))
+          .startsWith(results.get("missing-count") + " of ");
       assertThat(page.texts(".lines dd"))
           .anyMatch(it ->
               it.matches(".*: \\d+ stable \\(\\d+ of them stale\\), \\d+ lost, 0 never read"));
@@ -157,7 +153,7 @@ class ReportPageTest {
     assertThat(report.results().at("/targets/status").asString()).isEqualTo("missed");
     try (Browser page = Browser.open(report.page())) {
       assertThat(page.texts(".verdict .badge")).containsExactly("Misses its targets");
-      assertThat(page.texts(".lines .targets dd").get(0)).contains("(replies account for ");
+      assertThat(page.texts(".sentence").get(0)).contains("(replies account for ");
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -207,7 +203,7 @@ class ReportPageTest {
       assertThat(page.texts("#timeline .hint").get(0)).doesNotContain("scheduled to stop");
       assertThat(page.count("#stable-latency rect.band")).isEqualTo(1);
       assertThat(marks(page, "#operation-latency path.dots")).isEqualTo(4);
-      assertThat(page.count("#traffic, #knowledge, #diagram svg, #replay svg")).isZero();
+      assertThat(page.count("#traffic, #knowledge, #diagram svg")).isZero();
 
       assertThat(page.complaints()).isEmpty();
     }
@@ -223,7 +219,7 @@ class ReportPageTest {
             Browser.open(files.filter(file -> file.endsWith("report.html")).findFirst().get())) {
       assertThat(page.count("#diagram .message")).isEqualTo(4);
       assertThat(page.count("#stable-latency rect.band")).isEqualTo(3);
-      assertThat(page.count("#traffic, #knowledge, #replay")).isEqualTo(3);
+      assertThat(page.count("#traffic, #knowledge")).isEqualTo(2);
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -239,7 +235,7 @@ class ReportPageTest {
     try (Browser page = Browser.openForAllValues(report.page())) {
       assertThat(page.count("#diagram .message")).isBetween(1, 400);
       assertThat(String.join(" ", page.texts("#diagram .note, #diagram output, #diagram p")))
-          .contains(String.valueOf(sent).replaceAll("\\B(?=(\\d{3})+$)", "\u202f"));
+          .contains(" of " + sent + ".");
       assertThat(page.count("#diagram .cut-off")).isEqualTo(1);
       assertThat(page.complaints()).isEmpty();
     }
@@ -270,32 +266,6 @@ class ReportPageTest {
       assertThat(page.count("main script, main b, main img")).isZero();
       assertThat(page.complaints()).isEmpty();
     }
-  }
-
-  /** How many values are in the last read of each node. */
-  private static String everywhere(Report report) throws Exception {
-    Map<Integer, Set<Long>> lastReads = new TreeMap<>(); // by process, of which each node has one
-    for (JsonNode operation : report.history()) {
-      if (operation.get("type").asString().equals("ok")
-          && operation.get("f").asString().equals("read")
-          && operation.get("process").isInt()) {
-        Set<Long> shown = new TreeSet<>();
-        operation.get("value").forEach(value -> shown.add(value.asLong()));
-        lastReads.put(operation.get("process").asInt(), shown);
-      }
-    }
-    Set<Long> all = new TreeSet<>();
-    lastReads.values().forEach(all::addAll);
-    long reached =
-        all.stream()
-            .filter(value -> lastReads.values().stream().allMatch(shown -> shown.contains(value)))
-            .count();
-    return reached
-        + " of "
-        + all.size()
-        + (reached == all.size()
-            ? " values reached every node"
-            : " values are on every node at the end");
   }
 
   /** The number of marks that some paths consist of. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.acceptance.CommandRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,10 +26,10 @@ class SelectionTest {
       assertThat(page.count(MESSAGES)).isEqualTo(4);
 
       page.select("time-from", 15);
-      page.see("replay");
+      page.see("timeline");
       String why = "This page has no messages between nodes for value 8 from 15.000 s to 30.000 s.";
-      assertThat(page.texts("#diagram .note[role=status], #replay .now"))
-          .hasSize(2)
+      assertThat(page.texts("#diagram .note[role=status]"))
+          .hasSize(1)
           .allMatch(text -> text.startsWith(why));
       assertThat(page.run("return selection.getBoundingClientRect().top")).isEqualTo(0L);
       page.one("#whole-run").click();
@@ -62,13 +61,13 @@ class SelectionTest {
     try (Browser page = open("simulate 3c --seed 1")) {
       assertThat(page.count(MESSAGES + ".reply")).isZero();
       assertThat(page.one("#diagram .note").getText())
-          .contains("choose \"All replies\" in Filters");
-      assertThat(page.one("#all-replies").isDisplayed()).isFalse();
+          .contains("set Replies to \"all\" in Filters");
+      assertThat(page.one("#pick-replies").isDisplayed()).isFalse();
       page.one("#show-filters").click();
       page.select("pick-type", "broadcast_ok");
       assertThat(page.count(MESSAGES + ".reply")).isEqualTo(16);
       page.select("pick-type", "");
-      page.one("#all-replies").click();
+      page.select("pick-replies", "all");
       assertThat(page.count(MESSAGES + ".reply")).isEqualTo(16);
 
       page.select("pick-value", "");
@@ -79,7 +78,7 @@ class SelectionTest {
   }
 
   @Test
-  void the_page_of_learn_draws_and_replays_the_reply_that_its_trace_blames(@TempDir Path directory)
+  void the_page_of_learn_draws_the_reply_that_its_trace_blames(@TempDir Path directory)
       throws Exception {
     Path source = Path.of("../docs/practice/src/main/java/broadcast/BroadcastNode.java");
     Files.copy(source, directory.resolve(source.getFileName()));
@@ -91,10 +90,6 @@ class SelectionTest {
               "n0 → n1 batch_ok arrives",
               "client to n1: broadcast 101, acknowledged",
               "n2 → n1 batch_ok arrives");
-      page.one(".all-about a").click();
-      assertThat(replaySteps(page, 15))
-          .contains("n1 receives batch_ok from n2.")
-          .noneMatch(text -> text.contains("already has value 101"));
     }
   }
 
@@ -107,7 +102,8 @@ class SelectionTest {
       page.one("#pick-value").sendKeys("8:7");
       assertThat(page.one(".panel h3").getText()).contains("value 7 ");
       page.one("#pick-value").sendKeys(":999");
-      assertThat(page.texts(".panel p")).containsExactly("This page has no details for value 999.");
+      assertThat(page.texts(".panel p")).containsExactly("Nobody broadcast value 999.");
+      assertThat(page.count("#diagram :is(.mark, .what)")).isZero();
       page.one("#pick-value").sendKeys(":7");
       assertThat(page.count("#pick-value option")).isEqualTo(1 + 97);
     }
@@ -126,7 +122,7 @@ class SelectionTest {
   @Test
   void typing_a_period_does_not_scroll_the_page() {
     try (Browser page = open("simulate 3c --seed 1")) {
-      page.see("replay");
+      page.see("timeline");
       Object top = page.run("return scrollY");
       page.run("document.getElementById('time-from').focus()");
       page.one("#time-from").sendKeys("1.25");
@@ -158,6 +154,31 @@ class SelectionTest {
   }
 
   @Test
+  void a_reload_shows_the_same_value_period_and_filters() {
+    try (Browser page = open("simulate 3c --seed 1")) {
+      page.select("pick-value", 8);
+      page.select("time-to", 2);
+      page.select("pick-node", 1);
+      List<String> view = page.texts("#diagram :is(.what, h3), #traffic .axis");
+
+      page.reload();
+
+      assertThat(page.texts("#diagram :is(.what, h3), #traffic .axis")).isEqualTo(view);
+      assertThat(page.one("#pick-node").isDisplayed()).isTrue();
+    }
+  }
+
+  @Test
+  void on_a_phone_the_bar_scrolls_away_so_that_it_cannot_cover_the_focus() {
+    try (Browser page = open("simulate 3c --seed 1")) {
+      page.size(400, 700);
+      page.see("timeline");
+
+      assertThat(page.run("return selection.getBoundingClientRect().bottom < 0")).isEqualTo(true);
+    }
+  }
+
+  @Test
   void the_bar_and_the_page_agree_after_going_back() {
     try (Browser page = open("simulate 3b --challenge 3c --seed 1 --shrink")) {
       page.select("pick-value", 8);
@@ -171,8 +192,7 @@ class SelectionTest {
   @Test
   void each_type_of_message_has_its_own_receivers() {
     try (Browser page = open("simulate 3c --seed 1")) {
-      assertThat(replaySteps(page, 8))
-          .contains("n0 sends broadcast_ok to n1, and broadcast (value 72) to n2, n3 and n4.");
+
       page.runAsync(
           """
           const run = (await import("glomers/run")).Run.ofPage();
@@ -183,17 +203,6 @@ class SelectionTest {
       assertThat(page.run("return said"))
           .isEqualTo("n0 sends broadcast_ok to n1, and broadcast to n2");
     }
-  }
-
-  /** Returns what the replay says in its first steps. */
-  private static List<String> replaySteps(Browser page, int count) {
-    page.see("replay");
-    List<String> texts = new ArrayList<>();
-    for (int step = 0; step < count; step++) {
-      page.one("[aria-label='Step forward']").click();
-      texts.addAll(page.texts("#replay .now"));
-    }
-    return texts;
   }
 
   private static Browser open(String command) {

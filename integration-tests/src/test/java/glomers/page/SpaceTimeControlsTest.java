@@ -105,28 +105,6 @@ class SpaceTimeControlsTest {
     }
   }
 
-  @Test
-  void a_value_that_came_everywhere_is_described_in_a_few_sentences() throws Exception {
-    Report report = Report.of("simulate", "3c", "--seed", "3");
-    long value = 40;
-    List<JsonNode> with =
-        report.messages().stream()
-            .filter(message -> message.get("body").get("type").asString().equals("broadcast"))
-            .filter(message -> message.get("body").get("message").asLong() == value)
-            .toList();
-    long lost = with.stream().filter(message -> message.has("lost")).count();
-    try (Browser page = Browser.open(report.page())) {
-      page.select("pick-value", value);
-      assertThat(page.texts("#diagram .panel .facts").get(0))
-          .contains("The value spread to 5 of 5 nodes")
-          .contains(with.size() + " messages carried the value: 4 spread it to a new node")
-          .containsPattern("and " + lost + " (was|were) lost");
-      assertThat(page.count("#diagram line.had")).isEqualTo(5);
-
-      assertThat(page.complaints()).isEmpty();
-    }
-  }
-
   private static List<Object> ids(Browser page) {
     return page.all("#diagram .message").stream()
         .map(element -> (Object) element.getDomAttribute("data-message"))

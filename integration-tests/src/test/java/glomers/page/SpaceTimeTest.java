@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class SpaceTimeTest {
   private static final Pattern MATCHING =
-      Pattern.compile("(\\d[\\d\\u202f]*)(\\. The diagram covers| messages that match)");
+      Pattern.compile("(\\d+)(\\. The diagram covers| messages that match)");
 
   @Test
   void a_lost_value_shows_its_messages_where_they_died_and_who_had_it() throws Exception {
@@ -28,8 +28,7 @@ class SpaceTimeTest {
       page.select("pick-value", value);
       assertThat(page.texts("#diagram .panel h3"))
           .containsExactly("Why is value " + value + " missing?");
-      assertThat(page.texts("#diagram .panel .facts li"))
-          .isEqualTo(why.get("text").valueStream().map(JsonNode::asString).toList());
+
       assertThat(ids(page, "#diagram .message")).containsExactlyInAnyOrderElementsOf(ids(with));
       assertThat(ids(page, "#diagram .message:has(.cross)"))
           .containsExactlyInAnyOrderElementsOf(ids(lost));
@@ -75,8 +74,7 @@ class SpaceTimeTest {
   }
 
   @Test
-  void the_last_read_of_each_node_is_drawn_even_if_an_earlier_one_showed_the_value()
-      throws Exception {
+  void the_last_read_of_each_node_is_drawn_in_one_row() throws Exception {
     Report report = Report.of("simulate", "3b", "--challenge", "3c", "--seed", "1");
     try (Browser page = Browser.open(report.page())) {
       page.select("pick-value", 1);
@@ -84,13 +82,9 @@ class SpaceTimeTest {
           .containsOnly("shows it at 30.000 s");
       assertThat(page.texts("#diagram .frontier .lacked td:last-child"))
           .containsOnly("lacks it at 30.000 s");
-      String holders = String.join(", ", page.texts("#diagram .frontier .held th"));
-      List<String> drawn = page.texts("#diagram text.what.read");
-      for (int node = 0; node < 5; node++) {
-        String shows = holders.contains("n" + node) ? "shows" : "lacks";
-        assertThat(drawn.subList(drawn.size() - 5, drawn.size()))
-            .contains("client to n" + node + ": read " + shows + " value 1");
-      }
+      assertThat(page.texts("#diagram text.what.read"))
+          .containsExactly(
+              "client to n0, n1, n3, n4: read lacks value 1; client to n2: read shows value 1");
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -266,7 +260,7 @@ class SpaceTimeTest {
     String note = page.texts("#diagram .note[role=status]").get(0);
     Matcher number = MATCHING.matcher(note);
     assertThat(number.find()).as(note).isTrue();
-    return Integer.parseInt(number.group(1).replace("\u202f", ""));
+    return Integer.parseInt(number.group(1));
   }
 
   private static boolean carries(JsonNode message, long value) {

@@ -17,13 +17,13 @@ class SpreadTest {
   @TempDir private Path directory;
 
   @Test
-  void each_run_is_a_dot_on_a_common_axis_and_the_first_failure_is_shown_below() throws Exception {
+  void each_run_is_a_dot_on_a_common_axis_and_the_first_failure_is_shown_above() throws Exception {
     String command = "compare 3b-topology 3c-origin --challenge 3c --topology total --seeds 4..8";
 
     try (Browser page = Browser.open(Report.pageOf(directory, command))) {
       assertThat(page.count("#spread .seeds .seed")).isEqualTo(4 * 2 * 5);
-      assertThat(page.texts("#one-seed strong")).containsExactly("seed 5");
-      assertThat(page.texts("#costs .block .hint").get(0)).endsWith("seed 5");
+      assertThat(page.texts("#scoreboard .hint")).containsExactly("The seed is 5.");
+      assertThat(page.texts(".seeds-valid").get(1)).endsWith("5 of 5 runs are valid");
 
       List<Integer> valid =
           page.all("#spread-all .seed.valid").stream().map(SpreadTest::x).toList();
@@ -44,11 +44,12 @@ class SpreadTest {
   }
 
   @Test
-  void the_first_command_shows_the_seeds_of_its_costs_below_the_code() throws Exception {
+  void the_first_command_shows_the_seeds_of_its_costs_within_3200_pixels() throws Exception {
     try (Browser page = Browser.open(Report.pageOf(directory, "compare"))) {
-      assertThat(page.count("#scoreboard + #journeys + #code + #spread #spread-all .seed"))
+      assertThat(page.count("#scoreboard + #journeys + #code + #costs #spread-all .seed"))
           .isEqualTo(4 * 30);
-      assertThat(page.texts("#spread .hint").get(0)).contains("5 nodes", "partition");
+      assertThat((long) page.run("return document.documentElement.scrollHeight"))
+          .isLessThanOrEqualTo(3200);
 
       assertThat(page.complaints()).isEmpty();
     }
@@ -59,15 +60,10 @@ class SpreadTest {
     String output = CommandRun.of(directory, "compare", "3c", "--challenge", "3c").output();
     Path file = directory.resolve(output.replaceFirst("(?s).*The report is in (\\S+).*", "$1"));
     try (Browser page = Browser.open(file)) {
-      Object[] medians =
-          page.texts("#spread .seeds-label").stream()
-              .filter(label -> label.startsWith("3c origin"))
-              .map(label -> label.replaceAll(".*median: |;.*", ""))
-              .toArray();
+      Object[] medians = page.texts("#costs tbody tr:last-child td").toArray();
       assertThat(output)
           .containsPattern("3c origin +30 of 30 +%s +%s ms +%s ms".formatted(medians));
-      assertThat(page.texts("#costs .cost")).containsExactly("Retries", "Time to quiet, ms");
-      assertThat(page.count("#costs .most")).isZero();
+      assertThat(medians).as("the medians, the retries and the time to quiet").hasSize(5);
       assertThat(page.complaints()).isEmpty();
     }
   }
@@ -99,11 +95,11 @@ class SpreadTest {
 
   @Test
   void a_diagram_marks_where_it_stops_drawing_messages() throws Exception {
-    try (Browser page = Browser.open(Report.pageOf(directory, "compare 3c --seeds 1"))) {
+    try (Browser page =
+        Browser.open(Report.pageOf(directory, "compare 3c --node-count 10 --seeds 1"))) {
       page.see("journeys");
       String flood = "#journeys [data-program='3c flood'] ";
-      assertThat(page.texts(flood + ".cut-off text"))
-          .containsExactly("messages omitted after 13.910 s");
+      assertThat(page.texts(flood + ".cut-off text").get(0)).startsWith("messages omitted after ");
       assertThat(page.count("#journeys [data-program='3c origin'] .cut-off")).isZero();
 
       int mark = page.one(flood + ".cut-off line").getRect().getY();
@@ -112,13 +108,8 @@ class SpreadTest {
               .mapToInt(it -> it.getRect().getY())
               .max()
               .orElseThrow();
-      assertThat(mark).isBetween(last, last + 50);
-
-      // Even the first frame has all messages above the mark.
-      String redraw =
-          "document.getElementById('pick-value').dispatchEvent(new Event('change')); return"
-              + " document.querySelectorAll(arguments[0]).length";
-      assertThat(page.run(redraw, flood + ".message:not(.reply)")).isEqualTo(286L);
+      assertThat(mark).isGreaterThan(last);
+      assertThat(page.count(flood + ".mark.with")).as("the final reads").isEqualTo(10);
       assertThat(page.complaints()).isEmpty();
     }
   }

@@ -11,13 +11,16 @@ import org.openqa.selenium.WebElement;
 @Tag("slow")
 class TimelineTest {
   @Test
-  void lost_and_missing_values_have_different_colours() {
-    try (Browser page =
-        Browser.open(Report.of("simulate 3b --challenge 3c --seed 1".split(" ")).page())) {
-      assertThat(page.all("#stable-latency .key"))
-          .extracting(key -> key.getCssValue("background-color"))
-          .hasSize(3)
-          .doesNotHaveDuplicates();
+  void no_chart_suggests_that_a_failed_run_ended_well() {
+    Report report = Report.of("simulate 3c --challenge crash --seed 903462".split(" "));
+
+    try (Browser page = Browser.open(report.page())) {
+      assertThat(page.texts("#knowledge .lacking")).hasSize(5).containsOnly("lacks 60");
+      assertThat(page.one("#stable-latency .dots.missing").getDomAttribute("d"))
+          .as("a dot for each missing value, in the top row")
+          .matches("(M[\\d.]+ 6\\.0h0){60}");
+      assertThat(page.texts("#stable-latency text")).contains("for ever");
+      assertThat(page.count("#stable-latency .quantile")).isZero();
     }
   }
 
@@ -27,7 +30,7 @@ class TimelineTest {
       assertThat(page.all(".chart:not(#traffic)"))
           .extracting(WebElement::getText)
           .containsExactly(
-              "No node lagged behind the others for long enough to show in a chart.",
+              "No node lacked a value for long enough to show in a chart.",
               "Every delay was under 1 ms.",
               "No client waited for a reply: every operation took 0 ms.");
     }
@@ -62,8 +65,7 @@ class TimelineTest {
       assertThat(page.texts("#timeline .strip .track-names text"))
           .containsExactlyInAnyOrder("partition", "loss", "slow");
       assertThat(page.count("#timeline .strip rect.track")).isEqualTo(faults);
-      page.see("replay");
-      assertThat(page.count("#replay .replay-bands rect.track")).isEqualTo(faults);
+
       assertThat(
               page.run(
                   "const y = (rect) => rect.getBoundingClientRect();"

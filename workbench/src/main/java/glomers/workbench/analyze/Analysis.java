@@ -10,7 +10,7 @@ import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
 import glomers.workbench.maelstrom.MaelstromStore;
 import glomers.workbench.page.HistoryPage;
-import glomers.workbench.page.RunData;
+import glomers.workbench.page.Opening;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.report.Judgement;
@@ -22,7 +22,6 @@ import glomers.workbench.report.Store;
 import glomers.workbench.report.StoredResults;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.run.TargetsResult;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Paint;
 import glomers.workbench.runner.ProgressLine;
@@ -150,18 +149,27 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
   private void write(Store directory, AnalyzedRun run, Map<String, Object> results)
       throws IOException {
     directory.writeResults(results);
+    Opening opening = Opening.of(judgement(run), run.explanations());
+    opening = luck(run).map(it -> new Row("Maelstrom", it)).map(opening::and).orElse(opening);
     if (run.recording().isPresent()) {
       Recording recording = run.recording().get();
       // The title follows the verdict, and a strict verdict is not Maelstrom's.
       String title = (strict ? "with --strict: " : "under Maelstrom: ") + lastingName();
       Pictures.write(recording, Optional.empty(), title, directory.picture());
       Map<String, Object> data = RunPage.data(title, recording, results, List.of());
-      data.put("lines", RunData.lines(rows(run)));
-      luck(run).ifPresent(text -> data.put("remark", text));
+      data.put("opening", opening);
+      data.put("lines", rows(run));
       RunPage.write(directory.report(), data);
     } else {
       String title = "the history " + lastingName();
-      HistoryPage.write(directory.report(), title, run.history(), rows(run), results);
+      HistoryPage.write(
+          directory.report(),
+          title,
+          opening,
+          run.explanations(),
+          run.history(),
+          rows(run),
+          results);
     }
   }
 
@@ -171,6 +179,11 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
         .map(Recording::outcome)
         .filter(Outcome::completed)
         .flatMap(it -> scenario.map(it::judgedAs));
+  }
+
+  private Judgement judgement(AnalyzedRun run) {
+    return run.judgement(
+        withTargets(run).flatMap(it -> Judgement.of(it).unmet()).or(run::unmetTargets));
   }
 
   private List<Row> rows(AnalyzedRun run) {
@@ -189,10 +202,8 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
     List<Finding> findings = run.findings();
     Verdict verdict = run.verdict();
     List<Row> rows = run.history().isEmpty() && run.recording().isEmpty() ? List.of() : rows(run);
-    Optional<TargetsResult> unmet =
-        withTargets(run).flatMap(it -> Judgement.of(it).unmet()).or(run::unmetTargets);
-    String block =
-        VerdictText.block(run.judgement(unmet), List.of(), run.explanations(), rows, strictly);
+
+    String block = VerdictText.block(judgement(run), List.of(), run.explanations(), rows, strictly);
     Paint paint = Paint.stdout();
     System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));

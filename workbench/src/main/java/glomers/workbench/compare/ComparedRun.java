@@ -1,7 +1,6 @@
 package glomers.workbench.compare;
 
 import glomers.workbench.compare.ComparisonTable.Row;
-import glomers.workbench.journal.TrafficSeries;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
@@ -15,12 +14,10 @@ import java.util.Optional;
  *
  * @param row the row of the table
  * @param json the row for JSON
- * @param traffic the counts of messages over time
  * @param journal the file of messages between nodes and their fates, or of the first {@link
  *     #MAX_MESSAGES} of them; empty if no page is to be written
  */
-public record ComparedRun(
-    Row row, Map<String, Object> json, TrafficSeries traffic, Optional<Path> journal) {
+public record ComparedRun(Row row, Map<String, Object> json, Optional<Path> journal) {
 
   /** How many messages between nodes of a run the page looks at. */
   public static final long MAX_MESSAGES = 12_000;
@@ -36,7 +33,6 @@ public record ComparedRun(
         new Row(
             row.settings(), row.name(), outcome, row.retries(), row.mayLackOnlyTime(), row.cause()),
         json,
-        traffic,
         journal);
   }
 }

@@ -1,11 +1,12 @@
 package glomers.workbench.compare;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.journal.TrafficSeries;
 import glomers.workbench.page.HtmlPage;
+import glomers.workbench.report.Judgement;
 import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.ScenarioText;
+import glomers.workbench.run.MissingValues;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Targets;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -145,8 +145,8 @@ public final class ComparisonPage {
       map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
       map.put("whoseTargets", Lesson.whoseTargets(lessons));
       map.put("isSwept", entry.getKey().equals(swept));
-      map.put("nodes", scenario.nodeCount());
-      // A row of bars has one mark, so programs with different targets get none.
+
+      // A table has one row for targets, so programs with different targets get none.
       boolean isShared = lessons.stream().map(Lesson::judgedBy).distinct().count() == 1;
       map.put(
           "targets",
@@ -170,16 +170,16 @@ public final class ComparisonPage {
   }
 
   private static Map<String, Object> run(ComparedRun run, Lesson lesson) {
-    Map<String, Object> sent = new LinkedHashMap<>();
-    for (TrafficSeries.Kind kind : TrafficSeries.Kind.values()) {
-      sent.put(kind.name().toLowerCase(Locale.ROOT), run.traffic().total(kind));
-    }
+
     Map<String, Object> map = new LinkedHashMap<>(run.json());
     if (run.row().outcome().targets().isPresent()) { // these may differ from the JSON's targets
       String command = (String) ((Map<?, ?>) map.get("results")).get("command");
       map.put("results", Results.of(run.row().outcome(), List.of(), command));
     }
-    map.put("messages", sent);
+
+    if (Judgement.of(run.row().outcome()).isForValues()) {
+      map.put("example", MissingValues.of(run.row().outcome()).getFirst());
+    }
     map.put("intended", lesson.failsAsIntended(run.row()));
     map.put("completed", run.row().outcome().completed());
     map.put("strictFindings", run.row().outcome().strictFindings());

@@ -167,6 +167,6 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
     map.put("retries-complete?", row.retries().complete());
     map.put("why", ComparisonTable.why(row));
     map.put("results", Results.of(outcome, List.of(), entry.command));
-    return new ComparedRun(row, map, messages.traffic(), journal);
+    return new ComparedRun(row, map, journal);
   }
 }

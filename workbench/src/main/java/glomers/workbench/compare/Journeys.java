@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The journeys of a few values through all runs of one scenario: for each run the data of {@code
@@ -30,6 +31,9 @@ final class Journeys {
    * A history with at most this many entries is kept whole, so that each column has the same reads.
    */
   private static final int MAX_WHOLE_HISTORY = 50;
+
+  /** The lanes of more nodes don't fit in a column. */
+  private static final int MAX_NODES = 10;
 
   private Journeys() {}
 
@@ -48,7 +52,7 @@ final class Journeys {
    */
   static Optional<Map<String, Object>> of(List<ComparedRun> runs) throws IOException {
     boolean sent = runs.stream().anyMatch(run -> run.row().outcome().net().servers().sent() > 0);
-    if (!sent) {
+    if (!sent || runs.getFirst().row().outcome().scenario().nodeCount() > MAX_NODES) {
       return Optional.empty();
     }
     List<Traced> traced =
@@ -101,11 +105,9 @@ final class Journeys {
     boolean isWhole = traced.followed == Long.MAX_VALUE;
     List<String> nodes = scenario.nodeIds();
     Map<String, Object> map = new LinkedHashMap<>();
-    map.put("title", traced.run.row().name());
-    map.put("lines", List.of());
-    map.put("results", Map.of());
+
     map.put("nodes", nodes);
-    map.put("topology", RunData.topology(scenario));
+
     map.put("workloadEnd", RunData.micros(scenario.timeLimitNanos()));
     map.put("faults", RunData.faults(outcome.injectedFaults(), outcome.scenario().nodeIds()));
     map.put(
@@ -127,10 +129,10 @@ final class Journeys {
     return map;
   }
 
-  /** The operations that say most about the values, in the order of the history. */
+  /** The broadcasts of the values and the final reads, in the order of the history. */
   private static Collection<Operation> operations(TracedRun run, Set<Long> chosen) {
     Map<Long, Operation> byIndex = new TreeMap<>();
-    ValueSpread.calls(run, chosen)
+    Stream.concat(ValueSpread.broadcasts(run, chosen), run.finalReads().calls().stream())
         .forEach(call -> {
           byIndex.put(call.begin().index(), call.begin());
           call.end().ifPresent(end -> byIndex.put(end.index(), end));

@@ -59,14 +59,15 @@ final class SharedValues {
 
   /**
    * The values that show most: first those that a program whose nodes send messages lost, and that
-   * another program kept; then those that each program spread most slowly; then those that a
-   * program without messages lost; and the first that were broadcast.
+   * another program kept; then the one that explains each verdict; then those that each program
+   * spread most slowly; and the first that were broadcast.
    */
   Set<Long> telling() {
     Set<Long> telling = new LinkedHashSet<>();
-    addLostAndKept(telling, true);
+    addLostAndKept(telling);
+    missing.forEach(
+        ofRun -> ofRun.stream().limit(1).filter(values::contains).forEach(telling::add));
     addLatest(telling);
-    addLostAndKept(telling, false);
     values.stream().limit(OF_A_KIND).forEach(telling::add);
     return new LinkedHashSet<>(telling.stream().limit(MOST).toList());
   }
@@ -74,13 +75,13 @@ final class SharedValues {
   /** Whether a program whose nodes send messages lost a value that another program kept. */
   boolean areSomeLostAndKept() {
     Set<Long> some = new LinkedHashSet<>();
-    addLostAndKept(some, true);
+    addLostAndKept(some);
     return !some.isEmpty();
   }
 
-  private void addLostAndKept(Set<Long> telling, boolean sends) {
+  private void addLostAndKept(Set<Long> telling) {
     for (int run = 0; run < outcomes.size(); run++) {
-      if ((outcomes.get(run).net().servers().sent() > 0) == sends) {
+      if (outcomes.get(run).net().servers().sent() > 0) {
         missing.get(run).stream()
             .filter(values::contains)
             .filter(

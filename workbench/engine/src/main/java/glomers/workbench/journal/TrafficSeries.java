@@ -26,12 +26,12 @@ public final class TrafficSeries {
   }
 
   private final long[][] counts = new long[Kind.values().length][MAX_INTERVALS];
-  private final long[] totals = new long[Kind.values().length];
+
   private long begin;
   private long length = FIRST_LENGTH;
   private int used;
 
-  /** Drops what was counted before the operations began, except from the totals. */
+  /** Drops what was counted before the operations began. */
   void begin(long now) {
     begin = now;
     Arrays.stream(counts).forEach(ofKind -> Arrays.fill(ofKind, 0));
@@ -40,7 +40,7 @@ public final class TrafficSeries {
   }
 
   void count(Kind kind, long now) {
-    totals[kind.ordinal()]++;
+
     long interval = Math.max(0, now - begin) / length;
     while (interval >= MAX_INTERVALS) {
       Arrays.stream(counts).forEach(TrafficSeries::halve);
@@ -60,11 +60,6 @@ public final class TrafficSeries {
   /** The counts of a kind, from the interval in which the operations began to the last. */
   public long[] counts(Kind kind) {
     return Arrays.copyOf(counts[kind.ordinal()], used);
-  }
-
-  /** The number of messages of a kind in the whole run, including the setup. */
-  public long total(Kind kind) {
-    return totals[kind.ordinal()];
   }
 
   private static void halve(long[] ofKind) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * have spread in ways that the messages do not show.
  */
 public final class Explainer {
-  /** Maximum number of values that are explained. */
+  /** How many values the results explain. */
   static final int MOST = 8;
 
   private final Outcome outcome;
@@ -43,7 +43,7 @@ public final class Explainer {
    * @param journal the file of messages and their fates
    */
   public static List<Explanation> explain(Outcome outcome, Path journal) throws IOException {
-    return explain(outcome, TracedRun.of(outcome, journal), Map.of());
+    return explain(outcome, TracedRun.of(outcome, journal), Map.of(), MOST);
   }
 
   /**
@@ -51,16 +51,19 @@ public final class Explainer {
    *
    * @param traced what its messages carried; empty if the run is too large to know that
    * @param lateValues the result of {@link LateValues#find}
+   * @param max how many values to explain
    */
   static List<Explanation> explain(
-      Outcome outcome, Optional<TracedRun> traced, Map<Long, List<String>> lateValues)
+      Outcome outcome, Optional<TracedRun> traced, Map<Long, List<String>> lateValues, int max)
       throws IOException {
-    List<Long> lost = MissingValues.of(outcome).stream().limit(MOST).toList();
+    List<Long> lost = MissingValues.of(outcome).stream().limit(max).toList();
     List<Long> stale =
-        outcome.workload().worstStale().stream()
-            .map(late -> late.value())
+        Stream.concat(
+                outcome.workload().worstStale().stream().map(late -> late.value()),
+                outcome.workload().stale().stream())
+            .distinct()
             .filter(value -> !lost.contains(value))
-            .limit(MOST - lost.size())
+            .limit(max - lost.size())
             .toList();
     // A node that fails its final read may have stopped working long before, whatever the network
     // did.

@@ -54,6 +54,11 @@ public final class FinalReads {
     return List.copyOf(last.keySet());
   }
 
+  /** The final read of each node that was read. */
+  public List<ClientCall> calls() {
+    return List.copyOf(last.values());
+  }
+
   /** What a node showed in its successful final read; empty if none succeeded. */
   public Optional<ReadSnapshot> shown(String node) {
     return Optional.ofNullable(last.get(node))

@@ -138,15 +138,9 @@ public record ValueSpread(
     return outcome.workload().worstStale().stream().findFirst().map(stale -> stale.value());
   }
 
-  /**
-   * The calls that say most about some values: those of {@link #calls} for each.
-   *
-   * @return the calls in the order of the values; one may be there twice
-   */
-  public static List<ClientCall> calls(TracedRun run, Collection<Long> values) {
-    return values.stream()
-        .flatMap(value -> calls(value, run.nodes(), run.calls()).stream())
-        .toList();
+  /** The broadcasts of some values. */
+  public static Stream<ClientCall> broadcasts(TracedRun run, Collection<Long> values) {
+    return values.stream().flatMap(value -> run.calls().broadcastsOf(value).stream());
   }
 
   private static List<ClientCall> calls(long value, List<String> nodes, Calls calls) {

@@ -1,5 +1,6 @@
 package glomers.workbench.page;
 
+import glomers.workbench.explain.Explanation;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Column;
@@ -26,12 +27,20 @@ public final class HistoryPage {
    * @param results the results map
    */
   public static void write(
-      Path file, String title, List<Operation> history, List<Row> rows, Map<String, Object> results)
+      Path file,
+      String title,
+      Opening opening,
+      List<Explanation> explanations,
+      List<Operation> history,
+      List<Row> rows,
+      Map<String, Object> results)
       throws IOException {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("format", RunPage.FORMAT);
     data.put("title", title);
-    data.put("lines", RunData.lines(rows));
+    data.put("opening", opening);
+    data.put("lines", rows);
+    data.put("stories", RunData.stories(explanations));
     data.put("results", results);
     data.put("nodes", List.of());
     data.put("workloadEnd", 0);

@@ -1,5 +1,6 @@
 package glomers.workbench.page;
 
+import glomers.workbench.explain.Explanation;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
@@ -7,11 +8,9 @@ import glomers.workbench.journal.Column;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.journal.TrafficSeries;
 import glomers.workbench.network.InjectedFault;
-import glomers.workbench.report.Row;
 import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Link;
-import glomers.workbench.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -140,21 +139,6 @@ public final class RunData {
     return map;
   }
 
-  /** The links that the topology suggests, as pairs of indices of nodes; each link once. */
-  public static List<int[]> topology(Scenario scenario) {
-    List<String> nodes = scenario.nodeIds();
-    List<int[]> links = new ArrayList<>();
-    scenario
-        .topology()
-        .neighbours(nodes)
-        .forEach((node, others) ->
-            others.stream()
-                .filter(other -> nodes.indexOf(node) < nodes.indexOf(other))
-                .forEach(
-                    other -> links.add(new int[] {nodes.indexOf(node), nodes.indexOf(other)})));
-    return links;
-  }
-
   /** The values whose messages a page keeps first: missing ones, stale ones, and the first one. */
   static Set<Long> telling(Outcome outcome, int most) {
     Set<Long> values = new LinkedHashSet<>();
@@ -165,9 +149,11 @@ public final class RunData {
     return values;
   }
 
-  /** The rows that the terminal shows before the findings. */
-  public static List<List<String>> lines(List<Row> rows) {
-    return rows.stream().map(row -> List.of(row.name(), row.text())).toList();
+  /** The explanations as the terminal tells them, by value. */
+  static Map<Long, List<String>> stories(List<Explanation> explanations) {
+    Map<Long, List<String>> stories = new LinkedHashMap<>();
+    explanations.forEach(it -> stories.put(it.value(), it.story()));
+    return stories;
   }
 
   static long micros(OptionalLong nanos) {

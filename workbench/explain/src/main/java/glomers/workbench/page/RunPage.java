@@ -2,6 +2,7 @@ package glomers.workbench.page;
 
 import glomers.workbench.explain.Recording;
 import glomers.workbench.explain.TracedRun;
+import glomers.workbench.report.Judgement;
 import glomers.workbench.report.ResultRows;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
@@ -18,6 +19,11 @@ import java.util.concurrent.TimeUnit;
 public final class RunPage {
   /** How many missing values, and how many stale ones, keep their messages in any case. */
   private static final int TELLING = 8;
+
+  private static final int MAX_STORIES = 500;
+
+  /** Limits the stories of a large run, because each takes a step per message and operation. */
+  private static final long EXPLAINING_STEPS = 2_000_000;
 
   /** The version of the format of the data. */
   static final int FORMAT = 1;
@@ -53,12 +59,18 @@ public final class RunPage {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("format", FORMAT);
     data.put("title", title);
-    data.put("lines", RunData.lines(ResultRows.of(outcome)));
+    data.put("opening", Opening.of(Judgement.of(outcome), recording.explanations()));
+    data.put("lines", ResultRows.of(outcome));
+    long affordable =
+        EXPLAINING_STEPS / (1 + outcome.net().servers().sent() + outcome.history().size());
+    data.put(
+        "stories",
+        RunData.stories(recording.explanations((int) Math.min(MAX_STORIES, affordable))));
     data.put("aborted", !outcome.completed());
     data.put("links", links);
     data.put("results", results);
     data.put("nodes", nodes);
-    data.put("topology", RunData.topology(scenario));
+
     data.put("workloadEnd", TimeUnit.NANOSECONDS.toMicros(scenario.timeLimitNanos()));
     data.put("faults", RunData.faults(outcome.injectedFaults(), nodes));
     data.put(

@@ -24,12 +24,12 @@ public final class ValueColumns {
   /** How many of the stalest values are always kept when a page can't hold all values. */
   private static final int MAX_STALE = 1_000;
 
-  /** The possible outcomes for a value. The page data refers to each outcome by its index here. */
+  /**
+   * The possible outcomes for a value. The page data refers to each outcome by its index here, and
+   * counts every missing value as lost.
+   */
   private static final List<SetFull.Fate> FATES =
       List.of(SetFull.Fate.STABLE, SetFull.Fate.STALE, SetFull.Fate.LOST, SetFull.Fate.NEVER_READ);
-
-  /** The outcome of a value that is missing but not lost. Jepsen's checker has no such fate. */
-  private static final int MISSING = FATES.size();
 
   private ValueColumns() {}
 
@@ -128,8 +128,7 @@ public final class ValueColumns {
   }
 
   private static int index(ValueFate fate, Set<Long> missing) {
-    boolean isOnlyMissing = missing.contains(fate.value()) && fate.fate() != SetFull.Fate.LOST;
-    return isOnlyMissing ? MISSING : FATES.indexOf(fate.fate());
+    return FATES.indexOf(missing.contains(fate.value()) ? SetFull.Fate.LOST : fate.fate());
   }
 
   private static List<long[]> times(List<Holding> held) {

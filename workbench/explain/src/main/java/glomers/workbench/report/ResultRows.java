@@ -81,7 +81,10 @@ public final class ResultRows {
     List<Row> rows = new ArrayList<>(List.of(new Row("operations", operations(stats))));
     Map<String, Long> delays = workload.stableLatencies();
     if (missing > 0) {
-      String values = which.isEmpty() ? "" : ": " + Phrases.some(which, VALUES_SHOWN);
+      String values =
+          which.isEmpty()
+              ? ""
+              : ": " + Phrases.some(which.stream().sorted().toList(), VALUES_SHOWN);
       rows.add(
           new Row(
               "missing", missing + " of " + Phrases.count(workload.attempts(), "value") + values));

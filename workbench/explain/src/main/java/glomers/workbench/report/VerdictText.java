@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The text at the end of a test: a short block, and Maelstrom's last line. */
 public final class VerdictText {
@@ -65,14 +66,8 @@ public final class VerdictText {
       List<Row> figures,
       String strictly) {
     List<Line> lines = new ArrayList<>(List.of(Line.of(judged.sentence())));
+    cause(judged, explanations).stream().map(Row::line).forEach(lines::add);
     Optional<Explanation> example = judged.example(explanations);
-    example
-        .map(Explanation::cause)
-        .filter(it -> !it.isEmpty())
-        .ifPresent(it -> lines.add(new Row("why", it).line()));
-    List<Row> findings = Row.folded(judged);
-    int decided = judged.decisive().isPresent() ? 1 : 0;
-    findings.stream().limit(decided).map(Row::line).forEach(lines::add);
     lines.addAll(events);
     example
         .map(it ->
@@ -82,7 +77,10 @@ public final class VerdictText {
         .filter(row -> !row.text().isEmpty())
         .map(Row::line)
         .ifPresent(lines::add);
-    findings.stream().skip(decided).map(Row::line).forEach(lines::add);
+    Row.folded(judged).stream()
+        .skip(judged.decisive().stream().count())
+        .map(Row::line)
+        .forEach(lines::add);
     explanations.stream()
         .limit(1)
         .filter(it -> example.isEmpty() && it.isLost() && !it.cause().isEmpty())
@@ -94,6 +92,13 @@ public final class VerdictText {
     }
     figures.stream().filter(row -> isShown(row, judged)).map(Row::line).forEach(lines::add);
     return lines.stream().map(line -> line.wrapped() + "\n").collect(Collectors.joining());
+  }
+
+  /** Returns the rows below the judgement's sentence: the example's cause, or the finding. */
+  public static List<Row> cause(Judgement judged, List<Explanation> explanations) {
+    Stream<Row> why = judged.example(explanations).stream().map(it -> new Row("why", it.cause()));
+    Stream<Row> finding = Row.folded(judged).stream().limit(judged.decisive().stream().count());
+    return Stream.concat(why.filter(it -> !it.text().isEmpty()), finding).toList();
   }
 
   /** Whether a figure adds to the first sentence. The page has them all. */

@@ -8,12 +8,12 @@ export const MARGIN = { left: 56, right: 18, top: 8, bottom: 22 };
 const LETTER = 6;
 
 /**
- * A chart over time. draw(chart) is called for each change, with a chart of the form {plot, x, width, height, y(scale, label)}. If the chart
- * "followsValue", a change of the value that is followed is one of them. If there is nothing to show, draw returns a sentence, which replaces the chart.
+ * A chart over time. draw(chart) is called for each change, with a chart of the form {plot, x, width, height, y(scale, label)}. 
+ * If there is nothing to show, draw returns a sentence, which replaces the chart.
  */
 export class Chart {
-  constructor(run, selection, { id, title, height, legend = [], followsValue = false, label, draw }) {
-    Object.assign(this, { run, selection, height, followsValue, draw, id });
+  constructor(run, selection, { id, title, height, legend = [], label, draw }) {
+    Object.assign(this, { run, selection, height, draw, id });
     this.svg = h("div", { class: "plot" });
     this.svg.style.minHeight = `${height + MARGIN.top + MARGIN.bottom}px`;
     this.note = h("p", { class: "note" });

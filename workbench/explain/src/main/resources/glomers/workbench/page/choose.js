@@ -82,13 +82,13 @@ function matchingMessages(run, { value, node = null, type = null, window: [from,
 }
 
 /** A value's messages, their replies, and the messages that its trace names, in the order in which they were sent. For null, all messages. */
-export function messagesAbout(run, value) {
+function messagesAbout(run, value) {
   const m = run.messages;
   return value === null ? m.inOrder : m.bySending([...new Set([...m.of(value), ...m.repliesTo(value), ...tracedMessages(run, value)])]);
 }
 
 /** A value's broadcasts, and the broadcasts that its trace names. For null, all operations. */
-export function operationsAbout(run, value) {
+function operationsAbout(run, value) {
   const { operations } = run;
   const isTold = inTrace(run, value);
   return d3.range(operations.count).filter((i) => value === null || (!operations.isRead(i) && (operations.value(i) === value || (run.trace && isTold(operations.node(i), run.timeOf(i))))));
@@ -96,7 +96,7 @@ export function operationsAbout(run, value) {
 
 /** Returns a test of whether the trace of a value has an event of a node at a time. A trace's times are rounded to milliseconds. */
 function inTrace(run, value) {
-  const told = run.trace && value === run.values.telling ? run.trace.events.filter(([, , , isTold]) => isTold) : [];
+  const told = run.trace && value === run.example ? run.trace.events.filter(([, , , isTold]) => isTold) : [];
   return (node, time) => told.some(([name, seconds]) => name === run.nodes[node] && Math.abs(parseFloat(seconds) * 1e6 - run.afterPauses(node, time)) <= 501);
 }
 
@@ -127,14 +127,19 @@ function keyReads(run, value, broadcasts, matches) {
   const first = d3.least(broadcasts.filter((i) => operations.value(i) === value), (i) => run.timeOf(i));
   const begun = first === undefined ? -1 : run.timeOf(first);
   const shows = (i) => operations.shows(i, value);
-  const follows = (i) => (run.timeOf(i, value) === begun ? i > first || shows(i) : run.timeOf(i, value) > begun);
+  const follows = (i) => (run.isNeverBroadcast(value) ? shows(i) : run.timeOf(i, value) === begun ? i > first || shows(i) : run.timeOf(i, value) > begun);
   const reads = d3.range(operations.count).filter((i) => matches(i) && shows(i) !== undefined && follows(i));
-  const ofNodes = d3.groups(reads, (i) => operations.node(i)).flatMap(([, own]) => [own.find(shows), own.findLast((i) => !shows(i)), own.at(-1)]);
+  // For a missing value, a node that has it at the end needs only its last read.
+  const isSettled = (own) => run.values.fate(value) === "missing" && shows(own.at(-1));
+  const ofNodes = d3.groups(reads, (i) => operations.node(i)).flatMap(([, own]) => (isSettled(own) ? [own.at(-1)] : [own.find(shows), own.findLast((i) => !shows(i)), own.at(-1)]));
   return new Set(ofNodes.filter((i) => i !== undefined));
 }
 
 /** The faults during the messages; for a value, from its broadcast to its last message, and the crashes that took it from a node. */
 function faultsOf(run, value, messages, operations, stretch) {
+  if (run.isNeverBroadcast(value)) {
+    return [];
+  }
   let [from, to] = stretch;
   if (value !== null && messages.length > 0) {
     from = Math.max(from, Math.min(run.values.begun(value), run.messages.sent(messages[0])));

@@ -1,6 +1,7 @@
 // The source of two programs that the reader chooses, in two panes. comparison.js describes the data.
 // @ts-check
 import { h, section } from "glomers/dom";
+import { keep, remember } from "glomers/address";
 import { count, list } from "glomers/format";
 import { split } from "glomers/split";
 
@@ -21,6 +22,7 @@ export function code({ programs, panes: firstPair }) {
   const nextPair = () => steps.find(([, newer]) => newer > panes[1].chosen()) ?? steps[0];
   const showPair = (/** @type {number[]} */ pair) => {
     panes.forEach(({ options }, side) => (options[pair[side]].selected = true));
+    remember({ left: pair[0], right: pair[1] });
     draw();
   };
   const next = hasOwn || steps.length === 0 ? null : h("button", { type: "button", id: "next-pair", click: () => showPair(nextPair()) });
@@ -50,7 +52,7 @@ export function code({ programs, panes: firstPair }) {
   }
 
   draw();
-  return section("code", "The code", h("p", { class: "controls" }, asides.button, marks.button, next), element);
+  return section("code", "How the code differs", h("p", { class: "controls" }, asides.button, marks.button, next), element);
 }
 
 /**
@@ -76,11 +78,12 @@ function toggle(id, what, onChange) {
  * @param {() => void} onChange
  */
 function pane(programs, chosen, side, onChange) {
-  const options = programs.map(({ label }, p) => h("option", { selected: p === chosen }, label));
+  const options = programs.map(({ label }, p) => h("option", { value: p, selected: p === chosen }, label));
   const group = (/** @type {string} */ label, /** @type {boolean} */ isOurs) => h("optgroup", { label }, options.filter((_, p) => programs[p].isOurs === isOurs));
   const isMixed = programs.some(({ isOurs }) => isOurs !== programs[0].isOurs);
   const choices = isMixed ? [group("Yours", false), group("Ours", true)] : options; // a project may be named 3b, too
   const pick = h("select", { id: ["pick-left", "pick-right"][side], "aria-label": ["First program", "Second program"][side], change: onChange }, choices);
+  keep(["left", "right"][side], pick);
   const about = h("span", { class: "hint" });
   const said = h("p", { class: "difference" });
   const listing = h("div", { class: "listing" });

@@ -8,9 +8,9 @@
 //              last four are missing, and whyNoCode says why
 //   panes      the indices of the two programs whose code is shown first
 //   aimsAtTargets  whether a program is written for a challenge with targets
-//   scenarios  {name, heading, settings, seed, nodes, targets, runs, journeys}; heading is the two lines above its column, or null for a single scenario;
-//              nodes is their number; runs are what --json prints, one a program, and "messages" with the number of
-//              messages of each kind, "completed" (false if aborted), "intended" (true if our program fails as intended), and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
+//   scenarios  {name, heading, settings, seed, targets, runs, journeys}; heading is the two lines above its column, or null for a single scenario;
+//              runs are what --json prints, one a program, and
+//              "completed" (false if aborted), "example" (the missing value that "why" is about), "intended" (true if our program fails as intended), and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
 //              journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
 //              the values and no others
 //              whoseTargets says which challenge judges which program; isSwept is true for the scenario of the sweeps
@@ -24,11 +24,9 @@ import { scoreboard } from "glomers/scoreboard";
 import { costs } from "glomers/costs";
 import { code } from "glomers/code";
 import { sameValue } from "glomers/samevalue";
-import { spread } from "glomers/spread";
 
 const data = JSON.parse(document.getElementById("data").textContent);
 const names = data.programs.map((program) => program.label);
-const isOneScenario = data.scenarios.length === 1;
 
 function heading(sections) {
   const [type, word] = verdictOf(data["valid?"]);
@@ -39,18 +37,10 @@ function heading(sections) {
     h("p", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", { class: "said" }, data.text)),
     data.notes.map((note) => h("p", { class: "uncounted" }, note)),
     h("nav", { class: "controls", "aria-label": "Sections" }, sections.map((section) => h("a", { href: `#${section.id}` }, section.querySelector("h2").textContent))),
-    commandLine(data.command, "To repeat it"),
   );
 }
 
-function oneSeed() {
-  return h("p", { id: "one-seed" }, "The rest of this page shows ", h("strong", {}, `seed ${data.scenarios[0].seed}`), ".");
-}
-
 const value = sameValue(data);
-const swept = data.scenarios.find(({ isSwept }) => isSwept);
-const seeds = swept && spread(names, data.sweeps, swept.settings, isOneScenario ? "All seeds" : `Challenge ${swept.name} with many seeds`);
-// With one scenario, the seeds decide the verdict, so they come first. Otherwise, they belong to the costs.
-const sections = [value?.element, code(data), !isOneScenario && seeds, costs(data)].filter(Boolean);
-document.getElementById("page").append(heading(sections), ...(isOneScenario && seeds ? [seeds, oneSeed()] : []), scoreboard(data), ...sections);
+const sections = [scoreboard(data, value?.follow), value?.element, code(data), costs(data)].filter(Boolean);
+document.getElementById("page").append(heading(sections), ...sections, commandLine(data.command, "To repeat it"));
 soon(() => value?.draw());

@@ -65,7 +65,7 @@ export function eventsOf(run, { messages, operations, faults, repeats = [], valu
 /** What a node sends within this time, in microseconds, it sends because of what it did before. */
 const AT_ONCE = 1000;
 
-/** The steps: each event has its own, but what a node sends shares the step of what it just did, or of other nodes' sends at that instant. */
+/** The steps: each event has its own, but what a node sends shares the step of what it just did, or of other nodes' sends at that instant. Reads of different nodes at one instant share a step, too. */
 export class Steps {
   constructor(events) {
     /** The events of each step; the first is what it is about. */
@@ -84,7 +84,10 @@ export class Steps {
       const since = step === undefined ? Infinity : event.time - this.steps[step][0].time;
       const shares = event.kind === "send" && (since === 0 || (since <= AT_ONCE && before?.node === event.node && !isAmbiguous.has(step)));
       const [previous] = this.steps.at(-1) ?? [];
-      if (!shares && event.kind === "send" && previous?.kind === "send" && previous.time === event.time) {
+      const isAlongside = previous?.kind === event.kind && previous.time === event.time;
+      if (event.kind === "read" && isAlongside && this.steps.at(-1).every(({ kind, node }) => kind === "read" && node !== event.node)) {
+        step = this.steps.length - 1;
+      } else if (!shares && event.kind === "send" && isAlongside) {
         step = this.steps.length - 1;
       } else if (!shares) {
         if (event.kind === "read" || (event.kind === "arrival" && this.steps[step]?.at(-1).kind === "arrival")) {

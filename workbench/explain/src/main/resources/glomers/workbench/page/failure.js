@@ -64,7 +64,7 @@ export function smallest(data) {
     return [];
   }
   const run = new Run(data);
-  const value = run.values.telling;
+  const value = run.example;
   const plot = h("div", { class: "diagram-plot" });
   const element = section("smallest", "The failing run", h("p", { class: "hint" }, value === null ? null : `Grey arrows are replies. Faded arrows are other messages without value ${value}.`), plot, h("div", { class: "panel" }, valuePanel(run, value)));
   const draw = () => spaceTime(plot, run, { value, allReplies: true });

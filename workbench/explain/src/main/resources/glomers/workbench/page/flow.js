@@ -1,5 +1,5 @@
 // @ts-check
-// The messages of a run as events, for the diagram and the replay: each is sent, and then it arrives or is lost.
+// The messages of a run as events, for the diagram: each is sent, and then it arrives or is lost.
 //
 // The records have the order of the sends (their ids) and the order of the arrivals, but at equal times not how the two interleave. So a message is
 // sent as soon as its cause has arrived: a reply after its request, and a relay after the first message with its values.
@@ -7,8 +7,8 @@ import { sorted } from "glomers/messages";
 
 /** @typedef {(kind: number, message: number, time: number) => void} AddEvent */
 
-/** The kinds of events, in the order of those at one time. */
-export const KIND = { FAULT_END: 0, FAULT_BEGIN: 1, INVOKE: 2, SEND: 3, ARRIVE: 4, COMPLETE: 5 };
+/** The kinds of events. */
+export const KIND = { SEND: 0, ARRIVE: 1 };
 
 /** The messages as they are sent and as they arrive, in one order. */
 export class Flow {
@@ -59,16 +59,6 @@ export class Flow {
     }
     this.#actedAt[node] = time;
     this.got[node].add(operations.value(i));
-  }
-
-  /**
-   * Adds the messages that a node sends next, at this time, without waiting for another arrival.
-   *
-   * @type {(node: number, time: number, add: AddEvent) => void}
-   */
-  sendsOf(node, time, add) {
-    const isNext = (/** @type {number} */ i) => this.messages.src(i) === node && this.messages.sent(i) === time && this.#hasCause(i, time);
-    this.until(time, true, add, () => !isNext(this.sends[this.#nextSend]));
   }
 
   /**

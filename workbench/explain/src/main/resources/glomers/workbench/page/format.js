@@ -13,12 +13,7 @@ export function millis(micros) {
 
 /** A count with a noun: (1, "message") is "1 message". */
 export function count(number, noun) {
-  return `${whole(number)} ${noun}${number === 1 ? "" : "s"}`;
-}
-
-/** A whole number with a thin space between thousands. */
-export function whole(number) {
-  return String(number).replace(/\B(?=(\d{3})+(?!\d))/g, "\u202f");
+  return `${number} ${noun}${number === 1 ? "" : "s"}`;
 }
 
 /** Such as "n0, n1 and n2". More than "max" names become "n0, n1, n2, n3 and 5 more". */

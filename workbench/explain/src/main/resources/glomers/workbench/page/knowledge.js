@@ -1,95 +1,75 @@
-// Who knows what when: for each node over time, how many values it lacks that another node has; or for one value, who has it.
+// Who knows what: for each node over time, how many of the values that clients know of it lacks.
 import { tooltip } from "glomers/dom";
 import { count, seconds } from "glomers/format";
-import { heldText } from "glomers/words";
 import { Chart } from "glomers/chart";
 
-const ROW = 18;
+const ROW = 20;
 
 /** How many shades tell how much a node lacks. */
 const SHADES = 12;
 
 export function knowledge(run, selection) {
-  const { values, nodes } = run;
-  const [has, anywhere] = values.columns.held ? countersAfterCrashes(run) : counters(run);
-  const isUnknown = (time) => time > (run.followed ?? Infinity);
-  const lacks = (n, time) => (isUnknown(time) ? 0 : anywhere(time) - has[n](time));
-  // The page opens with a value, but this chart shows all values until the reader chooses one.
-  let isChosen = false;
+  const { values, nodes, followed = Infinity } = run;
+  const known = d3.range(values.count).filter((i) => values.columns.known[i] >= 0);
+  const due = counter(known.map((i) => values.columns.known[i]));
+  const has = nodes.map((node, n) => holdings(values, n, known));
+  const lacks = (n, time) => due(time) - has[n](time);
   // Once drawn, the chart stays for every period, so that the page does not jump.
   let hasLag = false;
-  selection.onChange((names) => (isChosen ||= names.includes("value")));
   return new Chart(run, selection, {
     id: "knowledge",
     title: "Who knows what, and when",
-    height: Math.max(2, nodes.length) * ROW,
-    followsValue: true,
-    label: () => "Chart of how far each node lags behind the others over time, measured in values.",
+    height: nodes.length * ROW,
+    label: () => "Chart of how many values each node lacks over time.",
     draw(chart) {
-      const y = d3.scaleBand(nodes, [0, nodes.length * ROW]).paddingInner(0.35);
+      const y = d3.scaleBand(nodes, [0, nodes.length * ROW]).paddingInner(0.25);
       chart.y(y, (node) => node);
+      const [from, to] = selection.window;
       // The rows cover the bands of faults, which stay visible between them: a band must not change the colour of a cell.
-      chart.plot.append("g").selectAll("rect").data(nodes).join("rect").attr("class", "row-paper").attr("width", chart.width).attr("y", (node) => y(node)).attr("height", y.bandwidth());
-      if (isChosen && values.has(selection.value)) {
-        one(chart, y, run, selection.value);
-        return;
+      const rows = (type, begin) => chart.plot.append("g").selectAll("rect").data(nodes).join("rect").attr("class", type).attr("x", begin).attr("width", chart.width).attr("y", y).attr("height", y.bandwidth());
+      rows("row-paper", 0);
+      if (followed < to) {
+        rows("not-known", Math.max(0, chart.x(followed)));
       }
       const cells = Math.max(20, Math.min(240, Math.floor(chart.width / 3)));
-      const [from, to] = selection.window;
-      const step = (to - from) / cells;
-      const data = nodes.map((node, n) => d3.range(cells).map((c) => lacks(n, from + (c + 1) * step)));
-      const most = d3.max(data.flat()) ?? 0;
+      const times = d3.range(cells).map((c) => from + ((c + 1) * (to - from)) / cells);
+      const data = nodes.map((node, n) => times.map((time) => (time > followed ? 0 : lacks(n, time))));
+      const most = d3.max(data.flat());
       const limits = (values.count < values.total ? ` This covers only ${values.count} of the ${values.total} values.` : "") + unknownText(run);
-      hasLag ||= most > 0;
+      hasLag ||= most > 0 || followed < to;
       if (!hasLag) {
-        return nodes.length < 2 ? "" : `No node lagged behind the others for long enough to show in a chart.${limits}`;
+        return nodes.length < 2 ? "" : `No node lacked a value for long enough to show in a chart.${limits}`;
       }
       shades(data, most).forEach((stretches, shade) => {
         const path = stretches.map(({ n, first, last }) => `M${(first * chart.width) / cells} ${y(nodes[n])}H${(last * chart.width) / cells}v${y.bandwidth()}H${(first * chart.width) / cells}Z`);
         chart.plot.append("path").attr("class", "lacks").attr("fill-opacity", 0.15 + (0.85 * (shade + 1)) / SHADES).attr("d", path.join(""));
       });
-      listen(chart, y, nodes, (n, time) => [
-        `${nodes[n]} at ${seconds(time)}`,
-        isUnknown(time) ? "not known" : `has ${has[n](time)} of ${anywhere(time)} values`,
-      ]);
-      chart.note.textContent = `The stronger the colour, the more values a node lacks that others have. The largest lag shown is ${count(most, "value")}.${limits}`;
+      const lacking = d3.range(nodes.length).filter((n) => data[n].at(-1) > 0);
+      const labels = chart.plot.append("g").selectAll("text").data(lacking).join("text").attr("class", "rule-text lacking");
+      labels.attr("x", chart.width - 4).attr("y", (n) => y(nodes[n]) + y.bandwidth() - 3).text((n) => `lacks ${data[n].at(-1)}`);
+      chart.hover((event) => {
+        const [px, py] = d3.pointer(event);
+        const [n, time] = [Math.floor(py / y.step()), chart.x.invert(px)];
+        if (n in nodes) {
+          tooltip.show(event, `${nodes[n]} at ${seconds(time)}`, time > followed ? "not known" : `lacks ${lacks(n, time)} of ${count(due(time), "value")}`);
+        }
+      });
+      chart.note.textContent = `The stronger the colour, the more values a node lacks, of those that were acknowledged or read by then. The strongest stands for ${count(most, "value")}.${limits}`;
     },
   });
 }
 
-/** How many values each node has at a time, and how many any node has. */
-function counters({ nodes, values }) {
-  const all = values.columns.value;
-  const times = nodes.map((node, n) => Float64Array.from(all, (value) => values.had(n, value)));
-  const first = all.map((value, i) => d3.min(times, (ofNode) => ofNode[i]));
-  return [times.map((ofNode) => counter(ofNode)), counter(first)];
-}
-
-/** The same if nodes also lose values, which takes longer to find out. */
-function countersAfterCrashes({ nodes, values }) {
-  const all = values.columns.value;
-  const held = nodes.map((node, n) => all.map((value) => values.held(n, value)));
-  const ofStretches = (stretches) => counter(...[0, 1].map((side) => stretches.map((stretch) => stretch[side])));
-  return [held.map((ofNode) => ofStretches(ofNode.flat())), ofStretches(all.flatMap((value, i) => joined(held.flatMap((ofNode) => ofNode[i]))))];
+/** Counts the values that a node has at a time. A value counts from the moment at which a client knows of it. */
+function holdings(values, n, indices) {
+  const { value, known } = values.columns;
+  const held = indices.flatMap((i) => values.held(n, value[i]).map((times) => times.map((time) => Math.max(time, known[i]))));
+  return counter(held.map(([from]) => from), held.map(([, until]) => until));
 }
 
 /** Counts what has begun and not ended at a time. */
 function counter(begins, ends = []) {
   const [begun, ended] = [begins, ends].map((times) => Float64Array.from(times).sort());
   return (time) => d3.bisectRight(begun, time) - d3.bisectRight(ended, time);
-}
-
-/** Stretches of time, as one where they overlap. */
-function joined(stretches) {
-  const all = [];
-  for (const [from, until] of d3.sort(stretches, ([begin]) => begin)) {
-    if (all.length > 0 && from <= all.at(-1)[1]) {
-      all.at(-1)[1] = Math.max(all.at(-1)[1], until);
-    } else {
-      all.push([from, until]);
-    }
-  }
-  return all;
 }
 
 /** The stretches of cells of each shade, so that a browser has few elements to draw. */
@@ -108,33 +88,6 @@ function shades(data, most) {
   return stretches;
 }
 
-/** Bars for as long as each node has the value. */
-function one(chart, y, run, value) {
-  const { values, nodes } = run;
-  chart.plot
-    .append("g")
-    .selectAll("rect")
-    .data(nodes.flatMap((node, n) => values.held(n, value).map(([from, until]) => ({ node, from, until: Math.min(until, run.end) }))))
-    .join("rect")
-    .attr("class", "has")
-    .attr("x", ({ from }) => chart.x(from))
-    .attr("width", ({ from, until }) => Math.max(0, chart.x(until) - chart.x(from)))
-    .attr("y", ({ node }) => y(node))
-    .attr("height", y.bandwidth());
-  listen(chart, y, nodes, (n) => [values.had(n, value) === Infinity ? `No read from ${nodes[n]} showed value ${value}` : `${nodes[n]} had value ${value} starting at ${heldText(run, n, value)}`]);
-  chart.note.textContent = `Each bar shows when a node is known to have had value ${value}.${unknownText(run)}`;
-}
-
 function unknownText({ followed }) {
-  return followed === undefined ? "" : ` This page omits messages after ${seconds(followed)}, so later arrival times are unknown.`;
-}
-
-function listen(chart, y, nodes, describe) {
-  chart.hover((event) => {
-    const [px, py] = d3.pointer(event);
-    const n = Math.floor(py / y.step());
-    if (n >= 0 && n < nodes.length) {
-      tooltip.show(event, ...describe(n, chart.x.invert(px)));
-    }
-  });
+  return followed === undefined ? "" : ` This page omits messages after ${seconds(followed)}, so later arrival times are unknown, and the rows are grey.`;
 }

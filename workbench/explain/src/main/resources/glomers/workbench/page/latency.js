@@ -42,26 +42,39 @@ export function operationLatency(run, selection) {
   });
 }
 
+/** The legend's word for each fate that has a dot. */
+const DELAYS = { stable: "no delay", stale: "delayed", missing: "missing at the end" };
+
+/** The height of the row of missing values, above the axis of delays. */
+const FOR_EVER = 22;
+
 /** How long reads still lacked each value. */
 export function stableLatency(run, selection) {
   const { columns } = run.values;
-  const rows = d3.range(run.values.count).filter((i) => columns.known[i] >= 0 && columns.latency[i] >= 0);
-  const micros = (i) => columns.latency[i] * 1000;
-  const most = Math.max(1000, d3.max(rows, micros) ?? 0, (run.results.targets?.["max-ms-under"] ?? 0) * 1000);
-  const quantiles = run.results.workload["stable-latencies"] ?? {};
+  const fate = (i) => FATES[columns.fate[i]];
+  const rows = d3.range(run.values.count).filter((i) => columns.known[i] >= 0 && fate(i) in DELAYS);
+  const micros = (i) => (fate(i) === "missing" ? Infinity : columns.latency[i] * 1000);
+  const missing = rows.filter((i) => fate(i) === "missing").length;
+  const most = Math.max(1000, d3.max(rows.map(micros).filter(Number.isFinite)) ?? 0, (run.results.targets?.["max-ms-under"] ?? 0) * 1000);
+  // Maelstrom's quantiles leave out the missing values, so they would flatter such a run.
+  const quantiles = (missing === 0 && run.results.workload["stable-latencies"]) || {};
   return new Chart(run, selection, {
     id: "stable-latency",
     title: "How long values were missing from reads",
     height: 130,
-    legend: FATES.filter((fate, f) => rows.some((i) => columns.fate[i] === f)).map((fate) => [fate.replace(" ", "-"), fate]),
-    label: () => `Delay of ${count(rows.length, "value")} over time. No delay exceeds ${millis(most)}.`,
+    legend: Object.entries(DELAYS).filter(([type]) => rows.some((i) => fate(i) === type)),
+    label: () => `Delay of ${count(rows.length, "value")} over time. ${missing > 0 ? `Missing at the end: ${missing}.` : `No delay exceeds ${millis(most)}.`}`,
     draw(chart) {
-      if (rows.every((i) => FATES[columns.fate[i]] === "stable")) {
+      if (rows.every((i) => fate(i) === "stable")) {
         return rows.length > 0 ? "Every delay was under 1 ms." : "No delay was measured.";
       }
       const shown = rows.filter((i) => isIn(columns.known[i], selection.window));
-      const y = latencyScale(most, chart.height);
-      chart.y(y, tickText);
+      const scale = latencyScale(most, chart.height, missing > 0 ? FOR_EVER : 0);
+      const y = (delay) => (delay === Infinity ? 2 * DOT : scale(delay));
+      chart.y(scale, tickText);
+      if (missing > 0) {
+        chart.frame.append("text").attr("class", "time").attr("x", -6).attr("y", y(Infinity) + DOT).text("for ever");
+      }
       const known = [["0.5", "median"], ["0.99", "99%"], ["1", "max"]].filter(([quantile]) => quantiles[quantile] !== undefined);
       const rules = d3.groups(known, ([quantile]) => quantiles[quantile]).map(([ms, alike]) => [ms, "quantile", `${alike.at(-1)[1]}: ${ms} ms`]);
       const { targets } = run.results;
@@ -69,19 +82,15 @@ export function stableLatency(run, selection) {
         rules.push(...[["median", "median-ms-under"], ["max", "max-ms-under"]].map(([name, key]) => [targets[key], "target", `target: ${name} under ${targets[key]} ms`]));
       }
       chart.rules(rules.map(([ms, type, text]) => [y(ms * 1000), type, text]));
-      FATES.forEach((fate, f) => {
-        const points = shown.filter((i) => columns.fate[i] === f);
-        dots(chart.plot, fate.replace(" ", "-"), points.map((i) => [chart.x(columns.known[i]), y(micros(i))]));
-      });
-      chart.note.textContent = rows.some((i) => FATES[columns.fate[i]] === "lost")
-        ? "For a lost value, the dot shows how long the value still appeared in reads, or 0 if it never appeared."
-        : "";
+      for (const type of Object.keys(DELAYS)) {
+        dots(chart.plot, type, shown.filter((i) => fate(i) === type).map((i) => [chart.x(columns.known[i]), y(micros(i))]));
+      }
       nearest(
         chart,
         shown,
         (i) => [columns.known[i], micros(i)],
         y,
-        (i) => [`value ${columns.value[i]}, ${FATES[columns.fate[i]]}: ${columns.latency[i]} ms`, `first acknowledged or read at ${seconds(columns.known[i])}`],
+        (i) => [`value ${columns.value[i]}: ${fate(i) === "stale" ? `delay ${columns.latency[i]} ms` : DELAYS[fate(i)]}`, `first acknowledged or read at ${seconds(columns.known[i])}`],
         (i) => selection.follow(columns.value[i]),
       );
     },
@@ -92,9 +101,9 @@ export function stableLatency(run, selection) {
 const DOT = 3;
 
 /** From 0, and with room for both 1 ms and 5 s. */
-function latencyScale(most, height) {
+function latencyScale(most, height, above = 0) {
   const top = Math.max(1000, most);
-  const scale = d3.scaleSymlog().constant(1000).domain([0, top]).range([height - DOT, 2 * DOT]);
+  const scale = d3.scaleSymlog().constant(1000).domain([0, top]).range([height - DOT, 2 * DOT + above]);
   const hasRoom = (micros) => micros === 0 || scale(0) - scale(micros) > 12;
   scale.ticks = () => [0, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8].filter((micros) => micros <= top && hasRoom(micros));
   return scale;

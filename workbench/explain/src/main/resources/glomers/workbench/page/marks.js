@@ -1,7 +1,7 @@
 // The marks of a space-time diagram: arrows, crosses, operations, bands. Each is drawn in a place that its caller decides.
 import { colour } from "glomers/bands";
 import { faultLines, messageLines, operationText } from "glomers/words";
-import { h, tooltip } from "glomers/dom";
+import { tooltip } from "glomers/dom";
 import { soon } from "glomers/parts";
 
 /** Where a message that did not arrive ends: between the lanes, as far from its sender's. */
@@ -29,11 +29,6 @@ export const LEGEND = [
   ["mark-key without", "○ a read without the value"],
   ["had-key", "has the value"],
 ];
-
-/** The checkbox for the replies that were not lost, in its label. Lost replies are always drawn. */
-export function replySwitch(onChange) {
-  return h("label", {}, h("input", { type: "checkbox", id: "all-replies", change: ({ target }) => onChange(target.checked) }), " All replies");
-}
 
 /** Messages as arrows. One of them can have the keyboard's focus; the arrow keys move it. */
 export function arrows(group, run, { messages, value }, toScale, place) {
@@ -117,7 +112,7 @@ function listen(group, all, linesOf) {
 }
 
 /** The class of an operation's mark. */
-export function markOf(run, i, value) {
+function markOf(run, i, value) {
   if (!run.operations.isRead(i)) {
     return "broadcast";
   }

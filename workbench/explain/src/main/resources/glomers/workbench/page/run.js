@@ -2,12 +2,13 @@
 //
 //   format       the version of this format: 1
 //   title        the program and its settings in one line
-//   lines        the summary rows, each as [name, text]; of a step that fails, "expected" and "got" first
+//   opening      the first lines, as Opening.java describes them
+//   lines        the summary rows, each as {name, text}
+//   stories      the explanation of each missing or delayed value that has one, in sentences, by value
 //   aborted      whether the run ended early, so that it has no stable latencies or missing values; may be missing
 //   links        pages about the same failure, as {file, text}; may be missing
 //   results      results.json
 //   nodes        the names of the nodes; elsewhere, a node is its index in this list
-//   topology     the suggested links between nodes, as pairs
 //   workloadEnd  when the clients stopped to begin new operations
 //   faults       {name, kind, colour (of base.css; amber if missing), touched ("message" or "node"), detail, begin, end, affected (missing if it is not known), links, paused, down, inHandler}; links are the directions that are cut, as pairs;
 //                inHandler is true for a crash that interrupted a handler
@@ -44,13 +45,14 @@ export class Run {
   constructor(data) {
     Object.assign(this, {
       title: data.title,
+      opening: data.opening,
       lines: data.lines,
+      stories: data.stories,
       isAborted: data.aborted === true,
       followed: data.followed,
       links: data.links ?? [],
       results: data.results,
       nodes: data.nodes,
-      topology: data.topology ?? [],
       workloadEnd: data.workloadEnd,
       traffic: data.traffic,
       trace: data.trace,
@@ -67,6 +69,22 @@ export class Run {
   /** The run of the page. */
   static ofPage() {
     return new Run(JSON.parse(document.getElementById("data").textContent));
+  }
+
+  /** The value that the page begins with; null if there is none. */
+  get example() {
+    return this.opening.values[0] ?? this.values.telling;
+  }
+
+  /** The node whose read decided the verdict by showing a value twice; null if there is none. */
+  get repeatingNode() {
+    const finding = this.results.findings.find(({ kind, message }) => kind === "duplicate-in-read" && message === this.opening.finding);
+    return this.nodes.includes(finding?.node) ? this.nodes.indexOf(finding.node) : null;
+  }
+
+  /** Whether it is certain that no client broadcast a value. */
+  isNeverBroadcast(value) {
+    return value !== null && !this.values.broadcast.has(value) && this.operations.count === this.operations.total;
   }
 
   /** Whether the diagram shows all at one look, as that of a shrunk scenario does: then it needs no charts. */

@@ -9,6 +9,7 @@ export function selectionBar(run, selection) {
   const wholeRun = h("button", { type: "button", id: "whole-run", disabled: true, click: () => choosePeriod(selection, [0, run.end]) }, "Whole run");
   selection.onChange(() => (wholeRun.disabled = selection.isWholeRun));
   const toggle = h("button", { type: "button", id: "show-filters", "aria-controls": "filters", "aria-expanded": "false" }, "Filters");
+  queueMicrotask(() => toggle.setAttribute("aria-expanded", !document.getElementById("filters")?.hidden));
   toggle.addEventListener("click", () => {
     const filters = /** @type {HTMLElement} */ (document.getElementById("filters"));
     // Filters that have scrolled out of view come back instead of closing.

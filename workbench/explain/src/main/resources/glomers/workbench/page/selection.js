@@ -1,14 +1,22 @@
 // What the reader has chosen: shared by all parts of the page, which listen for changes.
 
+import { recall, remember } from "glomers/address";
+import { within } from "glomers/zoom";
+
 export class Selection {
   #listeners = [];
 
   constructor(run) {
     this.run = run;
+    const [value, from, to] = ["value", "from", "to"].map((name) => parseFloat(recall(name)));
     /** The stretch of time that is shown, in microseconds. */
-    this.window = [0, run.end];
+    this.window = from < to ? within(run, [from * 1e6, to * 1e6]) : [0, run.end];
     /** The value that is followed; null for none. */
-    this.value = null;
+    this.value = recall("value") === "all" ? null : Number.isInteger(value) ? value : run.example;
+    this.onChange(() => {
+      const [begin, end] = this.window.map((time) => (this.isWholeRun ? null : time / 1e6));
+      remember({ value: this.value ?? "all", from: begin, to: end });
+    });
   }
 
   /** Calls a listener after each change, with the names of what changed. */
@@ -16,7 +24,7 @@ export class Selection {
     this.#listeners.push(listener);
   }
 
-  /** Follows a value, and shows the period in which it spread. Null shows all values, in the same period. */
+  /** Follows a value, and shows the period in which it spread. Null shows all values, in the same period. A missing value needs the final reads, too. */
   follow(value) {
     this.set(value === null ? { value } : { value, window: periodOf(this.run, value) });
   }
@@ -43,7 +51,7 @@ function periodOf({ nodes, values, messages, operations, end }, value) {
     return next === undefined ? end : operations.end(next);
   });
   const ends = messages ? [...messages.of(value), ...messages.repliesTo(value)].map((i) => messages.lastTime(i)) : [];
-  const [from, to] = [values.begun(value), d3.max([...shown, ...ends]) ?? end];
+  const [from, to] = [values.begun(value), values.fate(value) === "missing" ? end : (d3.max([...shown, ...ends]) ?? end)];
   const room = Math.max(1000, Math.round((to - from) / 20));
   return [Math.max(0, from - room), Math.min(end, to + room)];
 }

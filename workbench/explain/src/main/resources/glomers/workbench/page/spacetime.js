@@ -10,7 +10,7 @@ import { textOf } from "glomers/words";
 const TIME_WIDTH = 74;
 /** The room that a vertical scroll bar takes. */
 const SCROLL_BAR = 16;
-const LANE = { least: 8, withTexts: 84, most: 170 };
+const LANE = { least: 8, withTexts: 60, most: 170 };
 /** The room that the name of a node needs. */
 const NAME = 40;
 const TEXTS = { least: 220, most: 430 };

@@ -1,6 +1,6 @@
 // @ts-check
 // How the runs of many seeds are spread: for each figure, a strip for each program, with a dot for each seed. SweepStrips.java writes the data.
-import { h, section, tooltip } from "glomers/dom";
+import { h, tooltip } from "glomers/dom";
 import { legendOf } from "glomers/chart";
 
 /**
@@ -12,26 +12,25 @@ import { legendOf } from "glomers/chart";
 
 const { d3 } = /** @type {any} */ (globalThis);
 
-const DELAY = "Delay is how long an acknowledged value was missing from reads.";
-
 /** Where the axis ends, in percent, if some runs have no number; and the middle of the area for those. */
 const [AXIS_END, BEYOND] = [78, 94];
 
 /** Multiples of these two numbers scatter the dots evenly, and in the same way each time. */
 const SCATTER = [0.7549, 0.5698];
 
-/** @type {(names: string[], sweeps: Sweep[], settings: string, title: string) => HTMLElement} */
-export function spread(names, sweeps, settings, title) {
+/** @type {(names: string[], sweeps: Sweep[], title: string) => HTMLElement} */
+export function spread(names, sweeps, title) {
   const { runs, all, bytes } = sweeps[0];
   const some = `Each row shows ${all.dots.length} of ${runs} runs, including the extremes and the first failures. The medians use all runs.`;
-  return section(
-    "spread",
-    title,
-    h("p", { class: "hint" }, `Each dot is one run (${settings}). Hover over a dot to see its seed. ${DELAY} `, all.dots.length < runs ? some : null),
+  return h(
+    "div",
+    { id: "spread" },
+    h("h3", {}, title),
+    h("p", { class: "hint" }, "Each dot is one run. Hover over a dot to see its seed. ", all.dots.length < runs ? some : null),
     legendOf([["seed valid", "valid"], ["seed invalid", "invalid"], ["seed unknown", "unknown"], ["median", "median"]]),
     h(
       "div",
-      { class: "blocks" },
+      { class: "strips" },
       chart("cost", "Messages between nodes per value", names, sweeps),
       bytes && chart("bytes", "Bytes between nodes per value", names, sweeps),
       chart("half", "Median delay, in ms", names, sweeps),
@@ -47,13 +46,13 @@ function chart(key, title, names, sweeps) {
   const scale = d3.scaleLinear([0, d3.max(figures, Number) || 1], [0, beyond.length > 0 ? AXIS_END : 100]);
   /** @type {Position} */
   const position = (figure) => `left: ${scale(Number(figure)) ?? BEYOND}%`;
-  const ticks = [...scale.ticks(4).map(String), ...beyond];
+  const ticks = [...scale.ticks(3).map(String), ...beyond];
   return h(
     "article",
     { id: `spread-${key}`, class: "block" },
-    h("h3", {}, title),
+    h("h4", {}, title),
     sweeps.map((sweep, p) => [
-      h("p", { class: "seeds-label" }, h("strong", {}, names[p]), ` median: ${sweep[key].median}`, key === "cost" ? `; ${sweep.valid} runs valid` : null),
+      h("p", { class: "seeds-label" }, names[p], key === "bytes" ? ` (median: ${sweep.bytes.median})` : null),
       h(
         "div",
         { class: "seeds", role: "img", "aria-label": `The runs of program "${names[p]}"` },

@@ -20,7 +20,7 @@ export function terms() {
   return h("details", { id: "terms" }, h("summary", {}, "What the words mean"), h("dl", {}, TERMS.map(([term, text]) => [h("dt", {}, term), h("dd", {}, text)])));
 }
 
-/** The question about a value that was lost, missing or stale. */
+/** The question about a value that is missing or was delayed. */
 export function question(value, fate) {
   return fate === "stale" ? `Why was value ${value} delayed?` : `Why is value ${value} missing?`;
 }

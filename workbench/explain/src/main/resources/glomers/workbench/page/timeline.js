@@ -25,10 +25,10 @@ export function timeline(run, selection) {
     strip,
     charts.map((chart) => chart.element),
   );
-  const parts = charts.map((chart) => ({ chart, part: new Part(chart.element, () => chart.render()) }));
+  const parts = charts.map((chart) => new Part(chart.element, () => chart.render()));
   const choice = new Part(strip, () => drawStrip(strip, run, selection));
-  const change = () => [choice, ...parts.map(({ part }) => part)].forEach((part) => part.change());
-  selection.onChange((names) => (names.includes("window") ? change() : parts.filter(({ chart }) => chart.followsValue).forEach(({ part }) => part.change())));
+  const change = () => [choice, ...parts].forEach((part) => part.change());
+  selection.onChange((names) => names.includes("window") && change());
   onWidth(element, change);
   return element;
 }

@@ -29,7 +29,7 @@ export function traffic(run, selection) {
         return "No messages were sent after setup.";
       }
       const y = d3.scaleLinear([0, most * 1.05], [chart.height, 0]);
-      chart.y(y, d3.format("~s"));
+      chart.y(y, String);
       const area = d3
         .area()
         .curve(d3.curveStepAfter)

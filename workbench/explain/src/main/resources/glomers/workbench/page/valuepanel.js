@@ -1,8 +1,7 @@
-// The value that is followed: a picker, and beside the diagram why it was lost or stale, and who had it.
+// The value that is followed: a picker, and beside the diagram why it is missing or was delayed, and who had it.
 import { facts, h, prose } from "glomers/dom";
-import { list } from "glomers/format";
 import { question } from "glomers/terms";
-import { journeyOf, neverGot, neverText, spreadSentences, tryText } from "glomers/journey";
+import { deliveries, journeyOf, neverGot } from "glomers/journey";
 import { heldText } from "glomers/words";
 
 /** A longer list would make the page slow. Any other value can be typed. */
@@ -11,12 +10,13 @@ const MAX_LISTED = 2000;
 /** Digits that are typed within this many milliseconds of each other form one number. */
 const TYPING_PAUSE = 1000;
 
-const EXPLAINED = ["lost", "missing", "stale"];
+const EXPLAINED = ["missing", "stale"];
 
-/** The control that chooses a value. It lists first the lost and missing ones, then the stale ones from the slowest, then the others. */
-export function picker({ values }, selection) {
+/** The control that chooses a value. It lists first the missing ones, then the stale ones from the slowest, then the others. */
+export function picker(run, selection) {
+  const { values } = run;
   const all = new Set([...EXPLAINED.flatMap((fate) => d3.sort(values.withFate(fate), (value) => fate === "stale" && -values.latency(value))), ...values.broadcast.keys(), ...values.columns.value]);
-  const option = (value, fate = values.fate(value) ?? "no details") => new Option(`${value}: ${fate === "stale" ? `delay ${values.latency(value)} ms` : { lost: "missing", stable: "no delay" }[fate] ?? fate}`, value);
+  const option = (value, fate = values.fate(value) ?? (run.isNeverBroadcast(value) ? "not broadcast" : "no details")) => new Option(`${value}: ${fate === "stale" ? `delay ${values.latency(value)} ms` : { stable: "no delay" }[fate] ?? fate}`, value);
   const select = h(
     "select",
     { id: "pick-value", change: () => selection.follow(select.value === "" ? null : Number(select.value)) },
@@ -52,19 +52,22 @@ export function valuePanel(run, value) {
     return [];
   }
   const fate = run.values.fate(value);
-  const title = EXPLAINED.includes(fate) ? question(value, fate) : run.values.has(value) ? `How value ${value} spread` : `Value ${value}`;
+  const title = run.stories[value] && !isRepeated(run, value) ? question(value, fate) : run.values.has(value) ? `How value ${value} spread` : `Value ${value}`;
   return [h("h3", {}, title), ...explanation(run, value)];
 }
 
 function explanation(run, value) {
-  const { results, values, messages } = run;
-  const explained = results.explanations.find((each) => each.value === value)?.text;
+  const { values, messages } = run;
+  const explained = run.stories[value];
+  if (run.isNeverBroadcast(value)) {
+    return [h("p", {}, `Nobody broadcast value ${value}.`)];
+  }
   if (!values.has(value) || !values.areTraced) {
     const why = values.has(value) ? "It is not known which messages carried this value." : `This page has no details for value ${value}.`;
     return [explained ? facts(explained) : h("p", {}, why)];
   }
   const nodes = journeyOf(run, value);
-  const parts = [facts(explained ?? story(run, value, nodes)), table(run, value, nodes)];
+  const parts = [facts(isRepeated(run, value) ? [deliveries(run, run.repeatingNode, value)] : (explained ?? [])), table(run, value, nodes)];
   if (!messages.hasAllOf(value)) {
     const why = messages.columns.unseen ? "The workbench can't always tell how a value reached a node" : `This page includes only ${messages.included} of the run's ${messages.total} messages`;
     parts.push(h("p", { class: "note" }, `${why}, so other messages may have carried this value too.`));
@@ -77,23 +80,9 @@ function alike(nodes, key) {
   return [...d3.group(nodes, (each) => JSON.stringify(key(each))).values()];
 }
 
-/** Explains a value that the results don't explain: how it spread, and what stopped it. Nodes that are alike share a sentence. */
-function story(run, value, nodes) {
-  const sendersAndCauses = ({ tries }) => d3.sort(new Set(tries.map((i) => `${run.messages.src(i)} ${run.messages.lostBy(i)}`)));
-  const groups = alike(nodes, (each) => [sendersAndCauses(each), each.had === Infinity, neverGot(run, each.node, value)]);
-  const [origin, reach, ...totals] = spreadSentences(run, value, nodes);
-  const crashes = d3.sort(run.faults, ({ begin }) => begin).map(({ down, begin }) => {
-    const holders = down.filter((n) => tookValue(run, n, value, begin));
-    return holders.length > 0 && `${list(holders.map((n) => run.nodes[n]))} had the value, but crashed at ${run.clock(begin)}.`;
-  });
-  const stale = run.values.fate(value) === "stale" && `A read still lacked the value ${run.values.latency(value)} ms after a node first acknowledged or showed it.`;
-  return [origin, reach, ...groups.flatMap((group) => [tryText(run, group), neverText(run, value, group)]), ...crashes, stale, ...totals].filter(Boolean);
-}
-
-/** Whether the crash at a time took the value from a node for good, or for long enough that a read missed it. */
-function tookValue({ values, operations }, node, value, time) {
-  const missed = ([back]) => operations.columns.begin.some((at, i) => time <= at && at <= back && operations.node(i) === node && operations.shows(i, value) === false);
-  return values.held(node, value).some(([, until], k, all) => until === time && (!all[k + 1] || missed(all[k + 1])));
+/** Whether the verdict is about a read that shows the value twice. */
+function isRepeated(run, value) {
+  return run.repeatingNode !== null && run.opening.values.includes(value);
 }
 
 /** Which nodes had the value, and since when. Nodes that are alike share a row. */

@@ -1,7 +1,7 @@
 // The values, what became of them, and when each node had each: run.js describes their columns.
 
 const NONE = -1;
-export const FATES = ["stable", "stale", "lost", "never read", "missing"];
+export const FATES = ["stable", "stale", "missing", "never read"];
 
 export class Values {
   #index;
@@ -43,13 +43,13 @@ export class Values {
     return this.columns.value.filter((value, i) => FATES[this.columns.fate[i]] === fate);
   }
 
-  /** The value that tells most: the first lost or missing one, or else the one that reads lacked longest; null if there is none. */
+  /** The value that tells most: the first missing one, or else the one that reads lacked longest; null if there is none. */
   get telling() {
     const { value, latency } = this.columns;
     const longest = d3.max(latency);
     const slowest = value.filter((each, i) => latency[i] === longest);
     // Of equally stale values, the checker puts the largest first, and the terminal explains that one.
-    return this.withFate("lost")[0] ?? this.withFate("missing")[0] ?? (longest > 0 ? d3.max(slowest) : slowest[0]) ?? null;
+    return this.withFate("missing")[0] ?? (longest > 0 ? d3.max(slowest) : slowest[0]) ?? null;
   }
 
   /** Whether it is known when nodes had values. */

@@ -6,10 +6,7 @@ import { millis } from "glomers/format";
 /** What a step of a diagram is about. */
 export function textOf(run, events, value) {
   const [event] = events;
-  if (event.kind === "read" && events.length > 1 && events.every((read) => read.kind === "read")) {
-    return `clients read from ${[...new Set(events.map((read) => run.nodes[read.node]))].join(", ")}`;
-  }
-  const { messages, operations, nodes } = run;
+  const { messages, nodes } = run;
   switch (event.kind) {
     case "fault":
       return faultText(run, run.faults[event.i], false);
@@ -18,8 +15,12 @@ export function textOf(run, events, value) {
     case "heal":
       return faultText(run, run.faults[event.i], true);
     case "broadcast":
-    case "read":
       return operationText(run, event.i, value);
+    case "read": {
+      const reads = d3.sort(events.filter(({ kind }) => kind === "read"), ({ node }) => node);
+      const alike = d3.groups(reads, ({ i }) => operationText(run, i, value, "it"));
+      return alike.map(([, some]) => operationText(run, some[0].i, value, some.map(({ node }) => nodes[node]).join(", "))).join("; ");
+    }
     case "arrival":
       return `${linkOf(run, event.i)} ${typeOf(run, event.i, value)} arrives`;
     case "loss":
@@ -36,6 +37,9 @@ export function textOf(run, events, value) {
 
 /** Why a view has no messages: names each choice that narrows it. */
 export function whyEmpty(run, { value, window: [from, to], isWholeRun }, node = null, type = null) {
+  if (run.isNeverBroadcast(value)) {
+    return "";
+  }
   const cutOff = pageCutOff(run, value);
   if (cutOff <= Math.max(from, run.values.begun(value))) {
     return `This page has no room for the messages after ${run.clock(cutOff)}.`;
@@ -51,7 +55,7 @@ export function whyEmpty(run, { value, window: [from, to], isWholeRun }, node = 
 }
 
 /** What begins with a fault, or ends with it. */
-export function faultText(run, fault, isOver) {
+function faultText(run, fault, isOver) {
   const nodes = isOver ? fault.back : fault.down;
   if (nodes.length > 0) {
     return `${nodes.map((n) => run.nodes[n]).join(", ")} ${isOver ? "restarted" : "crashed"} (${fault.name})`;
@@ -82,10 +86,9 @@ function linkOf(run, i) {
   return `${run.nodes[run.messages.src(i)]} → ${run.nodes[run.messages.dest(i)]}`;
 }
 
-/** A client's operation. */
-export function operationText(run, i, value) {
-  const { operations, nodes } = run;
-  const node = nodes[operations.node(i)] ?? "a node";
+/** A client's operation. Equal operations share a text, which then names all their nodes. */
+export function operationText(run, i, value, node = run.nodes[run.operations.node(i)] ?? "a node") {
+  const { operations } = run;
   const end = operations.outcome(i) === "ok" ? "" : `, but ${node} ${operations.outcome(i)}`;
   if (!operations.isRead(i)) {
     return `client to ${node}: broadcast ${operations.value(i)}${end || ", acknowledged"}`;

@@ -82,7 +82,7 @@ class LittleRoomTest {
     var traced = TracedRun.of(outcome, run.journal(), Long.MAX_VALUE, room);
     ValueSpread spread = ValueSpread.ofMostTelling(outcome, traced.orElseThrow()).orElseThrow();
     ShownMessages shown = new ShownMessages(traced.orElseThrow(), Set.of(spread.value()), true);
-    return Explainer.explain(outcome, traced, Map.of())
+    return Explainer.explain(outcome, traced, Map.of(), Explainer.MOST)
         + SpaceTimeDiagram.of(spread, "")
         + Results.json(shown.toMap(0, true));
   }
