@@ -74,7 +74,7 @@ class CodePanesTest {
     Files.writeString(directory.resolve("mine/Tool.java"), "// why\nclass Tool {}\n");
     try (Browser page = compare("--program", "mine")) {
       assertSections(page, "journeys", "code", "costs");
-      assertThat(page.texts("#spread h2")).containsExactly("Challenge 3b with many seeds");
+      assertThat(page.texts("#spread h3")).containsExactly("Challenge 3b, seed by seed");
       assertThat(page.texts(".scoreboard tbody th"))
           .containsExactly("mine", "3b", "3a", "3c flood", "3c origin");
       assertThat(page.texts(".scoreboard td:nth-of-type(3) .badge"))
@@ -110,7 +110,7 @@ class CodePanesTest {
       assertSections(page, "journeys", "code", "costs");
       assertThat(page.texts("#pick-value option:checked").get(0))
           .as("the diagram begins with a loss, whatever the order of the columns")
-          .contains("lost in anna, ben, 3b, 3a");
+          .contains("missing in anna, ben, 3b, 3a");
       assertThat(page.texts("#code .difference"))
           .contains("The source shown here matches that of anna.");
       page.select("pick-right", "3a");

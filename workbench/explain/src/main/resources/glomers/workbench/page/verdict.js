@@ -31,8 +31,9 @@ function lines(rows, type) {
 }
 
 /** The findings that the opening has not told; null if there are none. */
-export function findings({ results, opening }) {
-  const untold = results.findings.filter(({ message }) => message !== opening.finding);
+export function findings({ results, opening, isSmall }) {
+  // The row "got" of a step tells all that went wrong in its smallest run.
+  const untold = isSmall && opening.sentence === "" ? [] : results.findings.filter(({ message }) => message !== opening.finding);
   if (untold.length === 0) {
     return null;
   }
