@@ -75,7 +75,7 @@ class CodePanesTest {
     try (Browser page = compare("--program", "mine")) {
       assertSections(page, "journeys", "code", "costs");
       assertThat(page.texts("#spread h3")).containsExactly("Challenge 3b, seed by seed");
-      assertThat(page.texts(".scoreboard tbody th"))
+      assertThat(page.texts(".scoreboard tbody th span"))
           .containsExactly("mine", "3b", "3a", "3c flood", "3c origin");
       assertThat(page.texts(".scoreboard td:nth-of-type(3) .badge"))
           .containsExactly("Invalid", "Invalid", "Invalid", "Valid", "Valid");
@@ -159,7 +159,7 @@ class CodePanesTest {
                 "Set<Long> values = new LinkedHashSet",
                 "List<Long> values = new java.util.ArrayList"));
     try (Browser page = compare("3c", "mine", "3c-batch", "--node-count", "2", "--repeat-values")) {
-      assertThat(page.texts(".scoreboard tbody th"))
+      assertThat(page.texts(".scoreboard tbody th span"))
           .containsExactly("3c flood", "3c origin", "mine", "3c-batch");
       assertThat(page.texts(".scoreboard td :is(.badge, .strict)"))
           .containsExactly("Valid", "Valid", "Valid", "duplicate-in-read", "Valid");

@@ -36,7 +36,7 @@ class ComparisonPageTest {
     List<JsonNode> rows = compare("--json");
     assertThat(rows).hasSize(16);
     try (Browser page = Browser.open(page())) {
-      assertThat(page.texts(".scoreboard tbody th")).isEqualTo(PROGRAMS);
+      assertThat(page.texts(".scoreboard tbody th span")).isEqualTo(PROGRAMS);
       assertThat(page.texts(".scoreboard thead th"))
           .startsWith("program", "challenge 3a 1 node")
           .endsWith("25 nodes, no faults");
@@ -278,7 +278,7 @@ class ComparisonPageTest {
             "--rate",
             "20");
     try (Browser page = Browser.open(page())) {
-      assertThat(page.texts(".scoreboard tbody th")).as(run.output()).hasSize(5).startsWith("mine");
+      assertThat(page.texts(".scoreboard tbody th span")).as(run.output()).hasSize(5).startsWith("mine");
       page.one("#show-differences").click();
       assertThat(page.one("ins.line").getCssValue("background-color"))
           .as("neither side is the right one")
@@ -295,7 +295,7 @@ class ComparisonPageTest {
   void with_crashes_the_page_begins_with_a_value_that_only_the_disk_kept() throws Exception {
     run("--challenge", "crash");
     try (Browser page = Browser.open(page())) {
-      assertThat(page.texts(".scoreboard tbody th")).hasSize(5).endsWith("crash-disk");
+      assertThat(page.texts(".scoreboard tbody th span")).hasSize(5).endsWith("crash-disk");
       assertThat(page.texts("#pick-value option").get(0))
           .contains("missing in 3a, 3b, 3c flood, 3c origin");
       assertThat(page.texts("#other-faults").get(0))

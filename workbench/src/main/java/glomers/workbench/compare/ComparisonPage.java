@@ -1,5 +1,6 @@
 package glomers.workbench.compare;
 
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.page.HtmlPage;
 import glomers.workbench.report.Judgement;
@@ -80,7 +81,8 @@ public final class ComparisonPage {
     for (ComparedProgram program : columns) {
       Map<String, Object> map = new LinkedHashMap<>();
       map.put("label", program.system().label());
-      map.put("args", program.system().args());
+      map.put("idea", program.ours().map(OurProgram::idea).orElse(""));
+map.put("args", program.system().args());
       map.put("isOurs", program.isOurs());
       map.put("notWrittenFor", program.notWrittenFor());
       map.put("before", lineup.reference(program).map(columns::indexOf).orElse(-1));

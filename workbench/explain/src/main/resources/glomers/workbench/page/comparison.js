@@ -2,7 +2,7 @@
 //
 //   format     the version of this format: 1
 //   valid?     the verdict; text says what it is about; notes say which failures it leaves out; command repeats the comparison
-//   programs   {label, args, isOurs, notWrittenFor, before, file, newer, lines, changes}; notWrittenFor names the scenarios in which it
+//   programs   {label, idea (empty for the user's), args, isOurs, notWrittenFor, before, file, newer, lines, changes}; notWrittenFor names the scenarios in which it
 //              does not count; before is the index of the program that it is compared with, or -1; changes say how its lines differ from those of
 //              ours, and of the user's previous program, in its language, by index; split.js describes a line and a change; without source, the
 //              last four are missing, and whyNoCode says why

@@ -33,7 +33,7 @@ function lastRead(run, node, value) {
   const { operations } = run;
   for (let i = operations.count - 1; i >= 0; i--) {
     if (operations.isRead(i) && operations.node(i) === node && operations.shows(i, value) !== undefined) {
-      return { time: operations.begin(i), shows: operations.shows(i, value) };
+      return { time: run.timeOf(i, value), shows: operations.shows(i, value) };
     }
   }
   return null;

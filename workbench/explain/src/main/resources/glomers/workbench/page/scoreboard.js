@@ -33,7 +33,7 @@ export function scoreboard({ programs, scenarios, aimsAtTargets, sweeps }, follo
         "table",
         { class: "scoreboard" },
         h("thead", {}, h("tr", {}, h("th", { scope: "col" }, "program"), scenarios.map(heading))),
-        h("tbody", {}, programs.map(({ label }, p) => h("tr", {}, h("th", { scope: "row" }, label), scenarios.map((scenario) => cell(scenario, p))))),
+        h("tbody", {}, programs.map(({ label, idea }, p) => h("tr", {}, h("th", { scope: "row" }, h("span", {}, label), h("p", { class: "note" }, idea)), scenarios.map((scenario) => cell(scenario, p))))),
       ),
     ),
   );

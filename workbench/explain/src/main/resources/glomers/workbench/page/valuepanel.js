@@ -16,7 +16,7 @@ const EXPLAINED = ["missing", "stale"];
 export function picker(run, selection) {
   const { values } = run;
   const all = new Set([...EXPLAINED.flatMap((fate) => d3.sort(values.withFate(fate), (value) => fate === "stale" && -values.latency(value))), ...values.broadcast.keys(), ...values.columns.value]);
-  const option = (value, fate = values.fate(value) ?? (run.isNeverBroadcast(value) ? "not broadcast" : "no details")) => new Option(`${value}: ${fate === "stale" ? `delay ${values.latency(value)} ms` : { stable: "no delay" }[fate] ?? fate}`, value);
+  const option = (value, fate = isRepeated(run, value) ? "duplicate" : values.fate(value) ?? (run.isNeverBroadcast(value) ? "not broadcast" : "no details")) => new Option(`${value}: ${fate === "stale" ? `delay ${values.latency(value)} ms` : { stable: "no delay" }[fate] ?? fate}`, value);
   const select = h(
     "select",
     { id: "pick-value", change: () => selection.follow(select.value === "" ? null : Number(select.value)) },
