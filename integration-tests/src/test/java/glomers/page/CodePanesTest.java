@@ -84,7 +84,7 @@ class CodePanesTest {
       assertThat(page.texts(".scoreboard tr:first-child td:has(.note)"))
           .singleElement()
           .asString()
-          .matches("Invalid.*not expected to pass");
+          .matches("Invalid not expected to pass.*");
       assertThat(chosen(page)).containsExactly("mine", "3b");
       assertThat(page.one("#pick-scenario").getDomProperty("value")).isEqualTo("detour");
       assertThat(page.count(MARKS + ", #next-pair, #code b")).isZero();

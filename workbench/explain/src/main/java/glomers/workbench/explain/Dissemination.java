@@ -40,6 +40,7 @@ final class Dissemination {
   // By sender and receiver: the first lost message to a node that had the value.
   private final Map<List<String>, Transmission> lostToHolders = new LinkedHashMap<>();
   private final Set<String> usedLater = new LinkedHashSet<>(); // links, after the deadline
+  private final Set<String> senders = new LinkedHashSet<>();
   private final OmittedZero omittedZero = new OmittedZero();
 
   private Dissemination(Question question, Possession possession, boolean mayHaveCopies) {
@@ -232,7 +233,9 @@ final class Dissemination {
     } else {
       usedLater.add(transmission.link());
     }
-    if (transmission.isDelivered()) {
+    senders.add(transmission.src());
+    // Without latency, an echo reaches the origin at the instant at which the client's request did.
+    if (transmission.isDelivered() && !senders.contains(transmission.dest())) {
       firstTo.putIfAbsent(transmission.dest(), transmission);
     }
     if (transmission.sent() < question.before() && !had(transmission.dest())) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param values the value that these lines are about, if there is one
  */
 public record Opening(String sentence, List<Row> rows, String finding, List<Long> values) {
-  private static final Pattern NAMED_VALUE = Pattern.compile("\\bvalue (\\d{1,15})\\b");
+  private static final Pattern NAMED_VALUE = Pattern.compile("\\bvalue (-?\\d{1,15})\\b");
 
   public static Opening of(Judgement judged, List<Explanation> explanations) {
     Optional<Long> value =
@@ -29,6 +29,12 @@ public record Opening(String sentence, List<Row> rows, String finding, List<Long
         VerdictText.cause(judged, explanations),
         judged.decisive().map(Finding::message).orElse(""),
         value.stream().toList());
+  }
+
+  /** Opens the report of a step that failed, which has its own expectation. */
+  public static Opening ofStep(String expected, String got) {
+    List<Row> rows = List.of(new Row("expected", expected), new Row("got", got));
+    return new Opening("", rows, "", named(got).stream().toList());
   }
 
   /** Returns this opening with one more row. */

@@ -23,7 +23,7 @@ public final class RunPage {
   private static final int MAX_STORIES = 500;
 
   /** Limits the stories of a large run, because each takes a step per message and operation. */
-  private static final long EXPLAINING_STEPS = 2_000_000;
+  private static final long EXPLAINING_STEPS = 10_000_000;
 
   /** The version of the format of the data. */
   static final int FORMAT = 1;

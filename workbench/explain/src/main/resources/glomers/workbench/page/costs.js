@@ -1,6 +1,6 @@
 // What each program costs: a table for each scenario, and the spread over many seeds.
 import { h, section } from "glomers/dom";
-import { scenarioName } from "glomers/format";
+import { count, scenarioName } from "glomers/format";
 import { spread } from "glomers/spread";
 
 const one = d3.format(".1f");
@@ -54,10 +54,11 @@ export function costs({ programs, scenarios, sweeps, aimsAtTargets }) {
 function block(scenario, names, sweeps, targets) {
   const { runs, isSwept, seed } = scenario;
   // One seed's messages and delays would contradict the medians, so a swept scenario shows only the medians.
-  const medians = COSTS.filter((cost) => isSwept && cost.swept).map((cost) => ({ ...cost, target: null, cell: (p) => sweeps[p][cost.swept].median }));
+  const medians = COSTS.filter((cost) => isSwept && cost.swept).map((cost) => ({ ...cost, cell: (p) => sweeps[p][cost.swept].median }));
   const isTelling = (cost) => (cost.id === "msgs-per-op" ? targets : cost.swept ? !isSwept : runs.some((run) => cost.of(run) !== 0));
   const single = COSTS.filter(isTelling).map((cost) => ({ ...cost, cell: (p) => textOf(cost, runs[p]) }));
-  const groups = [[`median of ${sweeps?.[0].runs} seeds`, medians], [`seed ${seed}`, single]].filter(([, some]) => some.length > 0);
+  const [fewest, most] = d3.extent(sweeps ?? [], (sweep) => sweep.runs);
+  const groups = [[`median of ${fewest < most ? "up to " : ""}${count(most, "seed")}`, medians], [`seed ${seed}`, single]].filter(([, some]) => some.length > 0);
   const columns = [...medians, ...single];
   const row = (name, cell) => h("tr", {}, h("th", { scope: "row" }, name), columns.map(cell));
   const table = h(

@@ -24,7 +24,7 @@ export function diagram(run, selection) {
     return element;
   };
   const lists = [
-    filter("Node", "node", [["", "all"], ...run.nodes.map((name, n) => [n, name, n === run.repeatingNode])]),
+    filter("Node", "node", [["", "all"], ...run.nodes.entries()]),
     filter("Type", "type", [["", "all"], ...d3.sort(new Set(run.messages.types)).map((type) => [type, type])]),
     filter("Operations", "operations", [["", "for this value"], ["all", "all"], ["none", "none"]]),
     filter("Replies", "replies", [["", "all, if there are few"], ["all", "all"], ["lost", "lost ones"]]),
@@ -41,6 +41,9 @@ export function diagram(run, selection) {
   const draw = () => {
     if (selection.value !== followed) {
       followed = selection.value;
+      // Unless the reader has chosen a node, a duplicate is shown on the node that repeated it.
+      lists[0].control.value = recall("node") ?? (run.opening.values.includes(followed) ? run.repeatingNode : null) ?? "";
+      lists[0].control.selectedIndex = Math.max(0, lists[0].control.selectedIndex);
       panel.replaceChildren(...valuePanel(run, followed));
       element.classList.toggle("follows", followed !== null);
     }

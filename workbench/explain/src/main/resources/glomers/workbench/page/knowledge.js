@@ -1,6 +1,6 @@
 // Who knows what: for each node over time, how many of the values that clients know of it lacks.
 import { tooltip } from "glomers/dom";
-import { count, seconds } from "glomers/format";
+import { count, list, seconds } from "glomers/format";
 import { Chart } from "glomers/chart";
 
 const ROW = 20;
@@ -14,6 +14,8 @@ export function knowledge(run, selection) {
   const due = counter(known.map((i) => values.columns.known[i]));
   const has = nodes.map((node, n) => holdings(values, n, known));
   const lacks = (n, time) => due(time) - has[n](time);
+  // If messages don't show how values spread, nothing is known about a node that was not read.
+  const knownUntil = (n) => (run.messages?.columns.unseen && values.columns.unread.includes(n) ? -1 : followed);
   // Once drawn, the chart stays for every period, so that the page does not jump.
   let hasLag = false;
   return new Chart(run, selection, {
@@ -28,12 +30,10 @@ export function knowledge(run, selection) {
       // The rows cover the bands of faults, which stay visible between them: a band must not change the colour of a cell.
       const rows = (type, begin) => chart.plot.append("g").selectAll("rect").data(nodes).join("rect").attr("class", type).attr("x", begin).attr("width", chart.width).attr("y", y).attr("height", y.bandwidth());
       rows("row-paper", 0);
-      if (followed < to) {
-        rows("not-known", Math.max(0, chart.x(followed)));
-      }
+      rows("not-known", (node, n) => Math.max(0, chart.x(Math.min(to, knownUntil(n)))));
       const cells = Math.max(20, Math.min(240, Math.floor(chart.width / 3)));
       const times = d3.range(cells).map((c) => from + ((c + 1) * (to - from)) / cells);
-      const data = nodes.map((node, n) => times.map((time) => (time > followed ? 0 : lacks(n, time))));
+      const data = nodes.map((node, n) => times.map((time) => (time > knownUntil(n) ? 0 : lacks(n, time))));
       const most = d3.max(data.flat());
       const limits = (values.count < values.total ? ` This covers only ${values.count} of the ${values.total} values.` : "") + unknownText(run);
       hasLag ||= most > 0 || followed < to;
@@ -51,7 +51,7 @@ export function knowledge(run, selection) {
         const [px, py] = d3.pointer(event);
         const [n, time] = [Math.floor(py / y.step()), chart.x.invert(px)];
         if (n in nodes) {
-          tooltip.show(event, `${nodes[n]} at ${seconds(time)}`, time > followed ? "not known" : `lacks ${lacks(n, time)} of ${count(due(time), "value")}`);
+          tooltip.show(event, `${nodes[n]} at ${seconds(time)}`, time > knownUntil(n) ? "not known" : `lacks ${lacks(n, time)} of ${count(due(time), "value")}`);
         }
       });
       chart.note.textContent = `The stronger the colour, the more values a node lacks, of those that were acknowledged or read by then. The strongest stands for ${count(most, "value")}.${limits}`;
@@ -88,6 +88,8 @@ function shades(data, most) {
   return stretches;
 }
 
-function unknownText({ followed }) {
-  return followed === undefined ? "" : ` This page omits messages after ${seconds(followed)}, so later arrival times are unknown, and the rows are grey.`;
+function unknownText({ followed, nodes, values }) {
+  const unread = values.columns.unread.map((n) => nodes[n]);
+  const omitted = followed === undefined ? "" : ` This page omits messages after ${seconds(followed)}, so later arrival times are unknown, and the rows are grey.`;
+  return omitted + (unread.length > 0 ? ` There is no final read for ${list(unread)}.` : "");
 }

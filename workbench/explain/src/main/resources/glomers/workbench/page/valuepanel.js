@@ -68,6 +68,9 @@ function explanation(run, value) {
   }
   const nodes = journeyOf(run, value);
   const parts = [facts(isRepeated(run, value) ? [deliveries(run, run.repeatingNode, value)] : (explained ?? [])), table(run, value, nodes)];
+  if (values.fate(value) === "missing" && !explained) {
+    parts.push(h("p", { class: "note" }, "This page does not explain why this value is missing. The diagram shows its messages."));
+  }
   if (!messages.hasAllOf(value)) {
     const why = messages.columns.unseen ? "The workbench can't always tell how a value reached a node" : `This page includes only ${messages.included} of the run's ${messages.total} messages`;
     parts.push(h("p", { class: "note" }, `${why}, so other messages may have carried this value too.`));

@@ -9,7 +9,6 @@ import glomers.workbench.page.Opening;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.page.TraceData;
 import glomers.workbench.report.Results;
-import glomers.workbench.report.Row;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.file.ScenarioFile;
@@ -161,8 +160,7 @@ public final class CounterexampleFiles {
       throws IOException {
     Map<String, Object> results = Results.of(ran.outcome(), ran.recording.explanations(), command);
     Map<String, Object> data = RunPage.data(title, ran.recording, results, List.of());
-    List<Row> told = List.of(new Row("expected", due), new Row("got", came));
-    data.put("opening", new Opening("", told, "", List.of()));
+    data.put("opening", Opening.ofStep(due, came));
     trace.ifPresent(inside -> data.put("trace", TraceData.of(inside)));
     RunPage.write(page(), data);
     shown = Optional.of(data);
