@@ -278,7 +278,10 @@ class ComparisonPageTest {
             "--rate",
             "20");
     try (Browser page = Browser.open(page())) {
-      assertThat(page.texts(".scoreboard tbody th span")).as(run.output()).hasSize(5).startsWith("mine");
+      assertThat(page.texts(".scoreboard tbody th span"))
+          .as(run.output())
+          .hasSize(5)
+          .startsWith("mine");
       page.one("#show-differences").click();
       assertThat(page.one("ins.line").getCssValue("background-color"))
           .as("neither side is the right one")

@@ -51,6 +51,7 @@ class PlayComfortTest {
           "arguments[0].dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }))",
           page.one("#" + next));
       assertThat(movesIn(page)).isEqualTo("give n0;" + moves);
+      assertThat(page.run("return ignored.hidden")).isEqualTo(moves.equals("wait;wait"));
     }
   }
 
@@ -96,7 +97,7 @@ class PlayComfortTest {
   @Test
   void a_long_game_stays_short_and_each_message_and_entry_can_be_reached() throws Exception {
     try (Browser page = open("?moves=" + FIVE_VALUES + ";wait".repeat(35))) {
-      assertThat(page.count(".events li")).isLessThan(130);
+      assertThat(page.count(".events > ol > li")).isLessThan(130);
       assertThat(page.texts(".is-omitted"))
           .anyMatch(it -> it.contains("10 events repeat earlier ones"));
       assertThat(page.texts("#flight h3")).containsExactly("Messages in flight: 360");
@@ -130,6 +131,7 @@ class PlayComfortTest {
     try (Browser page = open("?puzzle=1&moves=give n0")) {
       assertThat(page.one(".summary").isDisplayed()).isFalse();
       page.size(400, 600);
+      assertThat(page.one("#flight").getRect().y).isLessThan(page.one("#move-end").getRect().y);
       page.one("#move-deliver-n0-n2").click();
       assertThat(page.texts(".summary span")).contains("n1 []", "n2 [101]");
       assertThat(

@@ -19,9 +19,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 
 @Tag("slow")
@@ -67,8 +69,8 @@ class PlayPageTest {
       assertThat(page.count("#other .wire.lost-message")).isEqualTo(1);
       assertThat(page.count("#other .wire.arrived")).isEqualTo(4);
       assertThat(page.one("#other-code .source").isDisplayed()).isFalse();
-      page.one("#own .line-link").click();
-      assertThat(page.one("#own .quoted").getText()).startsWith("node.peers().forEach(");
+      page.one("#own .is-send .line-link").click();
+      assertThat(page.one("#own .is-send .quoted").getText()).startsWith("node.peers().forEach(");
       page.one("#next").click();
       assertThat(page.one("#heading").getText()).startsWith("Puzzle 2");
       assertThat(page.complaints()).isEmpty();
@@ -85,12 +87,60 @@ class PlayPageTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "6, give n0;deliver n0-n2;drop n2-n0;drop n0-n1;crash n0;end, give n0;drop n0-n1;crash n0",
+    "8, give n2;give n0;deliver n2-n1;drop n2-n0;drop n0-n1;drop n0-n2;end, give n2;give n0;drop n2-n0;drop n0-n1;drop n0-n2"
+  })
+  void only_the_moves_that_decided_are_marked_and_the_page_says_so(
+      int puzzle, String moves, String deciding) {
+    try (Browser page = Browser.open(server.address() + "?puzzle=" + puzzle + "&moves=" + moves)) {
+      assertThat(page.texts("#own li.cause > p > code")).containsExactly(deciding.split(";", -1));
+      assertThat(page.one("#own .diagram .note").getText())
+          .startsWith("Amber marks the moves that decided");
+    }
+  }
+
   @Test
-  void a_loss_is_no_cause_of_the_win_if_its_receiver_gets_the_card() {
-    String moves = "give n1;wait;drop n1-n0;crash n1;drop n1-n0;drop n1-n2;end";
-    try (Browser page = Browser.open(server.address() + "?puzzle=6&moves=" + moves)) {
-      assertThat(page.texts("#own li.cause > p > code"))
-          .containsExactly("drop n1-n0", "crash n1", "drop n1-n0");
+  void after_a_long_game_the_cause_is_on_the_first_screen_and_the_rest_in_folds() throws Exception {
+    String moves =
+        "give n1;deliver all;deliver all;"
+            + "cut n1-n2;heal n1-n2;".repeat(17)
+            + "give n0;cut n0-n1;wait long;end";
+    try (PlayServer free = freeGame("docs/mistakes/3c-three-tries", 3);
+        Browser page = Browser.open(free.address() + "?moves=" + moves)) {
+      assertThat(page.one("#cause code").getText())
+          .endsWith("cut n0-n1; wait long")
+          .hasSizeLessThan(40);
+      Rectangle cause = page.one("#cause").getRect();
+      assertThat(cause.y + cause.height - page.one("#heading").getRect().y)
+          .isLessThanOrEqualTo(720);
+      assertThat(page.one("#own").isDisplayed()).isFalse();
+      AccessibilityTest.assertAccessible(page);
+
+      page.one("#whole-game > summary").click();
+      assertThat(page.one("#own").isDisplayed()).isTrue();
+    }
+  }
+
+  @Test
+  void the_fold_with_the_try_that_only_the_other_program_makes_is_open() throws Exception {
+    String moves = "give n0;deliver n0-n2;deliver n2-n0;" + "drop n0-n1;wait;".repeat(3) + "end";
+    try (PlayServer free = freeGame("docs/mistakes/3c-three-tries", 3);
+        Browser page = Browser.open(free.address() + "?against=3c-flood&moves=" + moves)) {
+      assertThat(page.one("#other details[open]").getText())
+          .contains("1.500 s", "sends broadcast 101 to n1");
+    }
+  }
+
+  @Test
+  void only_the_author_of_a_program_is_told_to_change_it() throws Exception {
+    try (PlayServer free = freeGame("3c-flood", 3);
+        Browser page =
+            Browser.open(free.address() + "?moves=give n0;deliver all;deliver all;crash n1;end")) {
+      assertThat(page.one(".ending").getText())
+          .contains("You win.")
+          .doesNotContain("Change the program");
     }
   }
 
@@ -188,7 +238,7 @@ class PlayPageTest {
     }
   }
 
-  private static PlayServer freeGame(String word, int nodes) throws Exception {
+  static PlayServer freeGame(String word, int nodes) throws Exception {
     NamedProgram program = new ProgramWord(word, Programs.HOME).program();
     return PlayServer.start(
         Optional.of(Opponent.of(program, List.of(), Rules.free(nodes, Topology.GRID))));

@@ -78,6 +78,11 @@ class PuzzlesTest {
           1 | give n0; drop n0-n1; end               | 1 | Chapter 5 explains this
           6 | give n0; crash n0; end                 | 0 | So the promise is broken, but the puzzle's goal is missed: n1 and n2, which did not crash, agree.
           6 | crash n1; crash n2                     | 0 | this puzzle allows no further crash
+          7 | give n1; crash n2; deliver all; end    | 0 | n2 got 101 from n1 after its crash.
+          3 | give n0; deliver all; end              | 0 | No timer sent anything, so no node got a retry.
+          4 | give n0; deliver all; drop n1-n0; end  | 0 | Your attacks came too late, or hit messages that no node needed.
+          8 | give n0; give n1; drop n0-n1; drop n0-n2; drop n1-n0; drop n1-n2; end | 1 | this puzzle allows no further drop
+          6 | give n0; deliver n0-n2; drop n2-n0; drop n0-n1; crash n0; end | 1 | The moves that decided it: give n0; drop n0-n1; crash n0
           7 | give n0; deliver all; crash n0; end    | 0 | this puzzle does not let the origin of a value crash
           """)
   void a_puzzle_has_only_its_own_moves_and_its_own_goal(
@@ -87,15 +92,14 @@ class PuzzlesTest {
     assertThat(run.status()).isEqualTo(status);
   }
 
-  /** The ending quotes one line of the program, highlights an event, and names a real section. */
+  /** The ending quotes one line of the program and names a real section. */
   private static void assertEndingFits(int number, JsonNode data) throws Exception {
     Puzzle.Ending ending = Puzzle.ALL.get(number - 1).ending();
     assertThat(data.get("isFinished").asBoolean()).isTrue();
     assertThat(data.at("/games/0/sources/0/text").asString())
         .containsOnlyOnce(ending.code())
         .contains(Puzzle.ALL.get(number - 1).methods());
-    assertThat(data.at("/games/0/position/rows").findValues("marks").toString())
-        .containsAnyOf(ending.marks().stream().map(Enum::name).toArray(String[]::new));
+
     try (Stream<Path> pages = Files.list(Programs.HOME.resolve("docs"))) {
       String prefix = "%02d-".formatted(ending.chapter());
       Path chapter =

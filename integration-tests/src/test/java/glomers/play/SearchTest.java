@@ -43,7 +43,7 @@ class SearchTest {
     CommandRun game = run(command);
 
     assertThat(game.status()).isEqualTo(1);
-    assertThat(search.output()).contains(game.output().substring(0, game.output().indexOf("\n\n")));
+    assertThat(game.output()).contains(search.output().split("\n\n", -1)[1]);
   }
 
   static Stream<String> solutionsThatSurviveFaults() {

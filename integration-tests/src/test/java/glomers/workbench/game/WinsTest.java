@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class WinsTest {
   private static final int MAX_WINS = 150;
+  private static final int MAX_EXPLAINED = 40;
 
   /** How many games of each length get another move, once the shortest wins are known. */
   private static final int SAMPLE = 150;
@@ -46,6 +48,7 @@ class WinsTest {
   void the_ending_is_true_for_each_win_and_the_cure_survives_it(int number, String program)
       throws Exception {
     Puzzle puzzle = Puzzle.ALL.get(number - 1);
+    SystemUnderTest system = load(program);
     Setup setup = setup(program, puzzle.rules());
     boolean isMistake = puzzle.cure().equals("3c-three-tries");
     Setup cure = setup((isMistake ? "docs/mistakes/" : "") + puzzle.cure(), puzzle.rules());
@@ -58,9 +61,29 @@ class WinsTest {
     for (List<Move> moves : wins) {
       Position end = play(setup, moves);
       assertThat(end.hasResult(Result.WON) && isAsTold(number, end)).as(Move.join(moves)).isTrue();
-      assertThat(puzzle.ending().marks()).as(Move.join(moves)).anyMatch(end::has);
       assertThat(play(cure, moves).hasResult(Result.NOT_WON)).as(Move.join(moves)).isTrue();
     }
+    wins.stream().limit(MAX_EXPLAINED).forEach(moves -> assertDecidingMoves(system, setup, moves));
+  }
+
+  private static void assertDecidingMoves(SystemUnderTest system, Setup setup, List<Move> moves) {
+    Cause cause =
+        Cause.of(
+            system, setup.rules(), with(moves, Move.parse("end").orElseThrow()), Optional.empty());
+    List<Move> deciding = cause.moves().stream().map(moves::get).toList();
+
+    assertThat(play(setup, deciding).hasResult(Result.WON)).as(Move.join(moves)).isTrue();
+    for (int left = 0; left < deciding.size(); left++) {
+      List<Move> fewer = new ArrayList<>(deciding);
+      fewer.remove(left);
+      assertThat(play(setup, fewer).hasResult(Result.WON)).as(Move.join(fewer)).isFalse();
+    }
+    assertThat(play(setup, moves).nodes())
+        .filteredOn(it -> it.name().equals(cause.node()))
+        .singleElement()
+        .matches(
+            it -> Collections.frequency(it.read().orElseThrow(), cause.value()) != 1,
+            Move.join(moves));
   }
 
   /** Whether the game has what the puzzle's ending says under "Why it worked". */
@@ -157,8 +180,13 @@ class WinsTest {
   }
 
   private static Setup setup(String word, Rules rules) throws Exception {
-    SystemUnderTest system =
-        new ProgramWord(word, Programs.HOME).program().load(List.of(), NamedProgram.Use.SIMULATION);
+    SystemUnderTest system = load(word);
     return new Setup(Programs.inProcess(system), system.args(), rules);
+  }
+
+  private static SystemUnderTest load(String word) throws Exception {
+    return new ProgramWord(word, Programs.HOME)
+        .program()
+        .load(List.of(), NamedProgram.Use.SIMULATION);
   }
 }

@@ -1,8 +1,8 @@
 package glomers.workbench.compare;
 
-import glomers.workbench.program.OurProgram;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.page.HtmlPage;
+import glomers.workbench.program.OurProgram;
 import glomers.workbench.report.Judgement;
 import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Results;
@@ -82,7 +82,7 @@ public final class ComparisonPage {
       Map<String, Object> map = new LinkedHashMap<>();
       map.put("label", program.system().label());
       map.put("idea", program.ours().map(OurProgram::idea).orElse(""));
-map.put("args", program.system().args());
+      map.put("args", program.system().args());
       map.put("isOurs", program.isOurs());
       map.put("notWrittenFor", program.notWrittenFor());
       map.put("before", lineup.reference(program).map(columns::indexOf).orElse(-1));

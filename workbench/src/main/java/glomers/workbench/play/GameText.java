@@ -1,5 +1,6 @@
 package glomers.workbench.play;
 
+import glomers.workbench.game.Cause;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Position.Result;
@@ -21,7 +22,7 @@ public final class GameText {
     say("Puzzle %s: %s (%s)".formatted(number, puzzle.title(), puzzle.program()));
     say("Goal: " + puzzle.goal() + "\n");
     Position position = print(Opponent.ours().get(puzzle.program()), puzzle.rules(), moves);
-    puzzle.remark(position).ifPresent(GameText::say);
+    puzzle.remark(position).map("\n"::concat).ifPresent(GameText::say);
     Puzzle.Ending ending = puzzle.ending();
     if (puzzle.isFinishedBy(position)) {
       say("\n" + ending.lesson() + ". " + ending.cause() + "\n\n" + ending.remedy());
@@ -35,13 +36,14 @@ public final class GameText {
   /** Prints a free game, and returns the exit status. */
   public static int print(Opponent opponent, List<Move> moves) throws UserException {
     Position position = print(opponent, opponent.rules, moves);
-    opponent.advice(position).ifPresent(System.out::println);
+    opponent.advice(position).map("\n"::concat).ifPresent(System.out::println);
     return status(position);
   }
 
   private static Position print(Opponent opponent, Rules rules, List<Move> moves)
       throws UserException {
-    Position position = opponent.latest().play(rules, moves);
+    Opponent.Version version = opponent.latest();
+    Position position = version.play(rules, moves);
     opponent.requireNotRefused(position);
     printRows(position);
     position.exceptions().forEach(exception -> say(exception + "\n"));
@@ -49,7 +51,25 @@ public final class GameText {
         .verdict()
         .ifPresentOrElse(
             GameText::say, () -> say("The game goes on. Add the move end to see who has won."));
+    version
+        .cause(position, rules, moves)
+        .ifPresent(cause -> {
+          String deciding = Move.join(cause.moves().stream().map(moves::get).toList());
+          say(
+              deciding.isEmpty()
+                  ? "You win even without a move."
+                  : "The moves that decided it: " + deciding);
+          printEvents(cause);
+        });
     return position;
+  }
+
+  /** Prints the events that explain a win. */
+  public static void printEvents(Cause cause) {
+    List<String> lines = new ArrayList<>();
+    lines.add("\nThe events that concern %s and %s:".formatted(cause.value(), cause.node()));
+    cause.rows().forEach(row -> addRow(row, lines));
+    lines.forEach(System.out::println);
   }
 
   /** Prints what has happened, and the state of a game that goes on. */

@@ -1,5 +1,6 @@
 package glomers.workbench.play;
 
+import glomers.workbench.game.Cause;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
@@ -16,11 +17,14 @@ import glomers.workbench.runner.NotSimulatedException;
 import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.trace.LineWatcher;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** A program to play against, which is loaded again whenever its source changes. Thread-safe. */
 public final class Opponent {
@@ -42,7 +46,23 @@ public final class Opponent {
    * @param sources its files, without a part's launcher
    * @param problem why the saved version can't be loaded, so that this older one is played
    */
-  record Version(SystemUnderTest system, List<SourceFile> sources, Optional<String> problem) {
+  record Version(
+      SystemUnderTest system,
+      List<SourceFile> sources,
+      Supplier<Optional<LineWatcher>> watcher,
+      Optional<String> problem) {
+    /** Tells this version from others. */
+    int id() {
+      return List.of(sources, problem).hashCode();
+    }
+
+    /** Explains the game that led to a position; empty unless it was won. */
+    Optional<Cause> cause(Position end, Rules rules, List<Move> moves) {
+      return end.hasResult(Position.Result.WON)
+          ? Optional.of(Cause.of(system, rules, moves, watcher.get()))
+          : Optional.empty();
+    }
+
     Position play(Rules rules, List<Move> moves) {
       return Game.play(Programs.inProcess(system), system.args(), rules, moves);
     }
@@ -125,14 +145,16 @@ public final class Opponent {
       if (version == null) {
         throw e;
       }
-      version = new Version(version.system, version.sources, Optional.of(e.getMessage()));
+      version =
+          new Version(
+              version.system, version.sources, version.watcher, Optional.of(e.getMessage()));
     }
     return version;
   }
 
-  /** Returns the search for a win against the latest version that can be loaded. */
-  Exploration exploration() throws UserException {
-    SystemUnderTest system = latest().system;
+  /** Returns the search for a win against a version. */
+  Exploration exploration(Version against) {
+    SystemUnderTest system = against.system;
     return Exploration.of(Programs.inProcess(system))
         .args(system.args())
         .nodes(rules.nodes())
@@ -156,7 +178,10 @@ public final class Opponent {
           tried.stream()
               .filter(file -> !(system.isPart() && file.path().endsWith("Main.java")))
               .toList();
-      version = new Version(system, sources, Optional.empty());
+      // Preparing the watcher can take a second, which passes while the user plays.
+      CompletableFuture<Optional<LineWatcher>> watcher =
+          CompletableFuture.supplyAsync(() -> LineWatcher.of(system));
+      version = new Version(system, sources, watcher::join, Optional.empty());
     }
   }
 

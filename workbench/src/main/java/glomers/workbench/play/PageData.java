@@ -1,13 +1,9 @@
 package glomers.workbench.play;
 
-import glomers.workbench.game.Exploration;
-import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Rules;
 import glomers.workbench.program.RepeatCommand;
-import glomers.workbench.report.ExplorationText;
-import glomers.workbench.report.Row;
 import glomers.workbench.runner.UserException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,6 +66,7 @@ final class PageData {
     data.put("isFinished", isFinished);
     data.put("remark", number == 0 ? first.advice(position) : puzzle.get().remark(position));
     data.put("rules", rules);
+    data.put("cause", version.cause(position, rules, moves));
     data.put("moves", moves.stream().map(Move::toString).toList());
     data.put("errors", errors.stream().distinct().toList());
     Map<String, String> others = new LinkedHashMap<>();
@@ -78,16 +75,6 @@ final class PageData {
         .forEach(it -> others.put(it.name, it.idea));
     data.put("others", others);
     data.put("games", games);
-    return data;
-  }
-
-  /** Looks for a win in the free game. */
-  Map<String, Object> search() throws UserException {
-    Exploration exploration =
-        own.orElseThrow(() -> new UserException("There is no free game.")).exploration();
-    ExplorationResult explored = exploration.run();
-    Map<String, Object> data = ExplorationText.json(exploration, explored);
-    data.put("coverage", ExplorationText.coverage(explored).stream().map(Row::text).toList());
     return data;
   }
 
@@ -117,6 +104,7 @@ final class PageData {
     Map<String, Object> game = new LinkedHashMap<>();
     game.put("name", opponent.name);
     game.put("isSolution", opponent.isSolution());
+    game.put("version", version.id());
     game.put("problem", version.problem());
     game.put(
         "sources",

@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import glomers.workbench.runner.UserException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -55,10 +57,14 @@ public final class PlayServer implements AutoCloseable {
   // With the default of one thread, a connection that stalls would block all others.
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final PageData data;
+  private final Optional<SearchJob> search;
   private final String root = secretPath();
   private final Map<String, String> invitations = new ConcurrentHashMap<>(); // from path to target
 
   private record Response(int status, String type, String body) {
+    /** Stands for the reports of a search, which are sent as they come. */
+    static final Response REPORTS = new Response(200, "application/x-ndjson", "");
+
     static Response error(int status, String text) {
       return new Response(status, "text/plain", text + "\n");
     }
@@ -68,9 +74,10 @@ public final class PlayServer implements AutoCloseable {
     Object get() throws UserException;
   }
 
-  private PlayServer(HttpServer server, PageData data) {
+  private PlayServer(HttpServer server, Optional<Opponent> own) {
     this.server = server;
-    this.data = data;
+    data = new PageData(own);
+    search = own.map(SearchJob::new);
   }
 
   private static String secretPath() {
@@ -83,8 +90,7 @@ public final class PlayServer implements AutoCloseable {
   public static PlayServer start(Optional<Opponent> own) throws IOException {
     System.setProperty("sun.net.httpserver.nodelay", "true"); // or a reply can take 40 ms longer
     InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
-    PlayServer play =
-        new PlayServer(HttpServer.create(new InetSocketAddress(loopback, 0), 0), new PageData(own));
+    PlayServer play = new PlayServer(HttpServer.create(new InetSocketAddress(loopback, 0), 0), own);
     play.server.createContext("/", play::handle);
     play.server.setExecutor(play.threads);
     play.server.start();
@@ -117,10 +123,24 @@ public final class PlayServer implements AutoCloseable {
       Response response = respond(exchange);
       exchange.getResponseHeaders().set("Content-Type", response.type + "; charset=utf-8");
       HEADERS.forEach(exchange.getResponseHeaders()::set);
+      if (response.equals(Response.REPORTS)) {
+        exchange.sendResponseHeaders(response.status, 0);
+        search.orElseThrow().run(report -> sendLine(exchange.getResponseBody(), report));
+        return;
+      }
       byte[] body = response.body.getBytes(UTF_8);
       boolean isHead = exchange.getRequestMethod().equals("HEAD");
       exchange.sendResponseHeaders(response.status, isHead ? -1 : body.length);
       exchange.getResponseBody().write(body, 0, isHead ? 0 : body.length);
+    }
+  }
+
+  private static void sendLine(OutputStream out, Object report) {
+    try {
+      out.write((JsonMapper.shared().writeValueAsString(report) + "\n").getBytes(UTF_8));
+      out.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -141,7 +161,8 @@ public final class PlayServer implements AutoCloseable {
     String name = path.equals(root) ? "index.html" : path.substring(root.length());
     return switch (name) {
       case "game" -> json(() -> data.of(parameters(exchange.getRequestURI().getRawQuery())));
-      case "search" -> json(data::search);
+      case "search" ->
+          search.isPresent() ? Response.REPORTS : Response.error(500, "There is no free game.");
       default -> file(name);
     };
   }

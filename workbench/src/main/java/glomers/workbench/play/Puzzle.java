@@ -46,7 +46,6 @@ public record Puzzle(
    *
    * @param lesson the idea, as a heading
    * @param code a piece of the source line that the cause is about
-   * @param marks the marks of the events that the cause is about
    * @param remedy how the cure works
    * @param section the heading in the chapter that explains the idea
    * @param next the question that leads on
@@ -55,7 +54,6 @@ public record Puzzle(
       String lesson,
       String cause,
       String code,
-      List<Position.Mark> marks,
       String remedy,
       int chapter,
       String section,

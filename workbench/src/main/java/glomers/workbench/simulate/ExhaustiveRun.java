@@ -1,5 +1,6 @@
 package glomers.workbench.simulate;
 
+import glomers.workbench.game.Cause;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.game.ExplorationResult.Counterexample;
@@ -16,6 +17,7 @@ import glomers.workbench.runner.Paint;
 import glomers.workbench.runner.ProgressLine;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.text.Lines;
+import glomers.workbench.trace.LineWatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +38,7 @@ public record ExhaustiveRun(
     } catch (IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
     }
+    ExplorationText.slowness(system).ifPresent(text -> output.say(new Row("slow", text)));
     long begin = System.nanoTime();
     ExplorationResult explored;
     List<String> named = new ArrayList<>();
@@ -65,16 +68,25 @@ public record ExhaustiveRun(
   }
 
   /** Prints the result, without the exceptions that were named during the search. */
-  private static void print(ExplorationResult explored, List<String> named, double seconds) {
+  private void print(ExplorationResult explored, List<String> named, double seconds) {
     List<Row> rows = new ArrayList<>();
     if (explored.counterexample().isPresent()) {
       Counterexample game = explored.counterexample().get();
-      GameText.printRows(game.position());
+      if (!game.isWon()) {
+        GameText.printRows(game.position());
+      }
       rows.add(new Row("game", Move.join(game.moves())));
       game.position().exceptions().stream()
           .filter(text -> !named.contains(text))
           .forEach(text -> rows.add(new Row("exception", text)));
       rows.add(new Row(game.isWon() ? "fails" : "unclear", game.problem()));
+      System.out.print(Paint.stdout().block(Row.block(rows), explored.verdict(), List.of()));
+      rows.clear();
+      if (game.isWon()) {
+        GameText.printEvents(
+            Cause.of(system, exploration.rules(), game.moves(), LineWatcher.of(system)));
+        System.out.println();
+      }
     }
     rows.addAll(ExplorationText.coverage(explored));
     rows.add(new Row("took", String.format(Locale.ROOT, "%.1f s", seconds)));

@@ -95,7 +95,7 @@ export function controls(data, go) {
   const back = (id, text, moves) => h("button", { id, "aria-disabled": data.moves.length === 0 && "true", click: () => data.moves.length > 0 && go({ moves, replaces: id === "undo" }) }, text);
   return h(
     "div",
-    {},
+    { class: "controls" },
     h("div", { class: "prompt" }, h("strong", {}, prompt(position)), back("undo", "Undo", data.moves.slice(0, -1)), back("restart", "Start again", [])),
     h(
       "ul",
@@ -114,14 +114,15 @@ export function controls(data, go) {
 
 /** @type {(data: Data, go: Go) => HTMLElement} */
 function flight(data, go) {
-  const { flight: messages, possible } = data.games[0].position;
+  const { flight: messages, possible, rows } = data.games[0].position;
   const moves = ["deliver", ...data.rules.attacks.filter((move) => move === "drop")];
+  const drops = data.rules.drops - rows.filter(({ kind }) => kind === "DROP").length;
   const item = (/** @type {InFlight} */ { name, src, dest, text, line }) =>
     h(
       "li",
       {},
       h("span", {}, h("strong", {}, `${src} → ${dest}`), ` ${text} `, lineLink(line, 0)),
-      h("span", { class: "buttons" }, moves.map((move) => button(data, go, `${move} ${name}`, possible.includes("deliver all")))),
+      h("span", { class: "buttons" }, moves.map((move) => button(data, go, `${move} ${name}`, possible.includes("deliver all") && (move !== "drop" || drops > 0)))),
     );
   const between = messages.length - 2 * listed;
   const showMore = () => {
@@ -136,6 +137,7 @@ function flight(data, go) {
     { id: "flight", tabindex: -1 },
     h("div", { class: "buttons" }, h("h3", {}, `Messages in flight: ${messages.length}`), button(data, go, "deliver all")),
     h("ul", {}, items),
+    drops < 10 && moves.includes("drop") ? h("p", { class: "note" }, `Drops left: ${drops}.`) : null,
     messages.some(({ name }) => name.includes(".")) ? h("p", { class: "note" }, "A name that ends in .2 means the second oldest message on its link.") : null,
     possible.includes("wait") ? null : h("p", { class: "problem" }, "You have used all the moves of a game. You can still end it, or undo."),
   );

@@ -12,33 +12,54 @@ const PART_WAY = 0.72;
 /**
  * @param {Position} position
  * @param {number} game which of the page's games it is
- * @param {string[]} [cause] the marks of the events to highlight; without it, those in which a node gets a value after the end, or at its restart
+ * @param {number[]} [deciding] the moves to highlight; without them, the events in which a node gets a value after the end, or at its restart
+ * @param {Row[]} [other] the rows of the same moves against another program
  */
-export function diagram({ rows, arrows, nodes, values }, game, cause) {
+export function diagram({ rows, arrows, nodes }, game, deciding, other) {
   const all = nodes.map(({ name }) => name);
   const end = rows.findIndex((row) => row.kind === "END");
-  // A lost message is a cause only if its receiver still lacks a value in the end.
-  const lacking = nodes.filter(({ read }) => (read?.length ?? 0) < values.length).map(({ name }) => name);
-  const harmful = new Set(arrows.filter(({ isLost, dest }) => isLost && lacking.includes(dest)).map(({ ended }) => ended));
-  let clock = "";
-  const items = rows.map((row, i) => {
-    const isRescue = end >= 0 && row.gains.length > 0 && (i > end || row.kind === "CRASH");
-    const isCause = row.marks.some((each) => cause?.includes(each) && (each !== "LOSS" || harmful.has(i)));
-    const mark = cause === undefined ? isRescue && "rescue" : isCause && "cause";
-    const time = row.seconds === clock || row.seconds === "" ? null : h("span", { class: "clock" }, `${(clock = row.seconds)} s`);
-    return h(
-      "li",
-      { class: `is-${row.kind.toLowerCase()}${end >= 0 && i >= end ? " after-end" : ""} ${mark || ""}` },
-      h("p", {}, time, row.move === "" ? null : h("code", {}, row.move), " ", row.title),
-      row.details.map(({ kind, text: words, line }) => h("p", { class: `detail is-${kind.toLowerCase()}` }, `${words} `, lineLink(line, game))),
-    );
+  const moves = rows.filter((row) => row.move !== "");
+  const differing = other && firstOwnFold(rows, other);
+  const items = eventItems(rows, game);
+  rows.forEach((row, i) => {
+    items[i].classList.toggle("after-end", end >= 0 && i >= end);
+    items[i].classList.toggle("cause", deciding?.includes(moves.indexOf(row)) ?? false);
+    items[i].classList.toggle("rescue", !deciding && end >= 0 && row.gains.length > 0 && (i > end || row.kind === "CRASH"));
+    items[i].querySelector("details")?.toggleAttribute("open", row === differing);
   });
+  const has = (/** @type {string} */ mark) => items.some((item) => item.classList.contains(mark));
+  const key = h("p", { class: "note" }, has("cause") ? "Amber marks the moves that decided the game." : has("rescue") ? "Green marks where a node got a value after the end, or at its restart." : null);
   const lanes = shape("svg", { "aria-hidden": "true" });
   const list = h("ol", {}, items, rows.length === 0 ? h("li", {}, "Nothing yet. Time runs downwards, and each message will be an arrow.") : null);
   const names = h("div", { class: "lane-names", "aria-hidden": "true" }, all.map((node) => h("span", {}, node)));
   const figure = h("div", { class: "events" }, lanes, list);
   new window.ResizeObserver(() => lanes.replaceChildren(...draw(all, rows, arrows, items, lanes.clientWidth, list.offsetHeight))).observe(list);
-  return h("div", { class: "diagram" }, names, figure);
+  return h("div", { class: "diagram" }, key, names, figure);
+}
+
+/** A list item for each event. @type {(rows: Row[], game: number) => HTMLElement[]} */
+export function eventItems(rows, game) {
+  let clock = "";
+  return rows.map((row) => {
+    const time = row.seconds === clock || row.seconds === "" ? null : h("span", { class: "clock" }, `${(clock = row.seconds)} s`);
+    const fold = () => h("details", {}, h("summary", {}, row.title), h("ul", {}, eventItems(row.folded, game)));
+    return h(
+      "li",
+      { class: `is-${row.kind.toLowerCase()}` },
+      row.folded.length > 0 ? fold() : h("p", {}, time, row.move === "" ? null : h("code", {}, row.move), " ", row.title),
+      row.details.map(({ kind, text: words, line }) => h("p", { class: `detail is-${kind.toLowerCase()}` }, `${words} `, lineLink(line, game))),
+    );
+  });
+}
+
+/** The first fold with events that the same move lacks in the other game. @type {(rows: Row[], other: Row[]) => Row | undefined} */
+function firstOwnFold(rows, other) {
+  /** @type {(all: Row[]) => Row[][]} */
+  const byMove = (all) => all.reduce((moves, row) => (row.move === "" ? [...moves.slice(0, -1), [...(moves.at(-1) ?? []), row]] : [...moves, [row]]), /** @type {Row[][]} */ ([[]]));
+  const place = (/** @type {Row} */ { kind, nodes, seconds }) => `${kind} ${nodes} ${seconds}`;
+  const others = byMove(other).map((move) => move.flatMap((row) => [row, ...row.folded]).filter(({ details }) => details.some(({ kind }) => kind === "SEND" || kind === "LOSS")).map(place));
+  const isOwn = (/** @type {Row} */ row, /** @type {number} */ move) => row.details.length > 0 && !others[move]?.includes(place(row));
+  return byMove(rows).flatMap((move, m) => move.filter(({ folded }) => folded.some((row) => isOwn(row, m))))[0];
 }
 
 /** @type {(tag: string, attributes: Record<string, string | number>, text?: string) => SVGElement} */

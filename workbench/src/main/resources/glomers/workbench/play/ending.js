@@ -1,11 +1,12 @@
 // @ts-check
 // The end of a game: who has won and why, and what to do next.
 import { exceptions } from "./board.js";
+import { eventItems } from "./diagram.js";
 import { h, prose } from "./dom.js";
 import { linesOf } from "./listing.js";
 import { giveUp } from "./search.js";
 
-/** @import { Data, Ending, Go, Puzzle } from "./types.js" */
+/** @import { Cause, Data, Ending, Go, Puzzle } from "./types.js" */
 
 /**
  * Why one of the games ended as it did. A puzzle's own texts take the place of the caveats.
@@ -48,10 +49,17 @@ export function ending(data, go) {
     h("h2", { id: "heading", tabindex: -1 }, headline),
     h("p", { class: "said" }, reasons(data, 0)),
     exceptions(game.position),
+    data.cause === null ? null : cause(moves, data.cause),
     data.remark === null ? null : h("p", { id: "remark" }, prose(data.remark)),
     told === null ? advice(data, go) : lesson(data, told, go),
     h("p", { class: "buttons" }, moves.length > 0 ? retry : null),
   );
+}
+
+/** @type {(moves: string[], cause: Cause) => HTMLElement} */
+function cause(moves, { moves: deciding, value, node, rows }) {
+  const told = deciding.length === 0 ? "You win even without a move." : ["The moves that decided it: ", h("code", {}, deciding.map((i) => moves[i]).join("; "))];
+  return h("div", { id: "cause" }, h("p", { class: "quote cause" }, told), h("h3", {}, `The events that concern ${value} and ${node}`), h("ol", { class: "events" }, eventItems(rows, 0)));
 }
 
 /** A button for each program that the same moves can be played against. @type {(data: Data, go: Go) => HTMLElement} */
@@ -63,14 +71,14 @@ export function others(data, go) {
 }
 
 /** What to try after a game that did not finish a puzzle. */
-function advice(/** @type {Data} */ { puzzle, games: [{ position }] }, /** @type {Go} */ go) {
+function advice(/** @type {Data} */ { puzzle, games: [{ position, isSolution }] }, /** @type {Go} */ go) {
   if (puzzle !== null) {
     return [h("p", { class: "goal" }, h("strong", {}, "Your goal: "), puzzle.goal), hint(puzzle)];
   }
   const isKept = position.verdict?.result === "NOT_WON";
   return isKept
     ? [h("p", {}, "One game proves little, because other moves may still win."), giveUp(go)]
-    : h("p", {}, "Change the program, save it, and reload this page to play the same moves again.");
+    : isSolution ? null : h("p", {}, "Change the program, save it, and reload this page to play the same moves again.");
 }
 
 /** @type {(data: Data, told: Ending, go: Go) => HTMLElement} */

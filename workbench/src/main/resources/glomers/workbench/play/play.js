@@ -6,7 +6,7 @@ import { diagram } from "./diagram.js";
 import { h, prose } from "./dom.js";
 import { ending, hint, others, outcome } from "./ending.js";
 import { listing } from "./listing.js";
-import { giveUp } from "./search.js";
+import { giveUp, keepFor } from "./search.js";
 
 /** @import { Data } from "./types.js" */
 
@@ -41,6 +41,8 @@ function filterClick(/** @type {MouseEvent} */ event) {
     clicked = id;
   } else if (id !== clicked || !REPEATABLE.includes(id)) {
     event.stopPropagation();
+    byId("ignored").hidden = id === "";
+    setTimeout(() => (byId("ignored").hidden = true), 2500);
   }
 }
 
@@ -61,8 +63,9 @@ function show(/** @type {Data} */ data) {
   const { problem, position } = data.games[0];
   const staysInPlace = isSameGame && (position.verdict === null) === (shown.games[0].position.verdict === null);
   const [focused, scrolled] = [document.activeElement?.id ?? "", window.scrollY];
-  const folds = [...root.querySelectorAll("details[open]")].map((fold) => fold.id);
+  const folds = [...root.querySelectorAll("details[open]")].map((fold) => fold.id).filter(Boolean);
   shown = data;
+  keepFor(data);
   if (data.isFinished) {
     finished.add(data.number);
     withStorage((storage) => storage.setItem("finished", JSON.stringify([...finished])));
@@ -112,12 +115,14 @@ function ended(data) {
   /** @type {(index: number, title: string) => HTMLElement} */
   const side = (index, title) => {
     const { position } = data.games[index];
-    const cause = index === 0 && isFinished ? puzzle?.ending.marks : undefined;
-    return h("section", { id: index === 0 ? "own" : "other", class: "side" }, h("h2", {}, title), outcome(data, index), nodes(position), diagram(position, index, cause));
+    const deciding = index === 0 ? data.cause?.moves : undefined;
+    return h("section", { id: index === 0 ? "own" : "other", class: "side" }, h("h2", {}, title), outcome(data, index), nodes(position), diagram(position, index, deciding, data.games[1 - index]?.position.rows));
   };
   const left = side(0, `Your moves against ${puzzle === null ? first.name : "the puzzle's program"}`);
+  // A win has its cause above, so the whole game waits in a fold, unless another program stands beside it.
   if (second === undefined) {
-    return [ending(data, go), others(data, go), h("div", { class: "columns alone" }, left, code(data))];
+    const whole = data.cause === null ? left : h("details", { id: "whole-game" }, h("summary", {}, "Show the whole game"), left);
+    return [ending(data, go), others(data, go), h("div", { class: "columns alone" }, whole, code(data))];
   }
   const right = side(1, `The same moves against ${isFinished && second.name === puzzle?.cure ? "the cure, " : ""}${second.name}`);
   const label = `Show the code of ${second.name}${second.isSolution ? ", which solves a task of the book" : ""}`;

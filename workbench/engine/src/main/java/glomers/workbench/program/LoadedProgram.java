@@ -6,12 +6,14 @@ import glomers.workbench.guard.LoggingLines;
 import glomers.workbench.guard.SeededOrders;
 import glomers.workbench.guard.StandardStreams;
 import glomers.workbench.program.Compilation.Compiled;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -30,6 +32,8 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
   private final ProgramClassLoader shared;
   private final Class<?> first; // the program's class, of the shared loader
   private Boolean isShared; // null until a node is made; guarded by this
+
+  private volatile Field mutable; // the static field that prevents sharing; null if none does
 
   private LoadedProgram(Compiled compiled) throws ProgramException {
     this.compiled = compiled;
@@ -121,12 +125,18 @@ public final class LoadedProgram implements Supplier<NodeProgram> {
     }
   }
 
+  /** Names a static field that keeps the nodes from sharing their classes, if one does. */
+  public Optional<String> mutableStatic() {
+    return Optional.ofNullable(isShared() ? null : mutable)
+        .map(it -> it.getDeclaringClass().getSimpleName() + "." + it.getName());
+  }
+
   private synchronized boolean isShared() {
     if (isShared == null) {
       // The program's own class is initialized first, as it is in a process.
       Stream<Class<?>> all =
           Stream.concat(Stream.of(first), classes.keySet().stream().map(shared::loaded));
-      isShared = StaticState.isConstant(all.distinct().toList());
+      isShared = StaticState.isConstant(all.distinct().toList(), field -> mutable = field);
     }
     return isShared;
   }

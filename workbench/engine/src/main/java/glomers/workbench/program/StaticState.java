@@ -18,7 +18,10 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -54,20 +57,31 @@ final class StaticState {
   /**
    * Whether all static fields are final, and hold values that are known to be immutable. May
    * initialize the classes, in their order.
+   *
+   * @param onMutable receives the field that makes the answer false, if a field does
    */
-  static boolean isConstant(List<Class<?>> classes) {
-    return classes.stream().flatMap(StaticState::staticFields).allMatch(StaticState::isFinal)
-        && ProgramGuard.onTrial(
-            collections -> classes.stream().allMatch(new StaticState(collections)::hasConstants));
+  static boolean isConstant(List<Class<?>> classes, Consumer<Field> onMutable) {
+    return all(classes.stream().flatMap(StaticState::staticFields), StaticState::isFinal, onMutable)
+        && ProgramGuard.onTrial(collections -> {
+          StaticState state = new StaticState(collections);
+          return classes.stream().allMatch(type -> state.hasConstants(type, onMutable));
+        });
   }
 
-  private boolean hasConstants(Class<?> type) {
+  private static boolean all(
+      Stream<Field> fields, Predicate<Field> test, Consumer<Field> onFailure) {
+    Optional<Field> failed = fields.filter(test.negate()).findFirst();
+    failed.ifPresent(onFailure);
+    return failed.isEmpty();
+  }
+
+  private boolean hasConstants(Class<?> type, Consumer<Field> onMutable) {
     try {
       Class.forName(type.getName(), true, type.getClassLoader());
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException(e);
     }
-    return staticFields(type).allMatch(field -> isImmutable(valueOf(field, null)));
+    return all(staticFields(type), field -> isImmutable(valueOf(field, null)), onMutable);
   }
 
   private static Stream<Field> staticFields(Class<?> type) {

@@ -63,7 +63,8 @@ final class Clients {
     if (asked instanceof Body.Broadcast given && reply.type().equals("broadcast_ok")) {
       Value value = new Value(Long.toString(given.message()), request.dest(), true);
       values.set(VALUES.indexOf(given.message()), value);
-      timeline.add(Detail.Kind.OK, "tells the client \"ok\" for " + value.value());
+      timeline.add(
+          Detail.Kind.OK, "tells the client \"ok\" for " + value.value(), timeline.caller());
     } else if (asked instanceof Body.Read && reply.values().isPresent()) {
       reads.put(request.dest(), reply.values().get().stream().map(String::valueOf).toList());
       timeline.add(Detail.Kind.ANSWER, "answers " + reads.get(request.dest()));

@@ -71,7 +71,7 @@ final class Ending {
 
   private Judge read(String period) {
     table.endMove();
-    rescues = Rescues.in(table.timeline.rows(), table.links.arrows());
+    rescues = Rescues.in(table.timeline.rows(), table.links.arrows(), rules);
     List<Position.Value> values = table.clients.values();
     long timers = table.nodes.firedTimers();
     long sent = table.links.sent();

@@ -8,10 +8,12 @@ import glomers.workbench.game.Position.Value;
 import glomers.workbench.game.Position.Verdict;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.history.Operation;
+import glomers.workbench.loop.EventLoop;
 import glomers.workbench.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Plays moves against a program. The same program and moves always give the same position. */
@@ -34,12 +36,13 @@ public final class Game {
   private final List<String> crashes = new ArrayList<>();
   private Optional<Verdict> verdict = Optional.empty();
   private int moves;
+  private int drops;
   private Position present; // null until the game waits for late answers to its own reads
 
-  /** Creates a game, which has rows and fields only if it is described. */
-  Game(Setup setup, boolean isDescribed, ProgramGuard guard) {
+  /** Creates a game, which has rows and fields only if its timeline is described. */
+  Game(Setup setup, Function<EventLoop, Timeline> recording, ProgramGuard guard) {
     rules = setup.rules();
-    table = new Table(setup, isDescribed, guard);
+    table = new Table(setup, recording, guard);
     timeline = table.timeline;
     links = table.links;
   }
@@ -48,8 +51,21 @@ public final class Game {
   public static Position play(
       Supplier<NodeProgram> program, List<String> args, Rules rules, List<Move> moves) {
     ProgramGuard guard = new ProgramGuard();
-    Game game = new Game(new Setup(program, args, rules), true, guard);
+    Game game = new Game(new Setup(program, args, rules), Timeline::described, guard);
     return guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.text()));
+  }
+
+  /** Plays moves, and returns the game as they leave it. */
+  static Game replay(Setup setup, List<Move> moves, Function<EventLoop, Timeline> recording) {
+    ProgramGuard guard = new ProgramGuard();
+    Game game = new Game(setup, recording, guard);
+    guard.run(
+        () -> {
+          game.apply(moves);
+          return game;
+        },
+        overrun -> game.abandon(overrun.text()));
+    return game;
   }
 
   /** Starts the nodes, and makes the moves. */
@@ -70,9 +86,16 @@ public final class Game {
   }
 
   private void readIfOverLimit() {
-    table.readIfOverLimit(halted ->
-        new Judge(rules, table.clients.values(), List.of(), table.clients::read, crashes, "")
-            .decideEarly(halted));
+    table.readIfOverLimit(halted -> judge(List.of()).decideEarly(halted));
+  }
+
+  private Judge judge(List<Value> unanswered) {
+    return new Judge(rules, table.clients.values(), unanswered, table.clients::read, crashes, "");
+  }
+
+  /** Returns what the final reads show to be wrong. */
+  List<Judge.Breach> breaches() {
+    return judge(table.clients.unanswered()).breaches();
   }
 
   /** Returns how the game has ended; empty if it goes on. */
@@ -148,10 +171,14 @@ public final class Game {
           values.size() < rules.values()
               ? null
               : "you may give only " + Phrases.count(rules.values(), "value");
-      case DELIVER, DROP ->
-          links.find(move).isPresent()
-              ? null
-              : "the message " + move.target() + " is not in flight";
+      case DELIVER, DROP -> {
+        if (move.kind() == Kind.DROP && drops == rules.drops()) {
+          yield "this puzzle allows no further drop";
+        }
+        yield links.find(move).isPresent()
+            ? null
+            : "the message " + move.target() + " is not in flight";
+      }
       case DELIVER_ALL -> links.size() > 0 ? null : "no message is in flight";
       case CUT -> links.isCut(move.node(), move.peer()) ? "that link is already cut" : null;
       case HEAL -> links.isCut(move.node(), move.peer()) ? null : "that link is not cut";
@@ -173,12 +200,19 @@ public final class Game {
     switch (move.kind()) {
       case GIVE -> {
         timeline.begin(
-            Row.Kind.GIVE, "A client gives " + table.clients.nextValue() + " to " + node, node);
+                    Row.Kind.GIVE,
+                    "A client gives " + table.clients.nextValue() + " to " + node,
+                    node)
+                .carried =
+            List.of(Long.toString(table.clients.nextValue()));
         table.deliver(table.clients.give(node));
       }
       case DELIVER -> table.deliver(List.of(links.find(move).orElseThrow()));
       case DELIVER_ALL -> table.deliver(links.inFlight());
-      case DROP -> links.drop(links.find(move).orElseThrow());
+      case DROP -> {
+        drops++;
+        links.drop(links.find(move).orElseThrow());
+      }
       case CUT -> links.cut(node, move.peer());
       case HEAL -> links.heal(node, move.peer());
       case WAIT -> waitForTimer();

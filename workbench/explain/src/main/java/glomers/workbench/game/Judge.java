@@ -6,11 +6,13 @@ import glomers.workbench.game.Position.Value;
 import glomers.workbench.game.Position.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides from the final reads whether the player has won, and says why.
@@ -37,6 +39,9 @@ record Judge(
     UNKNOWN
   }
 
+  /** A node that lacks, repeats or invents a value, or has not answered its broadcast. */
+  record Breach(String value, String node, boolean isRepeated) {}
+
   Judge {
     unanswered = unanswered.stream().filter(it -> !crashes.contains(it.origin())).toList();
   }
@@ -50,10 +55,39 @@ record Judge(
     return !unanswered.isEmpty() || !missing(Outlook.UNKNOWN).isEmpty();
   }
 
+  /** Returns the breaches that count for the goal. A game that was won has at least one. */
+  List<Breach> breaches() {
+    List<Breach> all = new ArrayList<>();
+    for (String node : whose(_ -> true)) {
+      Stream.concat(values.stream().map(Value::value), read(node).stream())
+          .distinct()
+          .filter(value -> isBreach(value, node))
+          .forEach(value -> all.add(new Breach(value, node, read(node).contains(value))));
+    }
+    unanswered.forEach(it -> all.add(new Breach(it.value(), it.origin(), false)));
+    // A game that a limit has halted is won by its reads' surplus, since the rest may be late.
+    all.sort(Comparator.comparing(it -> !it.isRepeated));
+    return all;
+  }
+
+  private boolean isBreach(String value, String node) {
+    int times = Collections.frequency(read(node), value);
+    Optional<Value> given = values.stream().filter(it -> it.value().equals(value)).findFirst();
+    return switch (rules.goal()) {
+      case BROKEN_PROMISE ->
+          given.map(it -> times > 1 || (times == 0 && it.isAcknowledged())).orElse(true);
+      case DUPLICATE -> times > 1;
+      case SURVIVORS_DISAGREE ->
+          times == 0
+              && survivors().contains(node)
+              && survivors().stream().anyMatch(it -> read(it).contains(value));
+    };
+  }
+
   /**
    * Judges the game.
    *
-   * @param rescues how values still arrived after the end; told only if the player has not won
+   * @param rescues why the attack failed; told only if the player has not won
    */
   Verdict decide(Outlook outlook, List<String> rescues) {
     Rules.Goal goal = rules.goal();
@@ -94,7 +128,7 @@ record Judge(
     } else if (isWon && goal == Rules.Goal.SURVIVORS_DISAGREE) {
       sentences.add(names(survivors()) + " did not crash, and yet they disagree.");
     }
-    if (!isWon && goal != Rules.Goal.DUPLICATE) {
+    if (!isWon && values.stream().anyMatch(Value::isAcknowledged)) {
       sentences.addAll(isBroken ? sentences.size() : 0, rescues);
     }
     return new Verdict(isWon ? Result.WON : Result.NOT_WON, sentences, caveats(outlook));
@@ -117,7 +151,13 @@ record Judge(
   }
 
   private List<String> caveats(Outlook outlook) {
-    return outlook == Outlook.TIMER_LEFT && isAnythingMissing()
+    boolean mayArrive =
+        values.stream()
+            .anyMatch(it ->
+                it.isAcknowledged()
+                    && !whose(read -> read.contains(it.value())).isEmpty()
+                    && !whose(read -> !read.contains(it.value())).isEmpty());
+    return outlook == Outlook.TIMER_LEFT && (mayArrive || !unanswered.isEmpty())
         ? List.of(
             "The game stops here, and can't rule out that a timer could still deliver what is missing.")
         : List.of();

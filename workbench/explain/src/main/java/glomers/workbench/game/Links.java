@@ -65,6 +65,7 @@ final class Links {
     boolean isCut = !isLooped && isCut(packet.src(), packet.dest());
     if (timeline.isExamining()) {
       drawn.add(message);
+      message.sent.sent.addAll(deliveries(packet));
       String content = content(packet);
       packet
           .msgId()
@@ -98,6 +99,8 @@ final class Links {
       String what = content(packet) + " from " + packet.src() + answered(packet);
       event.title = packet.dest() + " receives " + what;
       event.cause = message.sent;
+      event.origin = message.sent.number;
+      event.peer = packet.src();
       Stream<String> asked = requestOf(packet).stream().flatMap(it -> it.values.stream());
       event.carried = Stream.concat(Clients.valuesIn(packet).stream(), asked).distinct().toList();
     }
@@ -146,6 +149,7 @@ final class Links {
       drawn.add(message);
       if (isLost) {
         message.ended.marks.add(Mark.LOSS);
+        message.ended.lost.addAll(deliveries(message.packet));
       }
     }
   }
@@ -224,7 +228,12 @@ final class Links {
     return content(packet) + " from " + packet.src() + " to " + packet.dest() + answered(packet);
   }
 
-  private static String content(Packet packet) {
+  /** Pairs each value in a message with its receiver. */
+  private static List<List<String>> deliveries(Packet packet) {
+    return Clients.valuesIn(packet).stream().map(value -> List.of(value, packet.dest())).toList();
+  }
+
+  static String content(Packet packet) {
     return Printable.text(Descriptions.message(packet, MAX_FIELD_CHARS), 2 * MAX_FIELD_CHARS);
   }
 

@@ -2,12 +2,12 @@ package glomers.workbench.game;
 
 import glomers.common.node.Environment;
 import glomers.common.node.LogEntry;
-import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.SimulatedCluster;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
 import glomers.workbench.game.Position.Mark;
@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -44,14 +43,12 @@ final class Nodes implements NodeLog {
   private final Map<String, NodeFields> fields = new LinkedHashMap<>();
   // How often each node's fields have each value that has appeared there since its latest start.
   private final Map<String, Map<Long, Integer>> counts = new LinkedHashMap<>();
-  // For each timer that a timer of the same sort has set, the event in which that happened.
-  private final Map<Runnable, Timeline.Event> setters = new WeakHashMap<>();
+  private final Map<String, NodeProgram> instances = new LinkedHashMap<>();
+  private final Timers pending;
   private final Set<String> stale = new LinkedHashSet<>(); // they have run since their snapshot
   private final Set<String> exceptions = new LinkedHashSet<>();
   private boolean hasError; // whether the program has thrown an Error
   private String starting = "";
-  private Runnable firing; // the task of the timer that runs, if its event is examined
-  private boolean hasSetTimer; // whether that task has set one
   private long timers; // how many have fired
   private boolean isOver; // whether timers are only counted, and no longer run
 
@@ -64,11 +61,18 @@ final class Nodes implements NodeLog {
       Timeline timeline) {
     this.loop = loop;
     this.timeline = timeline;
+    pending = new Timers(timeline);
     scenario.nodeIds().forEach(node -> fields.put(node, new NodeFields()));
-    Supplier<NodeProgram> watched = () -> fields.get(starting).watch(program.get());
+    Supplier<NodeProgram> watched = () -> watch(program.get());
     cluster =
         new SimulatedCluster(
             loop, timeline.isExamining() ? watched : program, args, scenario, this, guard);
+  }
+
+  private NodeProgram watch(NodeProgram instance) {
+    instances.put(starting, instance);
+    timeline.follow(instance);
+    return fields.get(starting).watch(instance);
   }
 
   void start(Cluster.Listener listener) {
@@ -76,8 +80,11 @@ final class Nodes implements NodeLog {
   }
 
   void restart(String node) {
-    cluster.crash(node);
-    cluster.restart(node, endpoint -> endpoints.put(node, endpoint));
+    List<String> unsynced = cluster.crash(node).stream().map(it -> '"' + it + '"').toList();
+    if (!unsynced.isEmpty()) {
+      timeline.add(Detail.Kind.LOSS, "loses what it had not synced: " + Phrases.some(unsynced, 3));
+    }
+    timeline.run(node, () -> cluster.restart(node, endpoint -> endpoints.put(node, endpoint)));
   }
 
   void deliver(Packet packet) {
@@ -136,35 +143,25 @@ final class Nodes implements NodeLog {
     if (isOver) {
       return;
     }
-    if (!timeline.isExamining()) {
+    if (timeline.isExamining()) {
+      pending.fire(node, task, () -> examine(node, task));
+    } else {
       examine(node, task);
-      return;
-    }
-    String title =
-        isTimeout(task) ? node + " has waited too long for a reply" : "A timer fires on " + node;
-    Timeline.Event event = timeline.begin(Row.Kind.TIMER, title, node);
-    Timeline.Event setter = setters.remove(task);
-    firing = task;
-    hasSetTimer = false;
-    examine(node, task);
-    firing = null;
-    if (setter != null && setter.undelivered > 0 && event.undelivered == 0 && !hasSetTimer) {
-      timeline.add(Detail.Kind.STOP, "sends nothing to a peer, and sets no other timer");
-      event.marks.add(Mark.STOP);
     }
   }
 
   @Override
   public void setsTimer(Runnable task, long offsetNanos) {
-    hasSetTimer = true;
-    if (firing != null && isTimeout(firing) == isTimeout(task)) {
-      setters.put(task, timeline.current());
+    if (timeline.isExamining()) {
+      pending.set(task);
     }
   }
 
-  /** Node wraps the program's timer tasks, so any other task is an RPC's timeout. */
-  private static boolean isTimeout(Runnable task) {
-    return task.getClass().getNestHost() != Node.class;
+  /** Takes a message that the running node sends to a peer. */
+  void sends(Packet packet) {
+    if (timeline.isExamining()) {
+      pending.send(packet);
+    }
   }
 
   /** Runs a node's code, and reports what it has changed. */
@@ -181,9 +178,17 @@ final class Nodes implements NodeLog {
       stale.add(node);
       return;
     }
-    code.run();
+    boolean isWatched =
+        timeline.run(
+            node,
+            () -> {
+              timeline.follow(instances.get(node));
+              code.run();
+            });
     for (NodeFields.Change change : own.update()) {
-      timeline.add(Detail.Kind.CHANGE, change.text());
+      if (!isWatched || event.kind == Row.Kind.CRASH) { // no line erases the memory
+        timeline.add(Detail.Kind.CHANGE, change.text());
+      }
       event.matters |= !change.isOfCounters() && event.kind != Row.Kind.START;
     }
     for (long value : Clients.VALUES) {
@@ -241,7 +246,7 @@ final class Nodes implements NodeLog {
   @Override
   public void usesDisk(Supplier<String> words) {
     if (timeline.isExamining()) {
-      timeline.add(Detail.Kind.DISK, words.get());
+      timeline.add(Detail.Kind.DISK, words.get(), timeline.caller());
     }
   }
 

@@ -33,6 +33,7 @@ public record Position(
    * @param nodes the node on which the event happened, or the two ends of a link, or none
    * @param gains the values that appear in the node's fields after the event, but not before
    * @param carried the values in the message that arrives, or in the request that it answers
+   * @param folded the first of the events that a row of the kind {@code OMITTED} stands for
    */
   public record Row(
       Row.Kind kind,
@@ -43,7 +44,8 @@ public record Position(
       List<Detail> details,
       List<String> gains,
       List<String> carried,
-      List<Mark> marks) {
+      List<Mark> marks,
+      List<Row> folded) {
     /** What a row is about. */
     public enum Kind {
       START,
@@ -62,7 +64,7 @@ public record Position(
     }
   }
 
-  /** A fact about an event, by which a puzzle finds the events that decide its game. */
+  /** A fact about an event, by which a game finds the events that decide it. */
   public enum Mark {
     /** A message is lost. */
     LOSS,
@@ -86,6 +88,7 @@ public record Position(
     /** What a detail is about. */
     public enum Kind {
       CHANGE,
+      CONDITION,
       OK,
       ANSWER,
       SEND,

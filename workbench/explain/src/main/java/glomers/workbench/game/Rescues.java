@@ -1,32 +1,74 @@
 package glomers.workbench.game;
 
-import static java.util.Comparator.comparing;
-
 import glomers.workbench.game.Position.Arrow;
+import glomers.workbench.game.Position.Mark;
 import glomers.workbench.game.Position.Row;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** Says how values reached nodes after the move {@code end}, which is why most attacks fail. */
+/** Says why an attack failed, which is usually because a value still reached its node. */
 final class Rescues {
   private Rescues() {}
 
-  /** Returns a sentence for each message that carried a value into a node's fields. */
-  static List<String> in(List<Row> rows, List<Arrow> arrows) {
-    int end = rows.stream().map(Row::kind).toList().indexOf(Row.Kind.END);
-    List<String> sentences = new ArrayList<>();
-    for (Arrow arrow : arrows.stream().sorted(comparing(Arrow::ended)).toList()) {
-      if (arrow.ended() > end && !arrow.isLost()) {
-        Row arrival = rows.get(arrow.ended());
-        String values =
-            Judge.names(arrival.gains().stream().filter(arrival.carried()::contains).toList());
-        if (!values.isEmpty()) {
-          String how = how(rows.get(arrow.sent()), arrow.sent() < end);
-          sentences.add("%s got %s from %s, %s.".formatted(arrow.dest(), values, arrow.src(), how));
-        }
+  static List<String> in(List<Row> rows, List<Arrow> arrows, Rules rules) {
+    if (rules.goal() == Rules.Goal.DUPLICATE) {
+      boolean hasTimer =
+          rows.stream()
+              .anyMatch(it -> it.kind() == Row.Kind.TIMER || it.kind() == Row.Kind.OMITTED);
+      return hasTimer ? List.of() : List.of("No timer sent anything, so no node got a retry.");
+    }
+    Map<List<String>, Optional<String>> last = new LinkedHashMap<>(); // by node and value
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      if (row.kind() == Row.Kind.CRASH) {
+        last.keySet().removeIf(it -> row.nodes().contains(it.getFirst()));
+      }
+      for (String value : row.gains()) {
+        last.put(List.of(row.nodes().getFirst(), value), rescue(rows, arrows, i, value));
       }
     }
-    return sentences;
+    List<String> sentences = last.values().stream().flatMap(Optional::stream).toList();
+    long given = rows.stream().filter(it -> it.kind() == Row.Kind.GIVE).count();
+    if (!sentences.isEmpty() || last.size() < given * rules.nodes()) {
+      return sentences;
+    }
+    boolean isAttacked =
+        rows.stream().anyMatch(it -> it.marks().contains(Mark.LOSS) || it.kind() == Row.Kind.CRASH);
+    return List.of(
+        isAttacked
+            ? "Your attacks came too late, or hit messages that no node needed."
+            : "Every value reached every node, because no message was lost.");
+  }
+
+  /** Says how a node got a value in spite of the player; empty if nothing was in its way. */
+  private static Optional<String> rescue(
+      List<Row> rows, List<Arrow> arrows, int index, String value) {
+    Row row = rows.get(index);
+    String node = row.nodes().getFirst();
+    if (row.kind() == Row.Kind.CRASH) {
+      return Optional.of("%s still had %s when it restarted.".formatted(node, value));
+    }
+    List<Row> before = rows.subList(0, index);
+    int end = before.stream().map(Row::kind).toList().indexOf(Row.Kind.END);
+    Optional<Arrow> arrow =
+        arrows.stream()
+            .filter(it -> it.ended() == index && !it.isLost() && row.carried().contains(value))
+            .findFirst();
+    String got = node + " got " + value + arrow.map(it -> " from " + it.src()).orElse("");
+    if (end >= 0) {
+      return arrow.map(it -> got + ", " + how(rows.get(it.sent()), it.sent() < end) + ".");
+    } else if (row.kind() == Row.Kind.GIVE) {
+      return Optional.empty();
+    } else if (before.stream()
+        .anyMatch(it -> it.kind() == Row.Kind.CRASH && it.nodes().contains(node))) {
+      return Optional.of(got + " after its crash.");
+    }
+    return Optional.of(got + ", although an earlier message to it was lost.")
+        .filter(_ ->
+            arrows.stream()
+                .anyMatch(it -> it.isLost() && it.dest().equals(node) && it.ended() < index));
   }
 
   private static String how(Row sent, boolean wasInFlight) {

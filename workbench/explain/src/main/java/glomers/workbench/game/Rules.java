@@ -13,6 +13,7 @@ import java.util.List;
  * @param topology gives the neighbours in the nodes' {@code topology} message
  * @param attacks the moves that are allowed besides giving, delivering, waiting and ending
  * @param values how many values the player may give
+ * @param drops how many messages the player may drop
  * @param crashes how many crashes the player may cause
  * @param protectsOrigins whether a node that got a value from a client can't crash
  */
@@ -21,6 +22,7 @@ public record Rules(
     Topology topology,
     List<Kind> attacks,
     int values,
+    int drops,
     int crashes,
     boolean protectsOrigins,
     Goal goal) {
@@ -56,7 +58,14 @@ public record Rules(
    */
   public static Rules free(int nodes, Topology topology) {
     return new Rules(
-        nodes, topology, ATTACKS, Clients.VALUES.size(), MAX_MOVES, false, Goal.BROKEN_PROMISE);
+        nodes,
+        topology,
+        ATTACKS,
+        Clients.VALUES.size(),
+        MAX_MOVES,
+        MAX_MOVES,
+        false,
+        Goal.BROKEN_PROMISE);
   }
 
   List<String> nodeIds() {

@@ -3,11 +3,9 @@ package glomers.workbench.game;
 import glomers.common.protocol.Body;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.game.Position.Verdict;
-import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
@@ -18,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -53,9 +52,9 @@ final class Table implements Cluster.Listener {
   private long bytes;
   private long history; // a hash of what the nodes have received, in its order
 
-  Table(Setup setup, boolean isDescribed, ProgramGuard guard) {
+  Table(Setup setup, Function<EventLoop, Timeline> recording, ProgramGuard guard) {
     scenario = setup.scenario();
-    timeline = new Timeline(loop, isDescribed);
+    timeline = recording.apply(loop);
     links = new Links(timeline);
     clients = new Clients(timeline);
     nodes = new Nodes(setup.program(), setup.args(), scenario, loop, guard, timeline);
@@ -213,9 +212,8 @@ final class Table implements Cluster.Listener {
     } else {
       // One huge body uses up the whole allowance, before its successors can fill the heap.
       bytes += packet.heldBytes() > MAX_BODY_BYTES ? MAX_BYTES : packet.heldBytes();
-      links.send(
-          packet,
-          timeline.isExamining() ? ProgramFrames.locationOf(new Throwable()) : SourceLocation.NONE);
+      links.send(packet, timeline.caller());
+      nodes.sends(packet);
       checkSize();
     }
   }

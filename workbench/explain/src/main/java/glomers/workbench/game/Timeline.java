@@ -1,20 +1,28 @@
 package glomers.workbench.game;
 
+import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
 import glomers.workbench.game.Position.Mark;
 import glomers.workbench.game.Position.Row;
+import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.history.Operation;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.text.Printable;
+import glomers.workbench.trace.LineWatcher;
+import glomers.workbench.trace.LineWatcher.Note;
+import glomers.workbench.trace.LineWatcher.Watch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 
 /**
  * Records the events of a game, and chooses those that become rows. One move can cause a million
@@ -31,6 +39,10 @@ final class Timeline {
   /** How many equal retries are shown before further ones are left out. */
   private static final int MAX_ALIKE = 2;
 
+  /** How many events are kept for an explanation. Beyond that, only those with a row are. */
+  private static final int MAX_KEPT = 50_000;
+
+  private static final int MAX_FOLDED = 40;
   private static final int MAX_DETAILS = 12;
   private static final int MAX_CHARS = 300;
   private static final Set<Detail.Kind> ROUTINE =
@@ -43,6 +55,11 @@ final class Timeline {
 
   private final EventLoop loop;
   private final boolean isDescribed;
+  private final IntFunction<Optional<Watch>> watches; // by the event's number
+  private final List<Event> kept = new ArrayList<>(); // of all moves
+  private Optional<Watch> running = Optional.empty();
+  private int moves;
+  private int numbers;
   private final List<Row> rows = new ArrayList<>();
   private final List<Event> events = new ArrayList<>(); // of the current move
   private final Map<List<?>, Integer> shown = new LinkedHashMap<>(); // by the events' likeness
@@ -54,12 +71,20 @@ final class Timeline {
   /** Something that happened. It gets a row only when its move is over. */
   static final class Event {
     final Row.Kind kind;
-    private final List<String> nodes;
+    final List<String> nodes;
     private final long time;
-    private final List<Detail> details = new ArrayList<>();
+    final List<Detail> details = new ArrayList<>();
     final List<String> gains = new ArrayList<>();
     final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     List<String> carried = List.of();
+    // Pairs of a value and a receiver: for the messages that it sent, and for those that it lost.
+    final Set<List<String>> sent = new LinkedHashSet<>();
+    final Set<List<String>> lost = new LinkedHashSet<>();
+    int number; // counts the game's examined events
+    int move; // the index of its move
+    int origin = -1; // the number of the event that sent its message, or set its timer
+    SourceLocation line = SourceLocation.NONE; // where its timer was set
+    String peer = ""; // the sender of its message, or the node whose reply has timed out
     String title;
     Event cause; // the event that sent the message which arrives here; otherwise null
     boolean matters; // whether it changed more than a counter, answered a client, or threw
@@ -77,10 +102,15 @@ final class Timeline {
 
     /** Returns its row. The changes come first, but never seem to precede a sync. */
     private Row toRow(String move) {
+      List<Detail> sorted = new ArrayList<>(details);
       int lastOfDisk = details.stream().map(Detail::kind).toList().lastIndexOf(Detail.Kind.DISK);
-      details
+      sorted
           .subList(lastOfDisk + 1, details.size())
           .sort(Comparator.comparing(detail -> detail.kind() != Detail.Kind.CHANGE));
+      return toRow(move, sorted, List.of());
+    }
+
+    Row toRow(String move, List<Detail> shown, List<Row> folded) {
       String seconds =
           kind == Row.Kind.SKIPPED || kind == Row.Kind.OMITTED ? "" : Operation.seconds(time);
       return new Row(
@@ -89,10 +119,11 @@ final class Timeline {
           nodes,
           seconds,
           title,
-          List.copyOf(details),
+          List.copyOf(shown),
           List.copyOf(gains),
           carried,
-          List.copyOf(marks));
+          List.copyOf(marks),
+          folded);
     }
 
     /** Returns what all repeats of this event have in common. Their counters may differ. */
@@ -109,10 +140,55 @@ final class Timeline {
     }
   }
 
-  /** Creates a timeline. Unless the game is described, it examines no event, and gets no rows. */
-  Timeline(EventLoop loop, boolean isDescribed) {
+  private Timeline(EventLoop loop, boolean isDescribed, IntFunction<Optional<Watch>> watches) {
     this.loop = loop;
     this.isDescribed = isDescribed;
+    this.watches = watches;
+  }
+
+  /** Creates a timeline that examines no event, and gets no rows. */
+  static Timeline undescribed(EventLoop loop) {
+    return new Timeline(loop, false, _ -> Optional.empty());
+  }
+
+  static Timeline described(EventLoop loop) {
+    return new Timeline(loop, true, _ -> Optional.empty());
+  }
+
+  /** Creates a described timeline in which some events tell what each line of the program did. */
+  static Timeline watching(EventLoop loop, LineWatcher watcher, List<Integer> numbers) {
+    return new Timeline(
+        loop,
+        true,
+        number ->
+            Optional.of(watcher).filter(_ -> numbers.contains(number)).map(LineWatcher::watch));
+  }
+
+  /** Runs a node's code, and returns whether the current event has recorded its lines. */
+  boolean run(String node, Runnable code) {
+    running = watches.apply(current.number);
+    running.ifPresentOrElse(watch -> watch.run(node, code), code);
+    addNotes();
+    boolean isWatched = running.isPresent();
+    running = Optional.empty();
+    return isWatched;
+  }
+
+  /** Names the instance whose code is about to run. */
+  void follow(NodeProgram instance) {
+    running.ifPresent(watch -> watch.follow(instance));
+  }
+
+  private void addNotes() {
+    for (Note note : running.map(Watch::takeNotes).orElse(List.of())) {
+      Detail.Kind kind = note.isChange() ? Detail.Kind.CHANGE : Detail.Kind.CONDITION;
+      current.details.add(new Detail(kind, Printable.text(note.text(), MAX_CHARS), note.line()));
+    }
+  }
+
+  /** Returns the program's line that is running, if the current event is examined. */
+  SourceLocation caller() {
+    return isExamining() ? ProgramFrames.locationOf(new Throwable()) : SourceLocation.NONE;
   }
 
   /** Begins the next event. All details belong to it, until another event begins. */
@@ -123,6 +199,8 @@ final class Timeline {
     if (++count <= MAX_EXAMINED + 1) { // one event stands for all that are not examined
       current =
           new Event(isExamining() ? kind : Row.Kind.OMITTED, List.of(nodes), loop.now(), title);
+      current.number = ++numbers;
+      current.move = moves - 1;
       events.add(current);
     }
     return current;
@@ -141,9 +219,11 @@ final class Timeline {
     if (!isExamining()) {
       return;
     }
+    addNotes();
     current.lastSent = "";
     current.matters |= !ROUTINE.contains(kind);
     if (current.details.size() < MAX_DETAILS
+        || running.isPresent()
         || kind == Detail.Kind.CHANGE
         || !ROUTINE.contains(kind)) {
       current.details.add(new Detail(kind, Printable.text(text, MAX_CHARS), line));
@@ -178,12 +258,15 @@ final class Timeline {
   void beginMove(Move move, boolean isLatest) {
     name = isDescribed ? move.toString() : "";
     showsRepeats = isLatest;
+    moves++;
   }
 
   /** Turns the events since the previous call into rows. The first row gets the move's name. */
   void endMove() {
+    List<Event> all = List.copyOf(events);
     events.removeIf(Event::isIdle);
     choose();
+    all.stream().filter(it -> it.isShown || kept.size() < MAX_KEPT).forEach(kept::add);
     List<Event> hidden = new ArrayList<>();
     for (Event event : events) {
       if (event.isShown) {
@@ -236,9 +319,20 @@ final class Timeline {
               : Phrases.count(hidden.size(), "event") + " repeat earlier ones";
       String title =
           hidden.stream().allMatch(this::isRepeat) ? repeats : "Some events are not shown";
-      rows.add(new Event(Row.Kind.OMITTED, List.of(), 0, title).toRow(""));
+      List<Row> folded =
+          hidden.stream()
+              .filter(it -> it.kind != Row.Kind.OMITTED)
+              .limit(MAX_FOLDED)
+              .map(it -> it.toRow(""))
+              .toList();
+      rows.add(new Event(Row.Kind.OMITTED, List.of(), 0, title).toRow("", List.of(), folded));
       hidden.clear();
     }
+  }
+
+  /** Returns the events of the finished moves, including idle ones. */
+  List<Event> events() {
+    return kept;
   }
 
   List<Row> rows() {

@@ -65,7 +65,7 @@ final class Trial {
     ProgramGuard guard = new ProgramGuard();
     Played played =
         guard.run(
-            () -> play(new Game(setup, false, guard), moves, maxTimers),
+            () -> play(new Game(setup, Timeline::undescribed, guard), moves, maxTimers),
             overrun -> new Played(moves, Move.join(moves).hashCode(), List.of(), Outcome.STUCK));
     return isFinal(played.outcome) ? played : play(moves, maxTimers * GROWTH);
   }

@@ -8,7 +8,7 @@
  *
  * <p>{@code Game} applies each move to the {@code Nodes}, the {@code Links} between them and their
  * {@code Clients}. The {@code Timeline} records what happens. After the {@code Ending}, the {@code
- * Judge} decides who has won.
+ * Judge} decides who has won. A {@link glomers.workbench.game.Cause} explains a win.
  *
  * <p>An {@link glomers.workbench.game.Exploration} looks for a win: its {@code Search} goes through
  * all games within a {@code Bound}, and plays each as a quick {@code Trial}.

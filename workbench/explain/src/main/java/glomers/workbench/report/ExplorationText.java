@@ -2,13 +2,17 @@ package glomers.workbench.report;
 
 import static glomers.workbench.finding.Phrases.count;
 
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.game.Bound;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
+import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.SystemUnderTest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The result of an exploration as text and as JSON. */
@@ -33,6 +37,17 @@ public final class ExplorationText {
             bound.hasCrashes() ? "with crashes" : "without crashes");
   }
 
+  /** Says why a program makes the search slow, if a static field is the reason. */
+  public static Optional<String> slowness(SystemUnderTest system) {
+    String text =
+        "The static field %s can change, so each node needs its own copy of the classes, and the search takes several times as long.";
+    return system
+        .inProcess()
+        .filter(LoadedProgram.class::isInstance)
+        .flatMap(it -> ((LoadedProgram) it).mutableStatic())
+        .map(text::formatted);
+  }
+
   private static String atMost(int count, String things) {
     return (count == 0 ? "no " : "at most " + count + " ") + things;
   }
@@ -49,7 +64,7 @@ public final class ExplorationText {
                       + " and wait long only while a link is cut. %s")
                   .formatted(count(explored.covered(), "move"), states)));
     }
-    if (explored.shortened() > 0) {
+    if (explored.shortened() > 0 && explored.verdict() != Verdict.INVALID) {
       rows.add(
           new Row(
               "ended early",

@@ -159,7 +159,7 @@ final class Replay implements NodeLog {
     return new Event(events++, node, loop.now(), kind, Optional.empty(), peer, cause);
   }
 
-  private void runEvent(Event event, Runnable code) {
+  void runEvent(Event event, Runnable code) {
     work += WORK_PER_EVENT;
     CURRENT.set(this);
     Probe.setObserver(observer);

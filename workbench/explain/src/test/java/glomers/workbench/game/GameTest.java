@@ -318,6 +318,7 @@ class GameTest {
             free.topology(),
             List.of(Move.Kind.DROP),
             free.values(),
+            free.drops(),
             free.crashes(),
             free.protectsOrigins(),
             free.goal());

@@ -1,0 +1,140 @@
+package glomers.workbench.game;
+
+import glomers.workbench.finding.SourceLocation;
+import glomers.workbench.game.Position.Detail;
+import glomers.workbench.game.Position.Mark;
+import glomers.workbench.game.Position.Row.Kind;
+import glomers.workbench.game.Timeline.Event;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Chooses a value and a node that won a game, and the events that concern both. */
+final class KeyEvents {
+  private static final int MAX_DETAILS = 6;
+
+  final String value;
+  final String node;
+  private final boolean isRepeated;
+  private final List<Event> events;
+  private final List<Integer> deciding;
+  private final Optional<Event> give;
+
+  KeyEvents(Game game, List<Integer> deciding) {
+    this.deciding = deciding;
+    events = game.table.timeline.events();
+    // Of several breaches, the deciding moves most likely caused one whose value they gave.
+    Judge.Breach breach =
+        game.breaches().stream()
+            .min(Comparator.comparing(it -> giveOf(it.value()).filter(this::decides).isEmpty()))
+            .orElseThrow();
+    value = breach.value();
+    node = breach.node();
+    isRepeated = breach.isRepeated();
+    give = giveOf(value).or(() -> first(it -> it.kind == Kind.GIVE));
+  }
+
+  /** Returns the numbers of the events, the most important first. */
+  List<Integer> byImportance() {
+    Predicate<Event> arrives =
+        it -> it.kind == Kind.ARRIVAL && it.carried.contains(value) && isOn(it, node);
+    Optional<Event> again = first(arrives.and(it -> it.marks.contains(Mark.ADDS_AGAIN)));
+    Optional<Event> arrival =
+        first(arrives.and(it -> it.gains.contains(value))).or(() -> first(arrives));
+    Optional<Event> attempt = last(it -> it.sent.contains(List.of(value, node))).or(() -> give);
+    List<Optional<Event>> chosen = new ArrayList<>(List.of(give, arrival));
+    events.stream()
+        .filter(it -> it.kind == Kind.CRASH && decides(it))
+        .map(Optional::of)
+        .forEach(chosen::add);
+    if (isRepeated) {
+      chosen.addAll(List.of(again, again.flatMap(this::causeOf), arrival.flatMap(this::causeOf)));
+    } else {
+      chosen.add(first(it -> it.marks.contains(Mark.DISCARDS) && isOn(it, node)));
+      chosen.add(attempt);
+      chosen.add(last(it -> it.kind != Kind.TIMER && it.lost.contains(List.of(value, node))));
+      attempt.ifPresent(it -> chosen.addAll(chancesAfter(it)));
+      chosen.add(last(it -> it.kind == Kind.ARRIVAL && it.matters && isOn(it, node)));
+      if (attempt.filter(it -> it.sent.contains(List.of(value, node))).isEmpty()) {
+        chosen.add(
+            first(it -> it.kind == Kind.ARRIVAL && it.gains.contains(value))); // did not relay
+      }
+    }
+    Predicate<Event> isMove = it -> List.of(Kind.GIVE, Kind.DROP, Kind.CUT).contains(it.kind);
+    Stream<Event> moves = events.stream().filter(isMove.and(this::decides));
+    return Stream.concat(chosen.stream().flatMap(Optional::stream), moves)
+        .map(it -> it.number)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the events in which the sender of the last attempt could have sent the value again. */
+  private List<Optional<Event>> chancesAfter(Event attempt) {
+    Predicate<Event> later = it -> it.number > attempt.number && it.nodes.equals(attempt.nodes);
+    Predicate<Event> timer = later.and(it -> it.kind == Kind.TIMER && it.peer.isEmpty());
+    Predicate<Event> ownTimer = timer.and(it -> it.origin == attempt.number);
+    Predicate<Event> arrival = later.and(it -> it.kind == Kind.ARRIVAL);
+    Predicate<Event> sheds =
+        it ->
+            it.marks.contains(Mark.DISCARDS)
+                || (it.marks.contains(Mark.SETTLES) && it.carried.contains(value));
+    return List.of(
+        first(arrival.and(sheds)).or(() -> first(arrival.and(it -> it.matters))),
+        first(ownTimer.and(it -> it.marks.contains(Mark.STOP)))
+            .or(() -> first(ownTimer))
+            .or(() -> first(timer)),
+        first(later.and(it -> it.kind == Kind.TIMER && it.peer.equals(node))),
+        last(arrival.and(it -> it.peer.equals(node))));
+  }
+
+  /** Returns an event's details without repeats. If there are many, the earliest conditions go. */
+  List<Detail> details(Event event) {
+    if (event.kind == Kind.TIMER && event.details.isEmpty()) {
+      return List.of(
+          new Detail(Detail.Kind.STOP, "changes no field, and sends nothing", event.line));
+    }
+    List<Detail> details = new ArrayList<>(event.details.stream().distinct().toList());
+    List<SourceLocation> changing =
+        details.stream().filter(it -> it.kind() == Detail.Kind.CHANGE).map(Detail::line).toList();
+    // A crash erases every field, but only the value matters.
+    details.removeIf(it ->
+        event.kind == Kind.CRASH
+            && it.kind() == Detail.Kind.CHANGE
+            && !it.line().isKnown()
+            && !it.text().contains(value));
+    // The change in a condition such as if (set.add(x)) shows its outcome.
+    details.removeIf(it -> it.kind() == Detail.Kind.CONDITION && changing.contains(it.line()));
+    for (Detail.Kind minor : List.of(Detail.Kind.LOG, Detail.Kind.CONDITION, Detail.Kind.CHANGE)) {
+      int excess = Math.max(0, details.size() - MAX_DETAILS);
+      details.removeAll(details.stream().filter(it -> it.kind() == minor).limit(excess).toList());
+    }
+    return details.subList(0, Math.min(details.size(), MAX_DETAILS));
+  }
+
+  private Optional<Event> giveOf(String given) {
+    return first(it -> it.kind == Kind.GIVE && it.carried.contains(given));
+  }
+
+  private Optional<Event> causeOf(Event event) {
+    return first(it -> it.number == event.origin);
+  }
+
+  private boolean decides(Event event) {
+    return deciding.contains(event.move);
+  }
+
+  private static boolean isOn(Event event, String name) {
+    return event.nodes.equals(List.of(name));
+  }
+
+  private Optional<Event> first(Predicate<Event> test) {
+    return events.stream().filter(test).findFirst();
+  }
+
+  private Optional<Event> last(Predicate<Event> test) {
+    return events.reversed().stream().filter(test).findFirst();
+  }
+}
