@@ -2,6 +2,7 @@ package glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,19 @@ class NodeTableTest {
           .containsSubsequence(
               "partition 1 stopped all 42", "n3, n4 crashed at 5.130 s", "no node showed it")
           .doesNotContain("even though");
+    }
+  }
+
+  @Test
+  void another_value_than_the_duplicate_has_all_its_nodes_and_a_route_without_a_loop() {
+    String mistake = Path.of("../docs/mistakes/3c-duplicate-on-retry").toAbsolutePath().toString();
+
+    try (Browser page = Browser.open(Report.of("simulate", mistake, "--seed", "1").page())) {
+      assertThat(page.one("#pick-node").getDomProperty("value")).isEqualTo("2");
+      page.select("pick-value", 72);
+
+      assertThat(page.one("#pick-node").getDomProperty("value")).isEmpty();
+      assertThat(page.texts(".panel .facts").get(0)).contains("n1 -> n3").doesNotContain("-> n1");
     }
   }
 }

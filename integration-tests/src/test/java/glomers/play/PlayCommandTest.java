@@ -65,7 +65,7 @@ class PlayCommandTest {
     "3c-three-tries, 3c, give n0; crash n2; cut n0-n1; wait long; end, win without a crash",
     "3c-three-tries, 3b, give n0; cut n0-n1; wait long; end, (BroadcastNode.java:",
     "3b-forgets-to-store, 3b, give n0; end, the line with the mistake",
-    "3b-forgets-to-store, 3a, give n0; end, (BroadcastNode.java:"
+    "3b-forgets-to-store, 3a, give n0; end, changes no field"
   })
   void a_win_points_to_a_mistake_only_if_the_game_stays_within_the_challenge(
       String program, String challenge, String moves, String lastLine) throws Exception {

@@ -85,10 +85,11 @@ class RandomPlayerTest {
     for (int seed = 0; seed < GAMES; seed++) {
       Position end =
           Game.play(
-              Programs.inProcess(system),
-              system.args(),
-              Rules.FREE,
-              moves(new Random(seed), crashes));
+                  Programs.inProcess(system),
+                  system.args(),
+                  Rules.FREE,
+                  moves(new Random(seed), crashes))
+              .position();
       results.add(end.verdict().orElseThrow().result());
     }
     return results;

@@ -62,6 +62,16 @@ class ShortFormTest {
   }
 
   @Test
+  void of_two_losses_the_events_explain_the_one_that_the_deciding_moves_caused() throws Exception {
+    String moves =
+        "give n0; give n1; deliver n1-n2; deliver n1-n0; deliver n0-n1; cut n0-n2; wait long; crash n1; end";
+
+    assertThat(shortForm(threeTries(), moves))
+        .startsWith("101 and n2:")
+        .contains("false: tries < 3");
+  }
+
+  @Test
   void a_timeout_has_a_row_with_its_request_and_what_its_callback_tested() throws Exception {
     String source =
         threeTries()

@@ -48,7 +48,7 @@ class WinsTest {
   void the_ending_is_true_for_each_win_and_the_cure_survives_it(int number, String program)
       throws Exception {
     Puzzle puzzle = Puzzle.ALL.get(number - 1);
-    SystemUnderTest system = load(program);
+
     Setup setup = setup(program, puzzle.rules());
     boolean isMistake = puzzle.cure().equals("3c-three-tries");
     Setup cure = setup((isMistake ? "docs/mistakes/" : "") + puzzle.cure(), puzzle.rules());
@@ -63,13 +63,13 @@ class WinsTest {
       assertThat(end.hasResult(Result.WON) && isAsTold(number, end)).as(Move.join(moves)).isTrue();
       assertThat(play(cure, moves).hasResult(Result.NOT_WON)).as(Move.join(moves)).isTrue();
     }
-    wins.stream().limit(MAX_EXPLAINED).forEach(moves -> assertDecidingMoves(system, setup, moves));
+    wins.stream().limit(MAX_EXPLAINED).forEach(moves -> assertDecidingMoves(setup, moves));
   }
 
-  private static void assertDecidingMoves(SystemUnderTest system, Setup setup, List<Move> moves) {
-    Cause cause =
-        Cause.of(
-            system, setup.rules(), with(moves, Move.parse("end").orElseThrow()), Optional.empty());
+  private static void assertDecidingMoves(Setup setup, List<Move> moves) {
+    List<Move> ended = with(moves, Move.parse("end").orElseThrow());
+    Game game = Game.play(setup.program(), setup.args(), setup.rules(), ended);
+    Cause cause = Cause.of(game, Optional::empty).orElseThrow();
     List<Move> deciding = cause.moves().stream().map(moves::get).toList();
 
     assertThat(play(setup, deciding).hasResult(Result.WON)).as(Move.join(moves)).isTrue();
@@ -172,7 +172,7 @@ class WinsTest {
 
   private static Position play(Setup setup, List<Move> moves) {
     Move end = Move.parse("end").orElseThrow();
-    return Game.play(setup.program(), setup.args(), setup.rules(), with(moves, end));
+    return Game.play(setup.program(), setup.args(), setup.rules(), with(moves, end)).position();
   }
 
   private static List<Move> with(List<Move> moves, Move next) {
@@ -180,13 +180,8 @@ class WinsTest {
   }
 
   private static Setup setup(String word, Rules rules) throws Exception {
-    SystemUnderTest system = load(word);
+    SystemUnderTest system =
+        new ProgramWord(word, Programs.HOME).program().load(List.of(), NamedProgram.Use.SIMULATION);
     return new Setup(Programs.inProcess(system), system.args(), rules);
-  }
-
-  private static SystemUnderTest load(String word) throws Exception {
-    return new ProgramWord(word, Programs.HOME)
-        .program()
-        .load(List.of(), NamedProgram.Use.SIMULATION);
   }
 }

@@ -1,6 +1,7 @@
 package glomers.workbench.play;
 
 import glomers.workbench.game.Cause;
+import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Position.Result;
@@ -43,7 +44,8 @@ public final class GameText {
   private static Position print(Opponent opponent, Rules rules, List<Move> moves)
       throws UserException {
     Opponent.Version version = opponent.latest();
-    Position position = version.play(rules, moves);
+    Game game = version.play(rules, moves);
+    Position position = game.position();
     opponent.requireNotRefused(position);
     printRows(position);
     position.exceptions().forEach(exception -> say(exception + "\n"));
@@ -51,8 +53,7 @@ public final class GameText {
         .verdict()
         .ifPresentOrElse(
             GameText::say, () -> say("The game goes on. Add the move end to see who has won."));
-    version
-        .cause(position, rules, moves)
+    Cause.of(game, version.watcher())
         .ifPresent(cause -> {
           String deciding = Move.join(cause.moves().stream().map(moves::get).toList());
           say(
@@ -67,7 +68,9 @@ public final class GameText {
   /** Prints the events that explain a win. */
   public static void printEvents(Cause cause) {
     List<String> lines = new ArrayList<>();
-    lines.add("\nThe events that concern %s and %s:".formatted(cause.value(), cause.node()));
+    if (!cause.rows().isEmpty()) {
+      lines.add("\nThe events that concern %s and %s:".formatted(cause.value(), cause.node()));
+    }
     cause.rows().forEach(row -> addRow(row, lines));
     lines.forEach(System.out::println);
   }

@@ -1,6 +1,5 @@
 package glomers.workbench.play;
 
-import glomers.workbench.game.Cause;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
@@ -56,14 +55,7 @@ public final class Opponent {
       return List.of(sources, problem).hashCode();
     }
 
-    /** Explains the game that led to a position; empty unless it was won. */
-    Optional<Cause> cause(Position end, Rules rules, List<Move> moves) {
-      return end.hasResult(Position.Result.WON)
-          ? Optional.of(Cause.of(system, rules, moves, watcher.get()))
-          : Optional.empty();
-    }
-
-    Position play(Rules rules, List<Move> moves) {
+    Game play(Rules rules, List<Move> moves) {
       return Game.play(Programs.inProcess(system), system.args(), rules, moves);
     }
   }
@@ -109,7 +101,7 @@ public final class Opponent {
             : new JavaProject(program.path()).name();
     Opponent opponent = new Opponent(name, "", program, args, rules);
     try {
-      opponent.requireNotRefused(opponent.latest().play(rules, TRIAL));
+      opponent.requireNotRefused(opponent.latest().play(rules, TRIAL).position());
     } catch (NotSimulatedException e) {
       throw refusal(e.getMessage());
     }

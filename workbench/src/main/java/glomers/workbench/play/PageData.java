@@ -1,5 +1,7 @@
 package glomers.workbench.play;
 
+import glomers.workbench.game.Cause;
+import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Rules;
@@ -42,14 +44,15 @@ final class PageData {
     Opponent first = puzzle.map(it -> ours.get(it.program())).or(() -> own).orElseThrow();
     Rules rules = puzzle.map(Puzzle::rules).orElse(first.rules);
     Opponent.Version version = first.latest();
-    Position position = version.play(rules, moves);
+    Game played = version.play(rules, moves);
+    Position position = played.position();
     boolean isFinished = puzzle.filter(it -> it.isFinishedBy(position)).isPresent();
     List<Object> games = new ArrayList<>(List.of(game(first, version, position)));
     String against = query.getOrDefault("against", isFinished ? puzzle.get().cure() : "");
     if (ours.containsKey(against) && position.verdict().isPresent()) {
       Opponent second = ours.get(against);
       Opponent.Version latest = second.latest();
-      games.add(game(second, latest, latest.play(rules, moves)));
+      games.add(game(second, latest, latest.play(rules, moves).position()));
     } else if (!against.isEmpty() && !ours.containsKey(against)) {
       errors.add("'" + against + "' is not one of the programs that this page offers.");
     }
@@ -66,7 +69,7 @@ final class PageData {
     data.put("isFinished", isFinished);
     data.put("remark", number == 0 ? first.advice(position) : puzzle.get().remark(position));
     data.put("rules", rules);
-    data.put("cause", version.cause(position, rules, moves));
+    data.put("cause", Cause.of(played, version.watcher()));
     data.put("moves", moves.stream().map(Move::toString).toList());
     data.put("errors", errors.stream().distinct().toList());
     Map<String, String> others = new LinkedHashMap<>();

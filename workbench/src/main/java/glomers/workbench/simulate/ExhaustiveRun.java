@@ -4,6 +4,7 @@ import glomers.workbench.game.Cause;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.game.ExplorationResult.Counterexample;
+import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Rules;
 import glomers.workbench.play.GameText;
@@ -14,6 +15,7 @@ import glomers.workbench.report.Results;
 import glomers.workbench.report.Row;
 import glomers.workbench.runner.Output;
 import glomers.workbench.runner.Paint;
+import glomers.workbench.runner.Programs;
 import glomers.workbench.runner.ProgressLine;
 import glomers.workbench.runner.UsageException;
 import glomers.workbench.text.Lines;
@@ -83,8 +85,9 @@ public record ExhaustiveRun(
       System.out.print(Paint.stdout().block(Row.block(rows), explored.verdict(), List.of()));
       rows.clear();
       if (game.isWon()) {
-        GameText.printEvents(
-            Cause.of(system, exploration.rules(), game.moves(), LineWatcher.of(system)));
+        Game won =
+            Game.play(Programs.inProcess(system), system.args(), exploration.rules(), game.moves());
+        Cause.of(won, () -> LineWatcher.of(system)).ifPresent(GameText::printEvents);
         System.out.println();
       }
     }

@@ -59,7 +59,7 @@ export function ending(data, go) {
 /** @type {(moves: string[], cause: Cause) => HTMLElement} */
 function cause(moves, { moves: deciding, value, node, rows }) {
   const told = deciding.length === 0 ? "You win even without a move." : ["The moves that decided it: ", h("code", {}, deciding.map((i) => moves[i]).join("; "))];
-  return h("div", { id: "cause" }, h("p", { class: "quote cause" }, told), h("h3", {}, `The events that concern ${value} and ${node}`), h("ol", { class: "events" }, eventItems(rows, 0)));
+  return h("div", { id: "cause" }, h("p", { class: "quote cause" }, told), rows.length === 0 ? null : h("h3", {}, `The events that concern ${value} and ${node}`), h("ol", { class: "events" }, eventItems(rows, 0)));
 }
 
 /** A button for each program that the same moves can be played against. @type {(data: Data, go: Go) => HTMLElement} */

@@ -1,10 +1,8 @@
 package glomers.workbench.game;
 
 import glomers.workbench.game.Position.Detail;
-import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.game.Timeline.Event;
-import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.trace.LineWatcher;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What decided a game that was won. Immutable.
@@ -27,22 +27,25 @@ public record Cause(List<Integer> moves, String value, String node, List<Row> ro
   private static final int MAX_LINES = 24;
 
   /**
-   * Explains a win.
+   * Explains a game; empty unless it was won.
    *
    * @param watcher gives each change and condition its line; without it, only outputs have lines
    */
-  public static Cause of(
-      SystemUnderTest system, Rules rules, List<Move> moves, Optional<LineWatcher> watcher) {
-    Setup setup = new Setup(system.inProcess().orElseThrow(), system.args(), rules);
+  public static Optional<Cause> of(Game played, Supplier<Optional<LineWatcher>> watcher) {
+    return Optional.of(played).filter(Game::isWon).map(won -> of(won, watcher.get()));
+  }
+
+  private static Cause of(Game played, Optional<LineWatcher> watcher) {
+    Setup setup = played.setup;
+    List<Move> moves = played.all;
     List<Integer> deciding = decidingMoves(setup, moves);
-    Game played = Game.replay(setup, moves, Timeline::described);
-    KeyEvents key = new KeyEvents(played, deciding);
+    KeyEvents key = new KeyEvents(played, deciding, only(deciding, moves, setup).breaches());
     List<Integer> numbers = key.byImportance();
     Game watched =
         watcher
             .map(it ->
                 Game.replay(
-                    new Setup(it.nodes(), system.args(), rules),
+                    new Setup(it.nodes(), setup.args(), setup.rules()),
                     moves,
                     loop -> Timeline.watching(loop, it, numbers)))
             .filter(it -> it.verdict().equals(played.verdict()))
@@ -65,18 +68,18 @@ public record Cause(List<Integer> moves, String value, String node, List<Row> ro
       for (int end = before; end > 0; end -= group) {
         List<Integer> fewer = new ArrayList<>(kept);
         fewer.subList(Math.max(0, end - group), end).clear();
-        kept = wins(setup, fewer.stream().map(moves::get).toList()) ? fewer : kept;
+        kept = only(fewer, moves, setup).isWon() ? fewer : kept;
       }
       group = group == 1 && kept.size() < before ? 1 : group / 2;
     }
     return kept;
   }
 
-  private static boolean wins(Setup setup, List<Move> moves) {
-    List<Move> ended = new ArrayList<>(moves);
-    ended.addAll(Move.parseAll("end"));
-    Game game = Game.replay(setup, ended, Timeline::undescribed);
-    return game.verdict().orElseThrow().result() == Result.WON;
+  /** Plays only some of the moves, and ends the game. */
+  private static Game only(List<Integer> indices, List<Move> moves, Setup setup) {
+    Stream<Move> ended =
+        Stream.concat(indices.stream().map(moves::get), Move.parse("end").stream());
+    return Game.replay(setup, ended.toList(), Timeline::undescribed);
   }
 
   /** Takes as many of the events as fit, the most important first, and returns them in order. */

@@ -29,6 +29,8 @@ public final class Game {
           "give n0; give n1; give n2; crash n0; crash n1; crash n2; deliver all; wait; wait long; end;"
               + "cut n0-n1; cut n0-n2; cut n1-n2; heal n0-n1; heal n0-n2; heal n1-n2");
 
+  final Setup setup;
+  List<Move> all = List.of();
   private final Rules rules;
   final Table table;
   private final Timeline timeline;
@@ -37,10 +39,12 @@ public final class Game {
   private Optional<Verdict> verdict = Optional.empty();
   private int moves;
   private int drops;
+  private Position last;
   private Position present; // null until the game waits for late answers to its own reads
 
   /** Creates a game, which has rows and fields only if its timeline is described. */
   Game(Setup setup, Function<EventLoop, Timeline> recording, ProgramGuard guard) {
+    this.setup = setup;
     rules = setup.rules();
     table = new Table(setup, recording, guard);
     timeline = table.timeline;
@@ -48,11 +52,21 @@ public final class Game {
   }
 
   /** Plays a game from its start. Thread-safe. */
-  public static Position play(
+  public static Game play(
       Supplier<NodeProgram> program, List<String> args, Rules rules, List<Move> moves) {
     ProgramGuard guard = new ProgramGuard();
     Game game = new Game(new Setup(program, args, rules), Timeline::described, guard);
-    return guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.text()));
+    game.last = guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.text()));
+    return game;
+  }
+
+  /** Returns the position after the moves of {@link #play}. */
+  public Position position() {
+    return last;
+  }
+
+  boolean isWon() {
+    return verdict().filter(it -> it.result() == Position.Result.WON).isPresent();
   }
 
   /** Plays moves, and returns the game as they leave it. */
@@ -70,6 +84,7 @@ public final class Game {
 
   /** Starts the nodes, and makes the moves. */
   void apply(List<Move> all) {
+    this.all = all;
     table.start();
     table.endMove();
     for (int i = 0; i < all.size() && table.halted().isEmpty(); i++) {
@@ -111,10 +126,10 @@ public final class Game {
   private Position play(List<Move> all) {
     apply(all);
     if (verdict().isPresent()) {
-      return position();
+      return describe();
     }
     // A read can change a node, so the nodes are read only when all else has been recorded.
-    Position position = position();
+    Position position = describe();
     table.sendReads();
     table.settle();
     List<Position.Node> asked = rules.nodeIds().stream().map(this::node).toList();
@@ -130,7 +145,7 @@ public final class Game {
   private Position abandon(String reason) {
     table.halt(reason + ".");
     table.endMove();
-    return present == null ? position() : present;
+    return present == null ? describe() : present;
   }
 
   private void play(Move move, boolean isLatest) {
@@ -243,7 +258,7 @@ public final class Game {
     }
   }
 
-  private Position position() {
+  private Position describe() {
     return new Position(
         timeline.rows(),
         links.arrows(),

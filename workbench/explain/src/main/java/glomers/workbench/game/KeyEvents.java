@@ -6,7 +6,6 @@ import glomers.workbench.game.Position.Mark;
 import glomers.workbench.game.Position.Row.Kind;
 import glomers.workbench.game.Timeline.Event;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,18 +22,28 @@ final class KeyEvents {
   private final List<Integer> deciding;
   private final Optional<Event> give;
 
-  KeyEvents(Game game, List<Integer> deciding) {
+  /** Chooses a breach. {@code decided} are those of the game with only the deciding moves. */
+  KeyEvents(Game game, List<Integer> deciding, List<Judge.Breach> decided) {
     this.deciding = deciding;
     events = game.table.timeline.events();
-    // Of several breaches, the deciding moves most likely caused one whose value they gave.
-    Judge.Breach breach =
-        game.breaches().stream()
-            .min(Comparator.comparing(it -> giveOf(it.value()).filter(this::decides).isEmpty()))
-            .orElseThrow();
+    // The shorter game numbers its values anew, in the order of the deciding moves.
+    List<String> given =
+        events.stream()
+            .filter(it -> it.kind == Kind.GIVE && decides(it))
+            .map(it -> it.carried.getFirst())
+            .toList();
+    Predicate<Judge.Breach> isDecided =
+        it ->
+            given.contains(it.value())
+                && decided.contains(it.withValue(Clients.VALUES.get(given.indexOf(it.value()))));
+    List<Judge.Breach> all = game.breaches();
+    Judge.Breach breach = all.stream().filter(isDecided).findFirst().orElse(all.getFirst());
     value = breach.value();
     node = breach.node();
     isRepeated = breach.isRepeated();
-    give = giveOf(value).or(() -> first(it -> it.kind == Kind.GIVE));
+    give =
+        first(it -> it.kind == Kind.GIVE && it.carried.contains(value))
+            .or(() -> first(it -> it.kind == Kind.GIVE));
   }
 
   /** Returns the numbers of the events, the most important first. */
@@ -44,24 +53,31 @@ final class KeyEvents {
     Optional<Event> again = first(arrives.and(it -> it.marks.contains(Mark.ADDS_AGAIN)));
     Optional<Event> arrival =
         first(arrives.and(it -> it.gains.contains(value))).or(() -> first(arrives));
-    Optional<Event> attempt = last(it -> it.sent.contains(List.of(value, node))).or(() -> give);
+    Optional<Event> sent = last(it -> it.sent.contains(List.of(value, node)));
+    Optional<Event> attempt = sent.or(() -> give);
     List<Optional<Event>> chosen = new ArrayList<>(List.of(give, arrival));
-    events.stream()
-        .filter(it -> it.kind == Kind.CRASH && decides(it))
-        .map(Optional::of)
-        .forEach(chosen::add);
+    List<Event> crashes =
+        events.stream()
+            .filter(it -> it.kind == Kind.CRASH && (decides(it) || isOn(it, node)))
+            .toList();
+    crashes.forEach(it -> chosen.add(Optional.of(it)));
+    Predicate<Event> changes =
+        it -> isOn(it, node) && it.details.stream().anyMatch(this::isChangeOfValue);
+    chosen.add(isRepeated ? first(changes) : last(changes));
     if (isRepeated) {
       chosen.addAll(List.of(again, again.flatMap(this::causeOf), arrival.flatMap(this::causeOf)));
     } else {
       chosen.add(first(it -> it.marks.contains(Mark.DISCARDS) && isOn(it, node)));
       chosen.add(attempt);
-      chosen.add(last(it -> it.kind != Kind.TIMER && it.lost.contains(List.of(value, node))));
+
       attempt.ifPresent(it -> chosen.addAll(chancesAfter(it)));
-      chosen.add(last(it -> it.kind == Kind.ARRIVAL && it.matters && isOn(it, node)));
-      if (attempt.filter(it -> it.sent.contains(List.of(value, node))).isEmpty()) {
-        chosen.add(
-            first(it -> it.kind == Kind.ARRIVAL && it.gains.contains(value))); // did not relay
-      }
+      chosen.add(
+          attempt.flatMap(from ->
+              last(it ->
+                  it.matters && isOn(it, node) && isOn(from, it.peer) && it.number > from.number)));
+      // Without a sender that is still alive, a peer may have failed to relay the value.
+      boolean needsRelay = sent.isEmpty() || !crashes.isEmpty();
+      chosen.add(first(it -> needsRelay && it.kind == Kind.ARRIVAL && it.gains.contains(value)));
     }
     Predicate<Event> isMove = it -> List.of(Kind.GIVE, Kind.DROP, Kind.CUT).contains(it.kind);
     Stream<Event> moves = events.stream().filter(isMove.and(this::decides));
@@ -74,7 +90,9 @@ final class KeyEvents {
   /** Returns the events in which the sender of the last attempt could have sent the value again. */
   private List<Optional<Event>> chancesAfter(Event attempt) {
     Predicate<Event> later = it -> it.number > attempt.number && it.nodes.equals(attempt.nodes);
-    Predicate<Event> timer = later.and(it -> it.kind == Kind.TIMER && it.peer.isEmpty());
+    Predicate<Event> anyTimer =
+        it -> it.kind == Kind.TIMER && it.peer.isEmpty() && it.nodes.equals(attempt.nodes);
+    Predicate<Event> timer = later.and(anyTimer);
     Predicate<Event> ownTimer = timer.and(it -> it.origin == attempt.number);
     Predicate<Event> arrival = later.and(it -> it.kind == Kind.ARRIVAL);
     Predicate<Event> sheds =
@@ -85,37 +103,49 @@ final class KeyEvents {
         first(arrival.and(sheds)).or(() -> first(arrival.and(it -> it.matters))),
         first(ownTimer.and(it -> it.marks.contains(Mark.STOP)))
             .or(() -> first(ownTimer))
-            .or(() -> first(timer)),
-        first(later.and(it -> it.kind == Kind.TIMER && it.peer.equals(node))),
+            .or(() -> first(timer))
+            .or(() -> last(anyTimer)), // it may have stopped for good before the attempt
+        first(
+            later.and(it ->
+                it.kind == Kind.TIMER
+                    && !it.peer.isEmpty()
+                    && (it.peer.equals(node) || isOn(it, node)))),
         last(arrival.and(it -> it.peer.equals(node))));
   }
 
   /** Returns an event's details without repeats. If there are many, the earliest conditions go. */
   List<Detail> details(Event event) {
-    if (event.kind == Kind.TIMER && event.details.isEmpty()) {
+    if (event.origin >= 0 && event.details.isEmpty()) {
       return List.of(
           new Detail(Detail.Kind.STOP, "changes no field, and sends nothing", event.line));
     }
     List<Detail> details = new ArrayList<>(event.details.stream().distinct().toList());
-    List<SourceLocation> changing =
-        details.stream().filter(it -> it.kind() == Detail.Kind.CHANGE).map(Detail::line).toList();
+    List<SourceLocation> acting =
+        details.stream()
+            .filter(it -> it.kind() == Detail.Kind.CHANGE || it.kind() == Detail.Kind.EXCEPTION)
+            .map(Detail::line)
+            .toList();
     // A crash erases every field, but only the value matters.
     details.removeIf(it ->
         event.kind == Kind.CRASH
             && it.kind() == Detail.Kind.CHANGE
             && !it.line().isKnown()
             && !it.text().contains(value));
-    // The change in a condition such as if (set.add(x)) shows its outcome.
-    details.removeIf(it -> it.kind() == Detail.Kind.CONDITION && changing.contains(it.line()));
+    // A line that changes a field or throws, as if (set.add(x)) may, needs no second note.
+    details.removeIf(it -> it.kind() == Detail.Kind.CONDITION && acting.contains(it.line()));
     for (Detail.Kind minor : List.of(Detail.Kind.LOG, Detail.Kind.CONDITION, Detail.Kind.CHANGE)) {
       int excess = Math.max(0, details.size() - MAX_DETAILS);
-      details.removeAll(details.stream().filter(it -> it.kind() == minor).limit(excess).toList());
+      details.removeAll(
+          details.stream()
+              .filter(it -> it.kind() == minor && !isChangeOfValue(it))
+              .limit(excess)
+              .toList());
     }
     return details.subList(0, Math.min(details.size(), MAX_DETAILS));
   }
 
-  private Optional<Event> giveOf(String given) {
-    return first(it -> it.kind == Kind.GIVE && it.carried.contains(given));
+  private boolean isChangeOfValue(Detail detail) {
+    return detail.kind() == Detail.Kind.CHANGE && detail.text().contains(value);
   }
 
   private Optional<Event> causeOf(Event event) {

@@ -65,7 +65,7 @@ final class Links {
     boolean isCut = !isLooped && isCut(packet.src(), packet.dest());
     if (timeline.isExamining()) {
       drawn.add(message);
-      message.sent.sent.addAll(deliveries(packet));
+      Clients.valuesIn(packet).forEach(it -> message.sent.sent.add(List.of(it, packet.dest())));
       String content = content(packet);
       packet
           .msgId()
@@ -149,7 +149,6 @@ final class Links {
       drawn.add(message);
       if (isLost) {
         message.ended.marks.add(Mark.LOSS);
-        message.ended.lost.addAll(deliveries(message.packet));
       }
     }
   }
@@ -226,11 +225,6 @@ final class Links {
 
   private String describe(Packet packet) {
     return content(packet) + " from " + packet.src() + " to " + packet.dest() + answered(packet);
-  }
-
-  /** Pairs each value in a message with its receiver. */
-  private static List<List<String>> deliveries(Packet packet) {
-    return Clients.valuesIn(packet).stream().map(value -> List.of(value, packet.dest())).toList();
   }
 
   static String content(Packet packet) {

@@ -65,10 +65,20 @@ final class Rescues {
         .anyMatch(it -> it.kind() == Row.Kind.CRASH && it.nodes().contains(node))) {
       return Optional.of(got + " after its crash.");
     }
-    return Optional.of(got + ", although an earlier message to it was lost.")
-        .filter(_ ->
-            arrows.stream()
-                .anyMatch(it -> it.isLost() && it.dest().equals(node) && it.ended() < index));
+    int give =
+        before.stream()
+            .map(it -> it.kind() == Row.Kind.GIVE && it.carried().contains(value))
+            .toList()
+            .indexOf(true);
+    boolean wasHit =
+        arrows.stream()
+            .anyMatch(it ->
+                it.isLost()
+                    && !it.isReply()
+                    && it.dest().equals(node)
+                    && give <= it.sent()
+                    && it.ended() < index);
+    return Optional.of(got + ", although an earlier message to it was lost.").filter(_ -> wasHit);
   }
 
   private static String how(Row sent, boolean wasInFlight) {

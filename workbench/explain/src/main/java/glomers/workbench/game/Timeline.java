@@ -54,7 +54,7 @@ final class Timeline {
           Detail.Kind.LOG);
 
   private final EventLoop loop;
-  private final boolean isDescribed;
+  private final int lastExamined; // the number of the last event whose details are wanted
   private final IntFunction<Optional<Watch>> watches; // by the event's number
   private final List<Event> kept = new ArrayList<>(); // of all moves
   private Optional<Watch> running = Optional.empty();
@@ -77,9 +77,7 @@ final class Timeline {
     final List<String> gains = new ArrayList<>();
     final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     List<String> carried = List.of();
-    // Pairs of a value and a receiver: for the messages that it sent, and for those that it lost.
-    final Set<List<String>> sent = new LinkedHashSet<>();
-    final Set<List<String>> lost = new LinkedHashSet<>();
+    final Set<List<String>> sent = new LinkedHashSet<>(); // pairs of a value and its receiver
     int number; // counts the game's examined events
     int move; // the index of its move
     int origin = -1; // the number of the event that sent its message, or set its timer
@@ -140,26 +138,26 @@ final class Timeline {
     }
   }
 
-  private Timeline(EventLoop loop, boolean isDescribed, IntFunction<Optional<Watch>> watches) {
+  private Timeline(EventLoop loop, int lastExamined, IntFunction<Optional<Watch>> watches) {
     this.loop = loop;
-    this.isDescribed = isDescribed;
+    this.lastExamined = lastExamined;
     this.watches = watches;
   }
 
   /** Creates a timeline that examines no event, and gets no rows. */
   static Timeline undescribed(EventLoop loop) {
-    return new Timeline(loop, false, _ -> Optional.empty());
+    return new Timeline(loop, -1, _ -> Optional.empty());
   }
 
   static Timeline described(EventLoop loop) {
-    return new Timeline(loop, true, _ -> Optional.empty());
+    return new Timeline(loop, Integer.MAX_VALUE, _ -> Optional.empty());
   }
 
   /** Creates a described timeline in which some events tell what each line of the program did. */
   static Timeline watching(EventLoop loop, LineWatcher watcher, List<Integer> numbers) {
     return new Timeline(
         loop,
-        true,
+        numbers.stream().reduce(0, Math::max),
         number ->
             Optional.of(watcher).filter(_ -> numbers.contains(number)).map(LineWatcher::watch));
   }
@@ -182,6 +180,7 @@ final class Timeline {
   private void addNotes() {
     for (Note note : running.map(Watch::takeNotes).orElse(List.of())) {
       Detail.Kind kind = note.isChange() ? Detail.Kind.CHANGE : Detail.Kind.CONDITION;
+      current.lastSent = "";
       current.details.add(new Detail(kind, Printable.text(note.text(), MAX_CHARS), note.line()));
     }
   }
@@ -193,7 +192,7 @@ final class Timeline {
 
   /** Begins the next event. All details belong to it, until another event begins. */
   Event begin(Row.Kind kind, String title, String... nodes) {
-    if (!isDescribed) {
+    if (numbers > lastExamined) {
       return current;
     }
     if (++count <= MAX_EXAMINED + 1) { // one event stands for all that are not examined
@@ -212,7 +211,7 @@ final class Timeline {
 
   /** Whether the current event may get a row, so that its details are worth finding out. */
   boolean isExamining() {
-    return isDescribed && count <= MAX_EXAMINED;
+    return numbers <= lastExamined && count <= MAX_EXAMINED;
   }
 
   void add(Detail.Kind kind, String text, SourceLocation line) {
@@ -238,6 +237,7 @@ final class Timeline {
 
   /** Adds that a node sends something. Sends that differ only in their receiver share a detail. */
   void addSend(String what, String dest, SourceLocation line) {
+    addNotes();
     List<Detail> details = current.details;
     Detail last = what.equals(current.lastSent) ? details.getLast() : null;
     if (last != null
@@ -256,7 +256,7 @@ final class Timeline {
    * @param isLatest whether the player has just made it, and so wants to see even its repeats
    */
   void beginMove(Move move, boolean isLatest) {
-    name = isDescribed ? move.toString() : "";
+    name = numbers <= lastExamined ? move.toString() : "";
     showsRepeats = isLatest;
     moves++;
   }

@@ -1,6 +1,7 @@
 package glomers.workbench.game;
 
 import glomers.common.node.Node;
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
 import glomers.workbench.game.Position.Mark;
@@ -8,6 +9,7 @@ import glomers.workbench.game.Position.Row;
 import glomers.workbench.game.Timeline.Event;
 import glomers.workbench.message.Packet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -51,7 +53,7 @@ final class Timers {
       awaitingRequest.request = packet;
       awaitingRequest = null;
     }
-    if (firing != null && firing.chainSent.size() < MAX_LISTED) {
+    if (firing != null) {
       firing.chainSent.add(Links.content(packet) + " to " + packet.dest());
     }
   }
@@ -76,10 +78,10 @@ final class Timers {
         && timer.setter.undelivered > 0
         && event.undelivered == 0
         && !hasSetTimer) {
-      String sent = String.join(", ", timer.chainSent);
+      String sent = Phrases.some(List.copyOf(timer.chainSent), MAX_LISTED);
       timeline.add(
           Detail.Kind.STOP,
-          "sends nothing, and sets no other timer. Its earlier turns sent " + sent,
+          "sends nothing to a peer, and sets no other timer. Its earlier turns sent " + sent,
           timer.line);
       event.marks.add(Mark.STOP);
     }

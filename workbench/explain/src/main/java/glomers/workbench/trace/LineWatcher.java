@@ -78,6 +78,7 @@ public final class LineWatcher {
       while (taken < recorder.effects().size()) {
         Effect effect = recorder.effects().get(taken++);
         describe(effect)
+            .filter(_ -> effect.location().isKnown())
             .map(text -> new Note(text, effect.location(), effect.is(Action.Change.class)))
             .ifPresent(notes::add);
       }

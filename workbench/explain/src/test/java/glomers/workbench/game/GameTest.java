@@ -324,7 +324,10 @@ class GameTest {
             free.goal());
 
     assertThat(play("gossips", "give n0").possible()).contains("wait long");
-    assertThat(Game.play(program, List.of("gossips"), drops, Move.parseAll("give n0")).possible())
+    assertThat(
+            Game.play(program, List.of("gossips"), drops, Move.parseAll("give n0"))
+                .position()
+                .possible())
         .contains("wait")
         .doesNotContain("wait long");
   }
@@ -333,7 +336,7 @@ class GameTest {
   void a_smaller_cluster_has_no_moves_for_the_other_nodes() {
     Rules two = Rules.free(2, Topology.LINE);
     Position position =
-        Game.play(program, List.of("none"), two, Move.parseAll("give n0; cut n0-n2"));
+        Game.play(program, List.of("none"), two, Move.parseAll("give n0; cut n0-n2")).position();
     assertThat(titles(position)).endsWith("Skipped, because this game has only 2 nodes");
     assertThat(position.flight()).extracting(Position.InFlight::name).containsExactly("n0-n1");
     assertThat(position.possible()).contains("cut n0-n1").noneMatch(move -> move.contains("n2"));
@@ -396,7 +399,7 @@ class GameTest {
   }
 
   private static Position play(String habit, String moves) {
-    return Game.play(program, List.of(habit), Rules.FREE, Move.parseAll(moves));
+    return Game.play(program, List.of(habit), Rules.FREE, Move.parseAll(moves)).position();
   }
 
   private static String reasons(Position end) {
