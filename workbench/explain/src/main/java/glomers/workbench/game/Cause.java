@@ -52,7 +52,7 @@ public record Cause(List<Integer> moves, String value, String node, List<Row> ro
             .orElse(played);
     List<Event> events = new ArrayList<>(watched.table.timeline.events());
     events.removeIf(it -> !numbers.contains(it.number));
-    events.sort(Comparator.comparing(it -> numbers.indexOf(it.number)));
+    events.sort(Comparator.comparingInt(it -> numbers.indexOf(it.number)));
     return new Cause(deciding, key.value, key.node, shortened(events, key));
   }
 

@@ -1,7 +1,7 @@
 // Keeps the reader's choices in the query of the page's address, so that a reload or a shared link shows the same view.
 // @ts-check
 
-const query = new URLSearchParams(location.search);
+const query = new window.URLSearchParams(location.search);
 
 /** @type {(name: string) => string | null} */
 export function recall(name) {
@@ -18,7 +18,7 @@ export function remember(choices) {
     }
   }
   // Safari throws if the address changes too often, which must not stop the drawing.
-  queueMicrotask(() => history.replaceState(null, "", `?${query}${location.hash}`));
+  queueMicrotask(() => window.history.replaceState(null, "", `?${query}${location.hash}`));
 }
 
 /**
