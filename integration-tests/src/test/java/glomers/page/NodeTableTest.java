@@ -50,12 +50,13 @@ class NodeTableTest {
   void another_value_than_the_duplicate_has_all_its_nodes_and_a_route_without_a_loop() {
     String mistake = Path.of("../docs/mistakes/3c-duplicate-on-retry").toAbsolutePath().toString();
 
-    try (Browser page = Browser.open(Report.of("simulate", mistake, "--seed", "1").page())) {
+    try (Browser page =
+        Browser.open(Report.of("simulate", mistake, "--challenge", "3c", "--seed", "1").page())) {
       assertThat(page.one("#pick-node").getDomProperty("value")).isEqualTo("2");
       page.select("pick-value", 72);
 
       assertThat(page.one("#pick-node").getDomProperty("value")).isEmpty();
-      assertThat(page.texts(".panel .facts").get(0)).contains("n1 -> n3").doesNotContain("-> n1");
+      assertThat(page.texts(".panel .facts").get(0)).endsWith("n3 got it at 21.301 s, from n1.");
     }
   }
 }

@@ -37,7 +37,7 @@ public record Cause(List<Integer> moves, String value, String node, List<Row> ro
 
   private static Cause of(Game played, Optional<LineWatcher> watcher) {
     Setup setup = played.setup;
-    List<Move> moves = played.all;
+    List<Move> moves = played.applied;
     List<Integer> deciding = decidingMoves(setup, moves);
     KeyEvents key = new KeyEvents(played, deciding, only(deciding, moves, setup).breaches());
     List<Integer> numbers = key.byImportance();

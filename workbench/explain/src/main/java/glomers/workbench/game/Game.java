@@ -30,7 +30,7 @@ public final class Game {
               + "cut n0-n1; cut n0-n2; cut n1-n2; heal n0-n1; heal n0-n2; heal n1-n2");
 
   final Setup setup;
-  List<Move> all = List.of();
+  List<Move> applied = List.of();
   private final Rules rules;
   final Table table;
   private final Timeline timeline;
@@ -39,7 +39,7 @@ public final class Game {
   private Optional<Verdict> verdict = Optional.empty();
   private int moves;
   private int drops;
-  private Position last;
+  private Position last; // null unless play has created this game
   private Position present; // null until the game waits for late answers to its own reads
 
   /** Creates a game, which has rows and fields only if its timeline is described. */
@@ -84,7 +84,7 @@ public final class Game {
 
   /** Starts the nodes, and makes the moves. */
   void apply(List<Move> all) {
-    this.all = all;
+    applied = all;
     table.start();
     table.endMove();
     for (int i = 0; i < all.size() && table.halted().isEmpty(); i++) {
@@ -214,12 +214,10 @@ public final class Game {
     String node = move.node();
     switch (move.kind()) {
       case GIVE -> {
-        timeline.begin(
-                    Row.Kind.GIVE,
-                    "A client gives " + table.clients.nextValue() + " to " + node,
-                    node)
-                .carried =
-            List.of(Long.toString(table.clients.nextValue()));
+        String value = Long.toString(table.clients.nextValue());
+        Timeline.Event event =
+            timeline.begin(Row.Kind.GIVE, "A client gives " + value + " to " + node, node);
+        event.carried = List.of(value);
         table.deliver(table.clients.give(node));
       }
       case DELIVER -> table.deliver(List.of(links.find(move).orElseThrow()));

@@ -8,7 +8,7 @@ export const MARGIN = { left: 56, right: 18, top: 8, bottom: 22 };
 const LETTER = 6;
 
 /**
- * A chart over time. draw(chart) is called for each change, with a chart of the form {plot, x, width, height, y(scale, label)}. 
+ * A chart over time. draw(chart) is called for each change, with a chart of the form {plot, x, width, height, y(scale, label)}.
  * If there is nothing to show, draw returns a sentence, which replaces the chart.
  */
 export class Chart {

@@ -9,8 +9,8 @@
 //   panes      the indices of the two programs whose code is shown first
 //   aimsAtTargets  whether a program is written for a challenge with targets
 //   scenarios  {name, heading, settings, seed, targets, runs, journeys}; heading is the two lines above its column, or null for a single scenario;
-//              runs are what --json prints, one a program, and
-//              "completed" (false if aborted), "example" (the missing value that "why" is about), "intended" (true if our program fails as intended), and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
+//              runs are what --json prints, one a program, with "completed" (false if aborted), "example" (the missing value that "why" is about),
+//              "intended" (true if our program fails as intended), and "strictFindings" with the kinds of findings for which --strict would fail a valid run;
 //              journeys are null, or {values, telling, runs}: these runs have the format of run.js, with the messages of
 //              the values and no others
 //              whoseTargets says which challenge judges which program; isSwept is true for the scenario of the sweeps

@@ -51,7 +51,7 @@ export function diagram(run, selection) {
     const toScale = !wanted.fold;
     const chosen = chosenIn(selection.window);
     const drawn = spaceTime(plot, run, { value: selection.value, chosen, toScale });
-    hint.textContent = `Each node has a lane, and time runs downwards. To read a message, hover over it, or select it with Tab and the arrow keys.${toScale ? " Drag to pan, and Ctrl+scroll to zoom." : ""}  To jump to a value, type its number in the Value list.`;
+    hint.textContent = `Each node has a lane, and time runs downwards. To read a message, hover over it, or select it with Tab and the arrow keys.${toScale ? " Drag to pan, and Ctrl+scroll to zoom." : ""} To jump to a value, type its number in the Value list.`;
     if (toScale) {
       zoomable(drawn.svg, run, drawn.scale, (window) => selection.set({ window }));
     }
