@@ -147,7 +147,6 @@ public final class ComparisonPage {
       map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
       map.put("whoseTargets", Lesson.whoseTargets(lessons));
       map.put("isSwept", entry.getKey().equals(swept));
-
       // A table has one row for targets, so programs with different targets get none.
       boolean isShared = lessons.stream().map(Lesson::judgedBy).distinct().count() == 1;
       map.put(
@@ -172,7 +171,6 @@ public final class ComparisonPage {
   }
 
   private static Map<String, Object> run(ComparedRun run, Lesson lesson) {
-
     Map<String, Object> map = new LinkedHashMap<>(run.json());
     if (run.row().outcome().targets().isPresent()) { // these may differ from the JSON's targets
       String command = (String) ((Map<?, ?>) map.get("results")).get("command");

@@ -105,9 +105,7 @@ final class Journeys {
     boolean isWhole = traced.followed == Long.MAX_VALUE;
     List<String> nodes = scenario.nodeIds();
     Map<String, Object> map = new LinkedHashMap<>();
-
     map.put("nodes", nodes);
-
     map.put("workloadEnd", RunData.micros(scenario.timeLimitNanos()));
     map.put("faults", RunData.faults(outcome.injectedFaults(), outcome.scenario().nodeIds()));
     map.put(

@@ -1,6 +1,7 @@
 package glomers.workbench.cluster;
 
 import glomers.common.node.Environment;
+import glomers.common.node.Node;
 import glomers.common.protocol.Message;
 import glomers.workbench.message.Packet;
 import java.util.List;
@@ -21,6 +22,11 @@ public interface NodeLog {
    * @param now the time on the loop's clock, in nanoseconds
    */
   void add(String node, long now, String text);
+
+  /** Whether a timer's task is an RPC's timeout. Node wraps every other task. */
+  static boolean isTimeout(Runnable task) {
+    return task.getClass().getNestHost() != Node.class;
+  }
 
   /** A node sent a message while its disk had records that were not synced. */
   default void sendsUnsynced(String node, long now, Message message, List<String> records) {}

@@ -26,7 +26,6 @@ public final class TrafficSeries {
   }
 
   private final long[][] counts = new long[Kind.values().length][MAX_INTERVALS];
-
   private long begin;
   private long length = FIRST_LENGTH;
   private int used;
@@ -40,7 +39,6 @@ public final class TrafficSeries {
   }
 
   void count(Kind kind, long now) {
-
     long interval = Math.max(0, now - begin) / length;
     while (interval >= MAX_INTERVALS) {
       Arrays.stream(counts).forEach(TrafficSeries::halve);

@@ -130,13 +130,15 @@ public final class Recording {
   /** The explanations of lost and stale values. */
   public List<Explanation> explanations() throws IOException {
     if (explanations == null) {
-      explanations = explanations(0);
+      explanations = Explainer.explain(outcome, traced(), lateValues, Explainer.MOST);
     }
     return explanations;
   }
 
   /** Explains up to {@code max} values, but no fewer than the results do. */
   public List<Explanation> explanations(int max) throws IOException {
-    return Explainer.explain(outcome, traced(), lateValues, Math.max(max, Explainer.MOST));
+    return max <= Explainer.MOST
+        ? explanations()
+        : Explainer.explain(outcome, traced(), lateValues, max);
   }
 }

@@ -69,7 +69,7 @@ record Judge(
           .forEach(value -> all.add(new Breach(value, node, read(node).contains(value))));
     }
     unanswered.forEach(it -> all.add(new Breach(it.value(), it.origin(), false)));
-    // A game that a limit has halted is won by its reads' surplus, since the rest may be late.
+    // Repeated and invented values come first. If a limit halted the game, only they have won it.
     all.sort(Comparator.comparing(it -> !it.isRepeated));
     return all;
   }

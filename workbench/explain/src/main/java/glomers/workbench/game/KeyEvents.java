@@ -53,7 +53,7 @@ final class KeyEvents {
     Optional<Event> again = first(arrives.and(it -> it.marks.contains(Mark.ADDS_AGAIN)));
     Optional<Event> arrival =
         first(arrives.and(it -> it.gains.contains(value))).or(() -> first(arrives));
-    Optional<Event> sent = last(it -> it.sent.contains(List.of(value, node)));
+    Optional<Event> sent = last(it -> it.sentValues.contains(List.of(value, node)));
     Optional<Event> attempt = sent.or(() -> give);
     List<Optional<Event>> chosen = new ArrayList<>(List.of(give, arrival));
     List<Event> crashes =
@@ -69,7 +69,6 @@ final class KeyEvents {
     } else {
       chosen.add(first(it -> it.marks.contains(Mark.DISCARDS) && isOn(it, node)));
       chosen.add(attempt);
-
       attempt.ifPresent(it -> chosen.addAll(chancesAfter(it)));
       chosen.add(
           attempt.flatMap(from ->
@@ -131,7 +130,7 @@ final class KeyEvents {
             && it.kind() == Detail.Kind.CHANGE
             && !it.line().isKnown()
             && !it.text().contains(value));
-    // A line that changes a field or throws, as if (set.add(x)) may, needs no second note.
+    // If a line changes a field or throws, that already shows the outcome of its condition.
     details.removeIf(it -> it.kind() == Detail.Kind.CONDITION && acting.contains(it.line()));
     for (Detail.Kind minor : List.of(Detail.Kind.LOG, Detail.Kind.CONDITION, Detail.Kind.CHANGE)) {
       int excess = Math.max(0, details.size() - MAX_DETAILS);

@@ -65,7 +65,8 @@ final class Links {
     boolean isCut = !isLooped && isCut(packet.src(), packet.dest());
     if (timeline.isExamining()) {
       drawn.add(message);
-      Clients.valuesIn(packet).forEach(it -> message.sent.sent.add(List.of(it, packet.dest())));
+      Clients.valuesIn(packet)
+          .forEach(it -> message.sent.sentValues.add(List.of(it, packet.dest())));
       String content = content(packet);
       packet
           .msgId()

@@ -7,7 +7,6 @@ import glomers.workbench.cluster.Cluster;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.SimulatedCluster;
-import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
 import glomers.workbench.game.Position.Mark;
@@ -18,6 +17,7 @@ import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Printable;
+import glomers.workbench.trace.Descriptions;
 import glomers.workbench.trace.NodeFields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,9 +80,9 @@ final class Nodes implements NodeLog {
   }
 
   void restart(String node) {
-    List<String> unsynced = cluster.crash(node).stream().map(it -> '"' + it + '"').toList();
+    List<String> unsynced = cluster.crash(node);
     if (!unsynced.isEmpty()) {
-      timeline.add(Detail.Kind.LOSS, "loses what it had not synced: " + Phrases.some(unsynced, 3));
+      timeline.add(Detail.Kind.LOSS, Descriptions.unsynced(unsynced));
     }
     timeline.run(node, () -> cluster.restart(node, endpoint -> endpoints.put(node, endpoint)));
   }

@@ -33,7 +33,7 @@ public record Position(
    * @param nodes the node on which the event happened, or the two ends of a link, or none
    * @param gains the values that appear in the node's fields after the event, but not before
    * @param carried the values in the message that arrives, or in the request that it answers
-   * @param folded the first of the events that a row of the kind {@code OMITTED} stands for
+   * @param folded the events that an {@code OMITTED} row stands for, up to a limit
    */
   public record Row(
       Row.Kind kind,

@@ -77,7 +77,7 @@ final class Timeline {
     final List<String> gains = new ArrayList<>();
     final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     List<String> carried = List.of();
-    final Set<List<String>> sent = new LinkedHashSet<>(); // pairs of a value and its receiver
+    final Set<List<String>> sentValues = new LinkedHashSet<>(); // pairs of a value and its receiver
     int number; // counts the game's examined events
     int move; // the index of its move
     int origin = -1; // the number of the event that sent its message, or set its timer

@@ -1,6 +1,6 @@
 package glomers.workbench.game;
 
-import glomers.common.node.Node;
+import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
@@ -30,7 +30,7 @@ final class Timers {
     boolean isTimeout;
     Packet request; // that of a timeout's RPC; otherwise null
     Set<String> chainSent = new LinkedHashSet<>(); // shared by all timers of a chain
-    boolean continuesChain; // whether a timer of the same sort has set it
+    boolean continuesChain; // whether a timer set this timer, or a timeout this timeout
   }
 
   Timers(Timeline timeline) {
@@ -41,7 +41,7 @@ final class Timers {
     Timer timer = timers.computeIfAbsent(task, _ -> new Timer());
     timer.setter = timeline.current();
     timer.line = timeline.caller();
-    timer.isTimeout = isTimeout(task);
+    timer.isTimeout = NodeLog.isTimeout(task);
     timer.continuesChain = firing != null && firing.isTimeout == timer.isTimeout;
     timer.chainSent = timer.continuesChain ? firing.chainSent : timer.chainSent;
     awaitingRequest = timer.isTimeout ? timer : awaitingRequest;
@@ -62,7 +62,9 @@ final class Timers {
   void fire(String node, Runnable task, Runnable code) {
     Timer timer = timers.containsKey(task) ? timers.remove(task) : new Timer();
     String title =
-        isTimeout(task) ? node + " has waited too long for a reply" : "A timer fires on " + node;
+        NodeLog.isTimeout(task)
+            ? node + " has waited too long for a reply"
+            : "A timer fires on " + node;
     Event event = timeline.begin(Row.Kind.TIMER, title, node);
     event.line = timer.line;
     event.origin = timer.setter == null ? -1 : timer.setter.number;
@@ -85,10 +87,5 @@ final class Timers {
           timer.line);
       event.marks.add(Mark.STOP);
     }
-  }
-
-  /** Node wraps the program's timer tasks, so any other task is an RPC's timeout. */
-  private static boolean isTimeout(Runnable task) {
-    return task.getClass().getNestHost() != Node.class;
   }
 }

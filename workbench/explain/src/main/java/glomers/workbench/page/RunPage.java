@@ -70,7 +70,6 @@ public final class RunPage {
     data.put("links", links);
     data.put("results", results);
     data.put("nodes", nodes);
-
     data.put("workloadEnd", TimeUnit.NANOSECONDS.toMicros(scenario.timeLimitNanos()));
     data.put("faults", RunData.faults(outcome.injectedFaults(), nodes));
     data.put(

@@ -195,6 +195,12 @@ public final class Descriptions {
     };
   }
 
+  /** Describes the records that a crash erases, in words that follow the node's name. */
+  public static String unsynced(List<String> records) {
+    return "loses what it had not synced: "
+        + Phrases.some(records.stream().map(it -> '"' + it + '"').toList(), 3);
+  }
+
   static String name(String peer) {
     return isClient(peer) ? "a client" : peer;
   }

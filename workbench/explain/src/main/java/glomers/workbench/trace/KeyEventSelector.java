@@ -1,7 +1,6 @@
 package glomers.workbench.trace;
 
 import glomers.workbench.finding.Finding;
-import glomers.workbench.finding.Phrases;
 import glomers.workbench.trace.EffectRecorder.Execution;
 import glomers.workbench.trace.Event.Kind;
 import java.util.ArrayList;
@@ -120,16 +119,14 @@ final class KeyEventSelector {
     for (Execution it : run.executions().subList(0, crash.id())) {
       for (Effect effect : isOnNode(it, crash.node()) ? it.effects : List.<Effect>of()) {
         if (effect.action() instanceof Action.Append(String record)) {
-          records.add('"' + record + '"');
+          records.add(record);
         } else if (effect.is(Action.Sync.class)
             || (effect.is(Action.ReadDisk.class) && it.event.kind() == Kind.RESTART)) {
           records.clear();
         }
       }
     }
-    return records.isEmpty()
-        ? ""
-        : ", and loses what it had not synced: " + Phrases.some(records, 3);
+    return records.isEmpty() ? "" : ", and " + Descriptions.unsynced(records);
   }
 
   /** Selects the line that stored a value for the second time, and the line that did so first. */

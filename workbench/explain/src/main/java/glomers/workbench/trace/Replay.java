@@ -229,8 +229,7 @@ final class Replay implements NodeLog {
 
     @Override
     public Timer runLater(Duration delay, Runnable task) {
-      // Node wraps the program's timer tasks, so any task not defined in Node is an RPC timeout.
-      if (task.getClass().getNestHost() != Node.class) {
+      if (NodeLog.isTimeout(task)) {
         Message[] request = {null};
         lastRequest = request;
         return delegate.runLater(delay, () -> runEvent(timeout(request[0]), task));

@@ -1,4 +1,4 @@
-// Who knows what: for each node over time, how many of the values that clients know of it lacks.
+// Who knows what: how many values each node lacks over time. A value counts once it was acknowledged or read.
 import { tooltip } from "glomers/dom";
 import { count, list, seconds } from "glomers/format";
 import { Chart } from "glomers/chart";
