@@ -56,6 +56,8 @@ final class SearchJob {
       page.accept(Map.of("result", result));
     } catch (UserException | CancellationException e) {
       page.accept(Map.of("error", e.getMessage()));
+    } catch (RuntimeException | OutOfMemoryError e) {
+      page.accept(Map.of("error", "The workbench could not finish the search: " + e));
     }
   }
 }

@@ -114,7 +114,7 @@ final class KeyEvents {
 
   /** Returns an event's details without repeats. If there are many, the earliest conditions go. */
   List<Detail> details(Event event) {
-    if (event.origin >= 0 && event.details.isEmpty()) {
+    if (event.origin >= 0 && event.details.isEmpty() && !event.matters) {
       return List.of(
           new Detail(Detail.Kind.STOP, "changes no field, and sends nothing", event.line));
     }
