@@ -26,9 +26,9 @@
     <module>workbench/engine</module>
     <module>workbench/explain</module>
     <module>workbench/tutor</module>
-    <module>workbench</module>
+    <module>workbench/commands</module>
     <module>docs/exercises</module>
-    <module>integration-tests</module>
+    <module>workbench/tests</module>
   </modules>
 
   <properties>
@@ -523,7 +523,7 @@
                       <includes>
                         <include>glomers:common</include>
                       </includes>
-                      <message>A part may depend on no module but common. Put a test that needs more in integration-tests.</message>
+                      <message>A part may depend on no module but common. Put a test that needs more in workbench/tests.</message>
                     </bannedDependencies>
                   </rules>
                 </configuration>

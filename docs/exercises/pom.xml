@@ -16,7 +16,7 @@
 
   <properties>
     <names.libraries>true</names.libraries>
-    <libraries>../../../workbench/target/lib/</libraries>
+    <libraries>../../../workbench/commands/target/lib/</libraries>
   </properties>
 
   <dependencies>

@@ -29,8 +29,8 @@
         <include>common/src/main/java/**</include>
         <include>common/target/common.jar</include>
         <include>common/target/lib/*.jar</include>
-        <include>workbench/target/workbench.jar</include>
-        <include>workbench/target/lib/*.jar</include>
+        <include>workbench/commands/target/workbench.jar</include>
+        <include>workbench/commands/target/lib/*.jar</include>
         <include>part-3?/src/main/java/**</include>
         <include>part-3?/target/part-3?.jar</include>
         <include>part-3?/target/built-source/**</include>

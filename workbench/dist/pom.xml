@@ -59,7 +59,7 @@
     <dependency>
       <!-- Has the class that starts a browser, and makes Maven build the parts first. -->
       <groupId>glomers</groupId>
-      <artifactId>integration-tests</artifactId>
+      <artifactId>workbench-tests</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

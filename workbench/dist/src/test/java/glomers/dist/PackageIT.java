@@ -115,7 +115,7 @@ class PackageIT {
   /** In a package that has made its archive of classes, which takes long. */
   private void assertThatAnEditedPartIsTheOneThatRuns() throws Exception {
     String archive = "classes-" + System.getProperty("java.version") + ".jsa";
-    assertThat(home.resolve("workbench/target").resolve(archive)).isNotEmptyFile();
+    assertThat(home.resolve("workbench/commands/target").resolve(archive)).isNotEmptyFile();
     Path source = home.resolve("part-3a/src/main/java/glomers/part3a/SingleNodeBroadcast.java");
     String right = Files.readString(source);
     FileTime time = Files.getLastModifiedTime(source);
@@ -159,7 +159,7 @@ class PackageIT {
   void each_library_has_its_licence(boolean hasRuntime) throws Exception {
     install(hasRuntime);
     String licences = Files.readString(home.resolve("licenses/README.md"));
-    try (Stream<Path> jars = Files.list(home.resolve("workbench/target/lib"))) {
+    try (Stream<Path> jars = Files.list(home.resolve("workbench/commands/target/lib"))) {
       assertThat(jars.map(jar -> jar.getFileName().toString().replaceFirst("-[0-9.]+jar$", "")))
           .filteredOn(library -> !library.matches("common|workbench-.*"))
           .isNotEmpty()

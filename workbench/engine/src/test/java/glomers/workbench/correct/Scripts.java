@@ -74,7 +74,7 @@ public final class Scripts {
     // Python can't read a test jar, so look in this module's sources, and then in the engine's.
     Path name = Path.of("src/test/resources", folder, command.get(2));
     Path script =
-        Stream.of("", "../engine", "engine")
+        Stream.of("", "../engine")
             .map(module -> Path.of(module).resolve(name))
             .filter(Files::exists)
             .findFirst()

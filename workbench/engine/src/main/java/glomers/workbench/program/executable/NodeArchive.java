@@ -76,7 +76,7 @@ public record NodeArchive(Path directory, List<Path> jars) {
     return Optional.ofNullable(System.getProperty("glomers.home"))
         .filter(any -> command.get(0).equals(ProgramProcess.JAVA.toString()))
         .filter(any -> command.stream().anyMatch(it -> it.endsWith(NodeClassPath.classPath())))
-        .map(home -> Path.of(home, "workbench", "target").toAbsolutePath())
+        .map(home -> Path.of(home, "workbench/commands/target").toAbsolutePath())
         .map(target -> new NodeArchive(target, List.copyOf(NodeClassPath.jars().values())));
   }
 
